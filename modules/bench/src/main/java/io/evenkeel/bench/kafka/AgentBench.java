@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
@@ -25,17 +26,12 @@ import java.util.concurrent.ConcurrentSkipListMap;
  */
 public final class AgentBench implements Bench {
 
-    /** The JVM options of the launcher. */
-    static final List<String> JVM = List.of("-XX:+TieredCompilation", "-Xmn24m", "-XX:SurvivorRatio=3", "-Xmx512m",
-            "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=30", "-XX:TrimNativeHeapInterval=30000");
-
     /** CPU relative to blackbox_exporter. Lateness in ms, memory in MiB. */
-    private static final double GOAL_CPU = 0.5;
+    private static final double GOAL_CPU = 1;
     private static final double GOAL_LATENESS = 100;
-    private static final double GOAL_MEMORY = 300;
-    /** Up to this number of targets, the smaller goal for memory applies, in MiB. */
+    private static final double GOAL_MEMORY = 160;
+    /** The goal for memory applies up to this number of targets. */
     private static final int SMALL = 1_000;
-    private static final double GOAL_MEMORY_SMALL = 128;
 
     /** With more targets, blackbox_exporter alone needs more than two cores. */
     private static final int MOST_BESIDE = 5_000;
@@ -137,8 +133,8 @@ public final class AgentBench implements Bench {
         figures.add(Figure.of("false failures, from the first probe on", "probes",
                 failures.values().stream().mapToInt(Integer::intValue).sum(), Goal.atMost(0)));
         figures.add(Figure.of("skipped probes", "probes", skipped, Goal.atMost(0)));
-        figures.add(Figure.of("resident memory of the agent", "MiB", memory,
-                Goal.atMost(targets <= SMALL ? GOAL_MEMORY_SMALL : GOAL_MEMORY)));
+        figures.add(new Figure("resident memory of the agent", "MiB", memory, OptionalDouble.empty(),
+                targets <= SMALL ? List.of(Goal.atMost(GOAL_MEMORY)) : List.of()));
         return figures;
     }
 

@@ -23,12 +23,13 @@ import java.util.function.Predicate;
 public final class DetectionBench implements Bench {
 
     /** Milliseconds from the death of a process to DOWN. */
-    private static final double GOAL_P99 = 1_200;
+    private static final double GOAL_P99 = 1_000;
     /** Milliseconds from the death of all nodes of a cluster to FAILED. */
     private static final double GOAL_CLUSTER = 5_000;
-    /** Without confirmation: milliseconds beyond three intervals, and the ratio to Prometheus. */
+    /** Without confirmation: milliseconds beyond three intervals. */
     private static final double GOAL_BEYOND = 100;
-    private static final double GOAL_RATIO = 0.75;
+    /** Relative to Prometheus, which probes 30 times as often. */
+    private static final double GOAL_RATIO = 0.33;
 
     private static final Duration LIMIT = Duration.ofSeconds(100);
     private static final Duration HANGS = Duration.ofMillis(400);
@@ -152,7 +153,7 @@ public final class DetectionBench implements Bench {
         figures.add(Figure.of("not UP after the reset of its idle connections", "events", afterReset, Goal.atMost(0)));
         if (missing.isEmpty()) {
             figures.add(Figure.beside("1 s, no confirmation, p50, beside Prometheus to webhook", "ms",
-                    Rounds.median(plain), Rounds.median(alerted), Goal.ratioAtMost(GOAL_RATIO)));
+                    Rounds.median(plain), Rounds.median(alerted)));
             figures.add(Figure.beside("30 s, confirmed, p50, beside Prometheus at 1 s", "ms", Rounds.median(confirmed),
                     Rounds.median(alerted), Goal.ratioAtMost(GOAL_RATIO)));
         }

@@ -72,7 +72,7 @@ final class DetectionWorld implements AutoCloseable {
         var config = Files.writeString(world.folder().resolve("detection.yaml"), configuration(), UTF_8).toString();
         world.evenkeel("run", List.of("-Xmx512m"), List.of("run", "--config", config));
         for (String vantage : VANTAGES) {
-            world.evenkeel(vantage, AgentBench.JVM, List.of("agent", "--config", config, "--vantage", vantage));
+            world.agent(vantage, config);
         }
         transitions = new Transitions(world);
     }
@@ -148,18 +148,13 @@ final class DetectionWorld implements AutoCloseable {
     }
 
     private String configuration() {
-        var settings = world.wire().settings();
-        return """
-                kafka: {bootstrapServers: "%s", replicationFactor: 1, stateFolder: %s}
-                schemaRegistry: {url: "%s", autoRegister: true}
+        return world.connections("run", "{}") + """
                 vantages: [{name: %s, zone: zone-1}, {name: %s, zone: zone-2}]
                 agent: {health: {enabled: false}, metrics: {enabled: false}}
                 decision: {armed: false}
-                actions: {home: %s}
                 metrics: {enabled: false}
                 clusters:
-                """.formatted(world.kafka().bootstrapServers(), world.folder().resolve("state"),
-                settings.get("schema.registry.url"), VANTAGES.getFirst(), VANTAGES.getLast(), world.folder())
+                """.formatted(VANTAGES.getFirst(), VANTAGES.getLast())
                 + cluster(SLOW, SLOW_INTERVAL, Duration.ofSeconds(3), 3,
                         Stream.concat(Stream.concat(slow.stream().map(WatchedNode::name), Stream.of(paused.name())),
                                 Stream.of(resetName)))

@@ -34,6 +34,10 @@ final class KafkaWorld implements AutoCloseable {
     /** The output of {@link PassThrough}. */
     static final TopicSpec PASSED = topic("bench-passed");
 
+    /** The JVM options of the launcher. */
+    private static final List<String> AGENT_JVM = List.of("-Xmn24m", "-XX:SurvivorRatio=3", "-Xmx512m",
+            "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=30", "-XX:TrimNativeHeapInterval=30000");
+
     private final Path folder;
     private final LabProcesses processes;
     private final KafkaBroker broker;
@@ -83,6 +87,10 @@ final class KafkaWorld implements AutoCloseable {
         return folder;
     }
 
+    long brokerPid() {
+        return broker.pid().orElseThrow(() -> new IllegalStateException("the broker has ended, see " + broker.log()));
+    }
+
     /** Starts a program. Its output goes to {@code <name>.log} in the folder. */
     ChildProcess program(String name, List<String> command) {
         return processes.start(new ChildCommand(name, command, Map.of(), folder, folder.resolve(name + ".log")));
@@ -125,6 +133,11 @@ final class KafkaWorld implements AutoCloseable {
                 """.formatted(id, health)).collect(Collectors.joining());
     }
 
+    /** @param config path of the configuration file */
+    ChildProcess agent(String vantage, String config) {
+        return evenkeel("agent-" + vantage, AGENT_JVM, List.of("agent", "--config", config, "--vantage", vantage));
+    }
+
     ChildProcess evenkeel(String name, List<String> jvmOptions, List<String> arguments) {
         var command = new ArrayList<String>();
         command.add(options.evenkeel().getFirst());
@@ -137,21 +150,27 @@ final class KafkaWorld implements AutoCloseable {
                 folder, folder.resolve(name + ".log")));
     }
 
-    private String configuration(String name, String properties) {
+    /** The lines that each configuration needs: where the broker, the registry and the files of a process are. */
+    String connections(String name, String properties) {
         return """
                 kafka: {bootstrapServers: "%s", replicationFactor: 1, stateFolder: %s, properties: %s}
                 schemaRegistry: {url: "%s", autoRegister: true}
+                actions: {home: %s}
+                """.formatted(broker.bootstrapServers(), folder.resolve("state-" + name), properties,
+                wire.settings().get("schema.registry.url"), folder);
+    }
+
+    private String configuration(String name, String properties) {
+        return connections(name, properties) + """
                 vantages:
                   - {name: vantage-a, zone: eu-west-1a}
                   - {name: vantage-b, zone: eu-west-1b}
                   - {name: vantage-c, zone: eu-west-1c}
                 decision: {armed: false}
-                actions: {home: %s}
                 metrics: {enabled: false}
                 clusters:
                   - {id: unused, seeds: ["http://127.0.0.1:1"]}
-                """.formatted(broker.bootstrapServers(), folder.resolve("state-" + name), properties,
-                wire.settings().get("schema.registry.url"), folder);
+                """;
     }
 
     /**

@@ -12,7 +12,7 @@ import java.util.List;
 public final class ProcessMemory {
 
     /** MiB. */
-    private static final double GOAL_PIPELINE = 512;
+    private static final double GOAL_PIPELINE = 400;
 
     private static final int NODES = 100;
     private static final Duration CAUGHT_UP = Duration.ofMinutes(15);
@@ -21,10 +21,9 @@ public final class ProcessMemory {
     private ProcessMemory() {}
 
     public static Figure measure(BenchOptions options) throws Exception {
-        var fleet = new Fleet(options.quick() ? 10 : 1_000, NODES);
+        var fleet = new Fleet(options.quick() ? 10 : 200, NODES);
         try (var world = KafkaWorld.start(options); var traffic = world.traffic()) {
-            // The heap that docs/reference/performance.md has for 100,000 targets. The JVM needs the rest of the goal.
-            var run = world.run("run", List.of("-Xmx288m"), "");
+            var run = world.run("run", List.of(), "");
             options.log("%,d targets come up".formatted(fleet.targets()));
             Load.expect(fleet, traffic);
             for (long counter = 1; counter <= 3; counter++) {

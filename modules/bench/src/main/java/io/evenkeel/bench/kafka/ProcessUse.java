@@ -6,15 +6,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** The CPU time of a running child. */
+/** The CPU time and the memory of a running process. */
 final class ProcessUse {
 
     private ProcessUse() {}
 
     /** User and system time since its start, with a resolution of 10 ms. */
     static Duration cpu(ChildProcess process) {
-        return ProcessHandle.of(process.pid()).flatMap(handle -> handle.info().totalCpuDuration()).orElseThrow(
-                () -> new IllegalStateException(process.name() + " has ended, see " + process.log()));
+        KafkaWorld.requireAlive(process);
+        return cpu(process.pid());
+    }
+
+    static Duration cpu(long pid) {
+        return ProcessHandle.of(pid).flatMap(handle -> handle.info().totalCpuDuration()).orElseThrow(
+                () -> new IllegalStateException("process " + pid + " has ended"));
     }
 
     /** Reads /proc, so it needs Linux. */

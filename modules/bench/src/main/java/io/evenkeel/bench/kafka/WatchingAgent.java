@@ -26,9 +26,7 @@ record WatchingAgent(ChildProcess process, HttpClient http, URI metrics) {
         int port = FreePorts.find();
         String trust = farm.tls().map(tls -> "caCertificate: " + tls.trusted()).orElse("");
         String nodes = farm.items().stream().collect(Collectors.joining(",\n      ", "[", "]"));
-        var config = Files.writeString(world.folder().resolve("agent.yaml"), """
-                kafka: {bootstrapServers: "%s", replicationFactor: 1}
-                schemaRegistry: {url: "%s", autoRegister: true}
+        var config = Files.writeString(world.folder().resolve("agent.yaml"), world.connections("agent", "{}") + """
                 vantages: [{name: a, zone: zone-1}]
                 agent: {health: {enabled: false}, metrics: {port: %d}}
                 clusters:
@@ -36,10 +34,8 @@ record WatchingAgent(ChildProcess process, HttpClient http, URI metrics) {
                     nodes: %s
                     probe: {interval: %dms, timeout: %dms}
                     %s
-                """.formatted(world.kafka().bootstrapServers(), world.wire().settings().get("schema.registry.url"),
-                port, nodes, interval.toMillis(), timeout.toMillis(), trust), UTF_8);
-        var process = world.evenkeel("agent", AgentBench.JVM,
-                List.of("agent", "--config", config.toString(), "--vantage", "a"));
+                """.formatted(port, nodes, interval.toMillis(), timeout.toMillis(), trust), UTF_8);
+        var process = world.agent("a", config.toString());
         return new WatchingAgent(process, http, URI.create("http://127.0.0.1:" + port + "/metrics"));
     }
 

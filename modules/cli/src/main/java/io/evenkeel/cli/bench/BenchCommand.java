@@ -7,6 +7,7 @@ import io.evenkeel.bench.heap.GrowthBench;
 import io.evenkeel.bench.kafka.AgentBench;
 import io.evenkeel.bench.kafka.AlertsBench;
 import io.evenkeel.bench.kafka.DetectionBench;
+import io.evenkeel.bench.kafka.IdleBench;
 import io.evenkeel.bench.kafka.LatencyBench;
 import io.evenkeel.bench.kafka.MemoryBench;
 import io.evenkeel.bench.kafka.TakeoverBench;
@@ -34,7 +35,8 @@ import picocli.CommandLine.Spec;
 public final class BenchCommand implements Callable<Integer> {
 
     private static final List<Bench> BENCHES = List.of(new MemoryBench(), new GrowthBench(), new LatencyBench(),
-            new TopologyBench(), new TakeoverBench(), new DetectionBench(), new AgentBench(), new AlertsBench());
+            new TopologyBench(), new TakeoverBench(), new DetectionBench(), new AgentBench(), new AlertsBench(),
+            new IdleBench());
 
     @Spec
     private CommandSpec spec;
