@@ -91,6 +91,14 @@ final class ClusterAlerts {
     /** A page is sent without the decision, or without a greater cause, if that takes too long. */
     void onTick() {
         state.clusters().values().stream().filter(this::isPending).forEach(cluster -> update(cluster.cluster()));
+        // While files differ, the file of this process may be the one that lacks a new service.
+        if (state.open().values().stream()
+                .noneMatch(open -> open.alert().label(Labels.NAME).equals(AlertName.POLICY_DIFFERS.label()))) {
+            forgetRemovedServices();
+        }
+    }
+
+    private void forgetRemovedServices() {
         var configured = step.policy().services().stream().map(Service::id).toList();
         state.services().values().stream().map(ServiceStatus::service).filter(service -> !configured.contains(service))
                 .toList().forEach(this::forget);

@@ -16,7 +16,7 @@ import java.util.List;
  * <pre>
  * service: ON_PRIMARY -> FAILING_OVER   all gates of FAIL_OVER passed; a request is published
  *          FAILING_OVER -> FAILED_OVER  the request succeeded
- *          FAILED_OVER -> ON_PRIMARY    a person moved traffic back to the healthy primary
+ *          FAILED_OVER -> ON_PRIMARY    a person moved traffic back to a primary that works
  *          FAILING_OVER -> ON_PRIMARY   the request was refused or failed; the gates decide again after retryAfter
  * cluster: isolated                     a rule threw for it, here or in HEALTH; until a person releases it
  * storm:   begun -> calm -> over        too many nodes fail; few enough do; coolDown later
@@ -41,7 +41,7 @@ public final class DecisionRules {
             Instant now) {
         var step = new DecisionStep(state, policy, now);
         step.attempt(() -> {
-            introduceServices(step);
+            new TrafficRules(step).introduceServices();
             apply(step, input);
             if (!(input instanceof DecisionInput.HealthProgressed)) {
                 new InFlightRequests(step).finish();
@@ -86,18 +86,6 @@ public final class DecisionRules {
             case DecisionInput.Ticked() -> {
                 new OperatorInputs(step).expire();
                 new Freezes(step).expire();
-            }
-        }
-    }
-
-    private static void introduceServices(DecisionStep step) {
-        for (var service : step.policy().services()) {
-            var known = step.state().services().get(service.id().value());
-            if (known == null || !service.uses(known.status().active())) {
-                long version = known == null ? 0 : known.status().version();
-                step.move(new FailoverTransition(service.id(), service.primary(), FailoverTransition.State.ON_PRIMARY,
-                        step.now(), step.nextVersion(version), version, "",
-                        known == null ? "first seen" : "the configuration names other clusters"), Instant.EPOCH);
             }
         }
     }

@@ -81,12 +81,14 @@ final class Faults {
 
     private void openFailovers(ClusterTransition transition) {
         var using = step.policy().services().stream().filter(service -> service.uses(transition.cluster())).toList();
+        boolean mayHaveServed = transition.from() == ClusterState.QUORUM_LOST || transition.from() == ClusterState.UNKNOWN;
         for (var service : using) {
             var open = open(Action.FAIL_OVER, service.id().value()).stream()
                     .filter(fault -> fault.cluster().equals(transition.cluster())).toList();
-            if (transition.from() == ClusterState.QUORUM_LOST && !step.policy().failover().onQuorumLost()) {
-                // Searches worked until now, and an operator may be restarting the cluster.
+            if (mayHaveServed && !step.policy().failover().onQuorumLost()) {
+                // An operator may be restarting the cluster.
                 open.stream().filter(fault -> fault.judgement().verdict() != Verdict.ACT)
+                        .filter(fault -> fault.firstFailureAt().isBefore(transition.firstFailureAt()))
                         .forEach(fault -> step.state().put(fault.worsened(transition.firstFailureAt())));
             }
             if (open.isEmpty()) {

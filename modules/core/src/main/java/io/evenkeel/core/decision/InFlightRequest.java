@@ -14,7 +14,7 @@ import java.util.SortedSet;
  * @param dataNodes data nodes that must be UP before another node is replaced; 0 for a failover
  * @param excused names of data nodes that are not counted as UP: they were missing already, and a person has resumed
  * @param effective whether an outcome reported success
- * @param overdueAt from then on a person must release it
+ * @param overdueAt from then on a person must release a replacement, and a failover is requested again
  * @param progress the newest one that was published; empty when there is none
  */
 public record InFlightRequest(ActionRequest request, String faultKey, ClusterId cluster, int dataNodes,

@@ -30,11 +30,11 @@ public record NodeSituation(NodeTarget target, NodeState state, Instant since, l
 
     /** A node that was overloaded for an hour and dies now has failed since now. */
     private static Instant failingSince(@Nullable NodeSituation before, NodeTransition transition) {
+        if (before != null && before.growsWorseBy(transition)) {
+            return transition.at();
+        }
         if (before == null || !before.bad() || !isBad(transition.to())) {
             return transition.firstFailureAt();
-        }
-        if (before.growsWorseBy(transition)) {
-            return transition.at();
         }
         return before.firstFailureAt.isAfter(transition.firstFailureAt())
                 ? before.firstFailureAt
@@ -43,11 +43,12 @@ public record NodeSituation(NodeTarget target, NodeState state, Instant since, l
 
     /**
      * Whether the waiting time before a replacement starts again: if the new failure allows a stronger action than the old one,
-     * or if an UNREACHABLE node goes DOWN. An operator may be rebooting that node.
+     * or if an UNREACHABLE or UNKNOWN node goes DOWN. An operator may be rebooting that node.
      */
     boolean growsWorseBy(NodeTransition transition) {
-        return bad() && isBad(transition.to()) && (transition.cause().mayFollow().compareTo(cause.mayFollow()) > 0
-                || (state == NodeState.UNREACHABLE && transition.to() == NodeState.DOWN));
+        boolean mayHaveRun = state == NodeState.UNREACHABLE || state == NodeState.UNKNOWN;
+        return (mayHaveRun && transition.to() == NodeState.DOWN)
+                || (bad() && isBad(transition.to()) && transition.cause().mayFollow().compareTo(cause.mayFollow()) > 0);
     }
 
     private static boolean isBad(NodeState state) {

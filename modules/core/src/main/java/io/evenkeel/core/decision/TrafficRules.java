@@ -25,6 +25,33 @@ final class TrafficRules {
         this.step = step;
     }
 
+    /** A service starts on its primary when it is new, and when the configuration gives it other clusters. */
+    void introduceServices() {
+        for (var service : step.policy().services()) {
+            var known = step.state().services().get(service.id().value());
+            if (known == null) {
+                start(service, 0, "first seen");
+            } else if (!fits(known.status(), service)) {
+                String reason = "the configuration names other clusters";
+                if (known.progress() != Progress.NONE) {
+                    report(known, Progress.REACHED, reason);
+                }
+                start(service, known.status().version(), reason);
+            }
+        }
+    }
+
+    private static boolean fits(ServiceStatus status, Service service) {
+        return status.state() == State.ON_PRIMARY
+                ? status.active().equals(service.primary())
+                : service.uses(status.active());
+    }
+
+    private void start(Service service, long previousVersion, String reason) {
+        step.move(new FailoverTransition(service.id(), service.primary(), State.ON_PRIMARY, step.now(),
+                step.nextVersion(previousVersion), previousVersion, "", reason), Instant.EPOCH);
+    }
+
     void onCheck(TrafficCheck check) {
         step.state().put(new KnownTraffic(check, step.now()));
         var situation = step.state().services().get(check.service().value());

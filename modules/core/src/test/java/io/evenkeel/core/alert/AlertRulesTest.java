@@ -122,8 +122,7 @@ class AlertRulesTest {
         assertThat(alerts).extracting(Alert::status).containsExactly(Status.FIRING, Status.RESOLVED);
     }
 
-    @Test
-    void theAlertsOfAServiceEndWhenItIsRemovedFromTheConfiguration() {
+    private void alertAboutAServiceThatIsNotInTheFile() {
         var service = new ServiceId("removed");
         apply(new AlertInput.Shared(new DecisionInput.TrafficChecked(new TrafficCheck(service, Duration.ofSeconds(1),
                 "primary", "primary", true, List.of("the health check is gone"), List.of()))));
@@ -131,6 +130,19 @@ class AlertRulesTest {
         apply(new AlertInput.ServiceMoved(new ServiceStatus(service, DecisionWorld.PRIMARY,
                 FailoverTransition.State.ON_PRIMARY, T0, 1)));
         apply(new AlertInput.Shared(new DecisionInput.Ticked()));
+    }
+
+    @Test
+    void aProcessWhoseFileMayBeOutdatedResolvesNoAlertOfAService() {
+        apply(new AlertInput.Decided(new Decision("policy/host@1", "*/policy/host", Decision.Action.FREEZE,
+                Decision.Verdict.REFUSE, "services differ", List.of(), "", T0, T0, 0, "r1")));
+        alertAboutAServiceThatIsNotInTheFile();
+        assertThat(alerts).extracting(Alert::status).containsOnly(Status.FIRING);
+    }
+
+    @Test
+    void theAlertsOfAServiceEndWhenItIsRemovedFromTheConfiguration() {
+        alertAboutAServiceThatIsNotInTheFile();
         assertThat(alerts.getLast().status()).isEqualTo(Status.RESOLVED);
     }
 

@@ -244,6 +244,55 @@ class DecisionRulesTest {
     }
 
     @Test
+    void aRestartedClusterHasTimeToComeBackAlsoIfItWasUnknownInBetween() {
+        var patient = new DecisionWorld(DecisionWorld.POLICY.withArmed(true)
+                .with(new FailoverPolicy(Duration.ofSeconds(90), false, false)));
+        patient.cluster(PRIMARY, ClusterState.QUORUM_LOST).later(3_600).cluster(PRIMARY, ClusterState.UNKNOWN)
+                .cluster(PRIMARY, ClusterState.FAILED).later(89);
+        assertThat(patient.requests).isEmpty();
+        patient.later(1);
+        assertThat(patient.requests).hasSize(1);
+    }
+
+    @Test
+    void aRebootedNodeHasTimeToComeBackAlsoIfItWasUnknownInBetween() {
+        var firstFailure = world.now;
+        world.node("d1", NodeState.DOWN).node("d1", NodeState.UNREACHABLE).later(7_200).node("d1", NodeState.UNKNOWN)
+                .downSince("d1", firstFailure).later(59);
+        assertThat(world.requests).isEmpty();
+        world.later(1);
+        assertThat(world.requests).hasSize(1);
+    }
+
+    @Test
+    void aServiceWhosePrimaryBecomesItsStandbyFailsOverToIt() {
+        var swapped = world.withService(STANDBY, PRIMARY).cluster(STANDBY, ClusterState.FAILED).later(600);
+        assertThat(swapped.requests).singleElement().satisfies(request -> assertThat(request.command())
+                .isInstanceOfSatisfying(Command.FailOver.class, over -> assertThat(over.to()).isEqualTo(PRIMARY)));
+    }
+
+    @Test
+    void aRetiredClusterLeavesNoFailoverOpenAndNoReplacementInFlight() {
+        world.node("d1", NodeState.DOWN).later(60).outcome(world.requests.getFirst(), Status.SUCCEEDED);
+        world.cluster(PRIMARY, ClusterState.QUORUM_LOST).node("d1", NodeState.RETIRED);
+        assertThat(world.state.faults().values()).isNotEmpty();
+        assertThat(world.state.inFlight().values()).isNotEmpty();
+        world.cluster(PRIMARY, ClusterState.RETIRED);
+        assertThat(world.state.faults().values()).isEmpty();
+        assertThat(world.state.inFlight().values()).isEmpty();
+    }
+
+    @Test
+    void aFailoverIsNotRequestedAgainWhileAProcessMayStillCarryItOut() {
+        var usual = world.policy;
+        var hasty = new DecisionWorld(new DecisionPolicy("r1", true, usual.actAfter(), usual.standbyProof(),
+                usual.coolDown(), usual.actWithin(), Duration.ofSeconds(1), usual.retryAfter(), usual.maxAttempts(),
+                usual.failover(), usual.services()).with(usual.safety()));
+        hasty.cluster(PRIMARY, ClusterState.FAILED).later(60);
+        assertThat(hasty.requests).hasSize(1);
+    }
+
+    @Test
     void aFailoverThatNoProcessCarriesOutIsRequestedAgain() {
         world.cluster(PRIMARY, ClusterState.FAILED).later(3_600);
         assertThat(world.requests).hasSizeGreaterThan(1);
@@ -254,10 +303,7 @@ class DecisionRulesTest {
     @Test
     void aServiceWhosePrimaryIsRenamedFailsOverFromTheNewOne() {
         var other = new ClusterId("other");
-        var service = new DecisionPolicy.Service(DecisionWorld.SERVICE, other, STANDBY);
-        var renamed = new DecisionWorld(DecisionPolicy.defaults("r2", List.of(service)).withArmed(true));
-        renamed.state = world.state;
-        renamed.cluster(other, ClusterState.FAILED).later(600);
+        var renamed = world.withService(other, STANDBY).cluster(other, ClusterState.FAILED).later(600);
         assertThat(renamed.requests).singleElement().satisfies(request -> assertThat(request.command())
                 .isInstanceOfSatisfying(Command.FailOver.class, over -> assertThat(over.from()).isEqualTo(other)));
     }

@@ -69,6 +69,16 @@ public final class DecisionWorld {
         now = now.plusSeconds(120);
     }
 
+    /** Continues this world with the default policy, in which the service has these clusters. */
+    DecisionWorld withService(ClusterId primary, ClusterId standby) {
+        var service = new DecisionPolicy.Service(SERVICE, primary, standby);
+        var next = new DecisionWorld(DecisionPolicy.defaults("r2", List.of(service)).withArmed(true));
+        next.state = state;
+        next.now = now;
+        next.version = version;
+        return next;
+    }
+
     DecisionWorld apply(DecisionInput input) {
         for (var output : DecisionRules.apply(state, policy, input, now)) {
             switch (output) {

@@ -5,6 +5,7 @@ import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionOutcome.Status;
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.Decision.Verdict;
 import io.evenkeel.core.decision.FailoverTransition.State;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -104,5 +105,13 @@ class TrafficRulesTest {
         assertThat(state()).isEqualTo(State.FAILED_OVER);
         assertThat(world.moves.getLast().active()).isEqualTo(STANDBY);
         assertThat(world.requests).isEmpty();
+    }
+
+    @Test
+    void anOverdueFailoverEndsWhenTheServiceGetsAnotherStandby() {
+        failedOver();
+        assertThat(world.later(600).last().verdict()).isEqualTo(Verdict.OVERDUE);
+        var changed = world.withService(PRIMARY, new ClusterId("other")).later(1);
+        assertThat(changed.decisions).extracting(Decision::verdict).contains(Verdict.DONE);
     }
 }
