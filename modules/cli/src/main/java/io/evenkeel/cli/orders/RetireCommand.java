@@ -2,6 +2,7 @@ package io.evenkeel.cli.orders;
 
 import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.config.EvenkeelConfig;
+import io.evenkeel.core.cluster.ClusterUuids;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -57,6 +58,11 @@ public final class RetireCommand implements Callable<Integer> {
             throw options.refused(subject + " is still in the configuration. First remove it from the files of all"
                     + " processes, or agents add it again");
         }
+        var policies = kafka.policies();
+        if (policies.find(policies.newest()).map(policy -> policy.clusters().containsKey(subject)).orElse(true)) {
+            throw options.refused(subject + " is still in the policy in force. Check that your configuration file is"
+                    + " up to date, then type: evenkeel publish-policy");
+        }
         var expected = kafka.reader().current(kafka.topics().targets(), ClusterExpected.class).stream()
                 .filter(known -> known.cluster().value().equals(subject)).findFirst()
                 .orElseThrow(() -> options.refused("there is no cluster '" + subject + "'"));
@@ -65,7 +71,7 @@ public final class RetireCommand implements Callable<Integer> {
         kafka.reader().current(kafka.topics().targets(), NodeTarget.class).stream()
                 .filter(target -> target.node().cluster().equals(expected.cluster()))
                 .forEach(target -> changes.add(target.withPhase(Phase.RETIRED)));
-        changes.add(new ClusterExpected(expected.cluster(), List.of(), expected.uuids()));
+        changes.add(new ClusterExpected(expected.cluster(), List.of(), ClusterUuids.NONE));
         kafka.publish(kafka.topics().targets(), changes);
         return subject;
     }

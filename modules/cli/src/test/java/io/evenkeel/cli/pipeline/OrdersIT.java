@@ -167,10 +167,12 @@ final class OrdersIT {
         var reports = bench.reports("gone");
         reports.expect();
         try (var publisher = new EventPublisher(bench.kafka(), "retire", bench.serdes().serializer())) {
-            publisher.send(TOPICS.targets(), new ClusterExpected(gone, List.of(NodeReports.VANTAGE)))
+            publisher.send(TOPICS.targets(), new ClusterExpected(gone, List.of(NodeReports.VANTAGE), new ClusterUuids("uuid", "")))
                     .toCompletableFuture().get(30, TimeUnit.SECONDS);
         }
         assertThat(retire(2, "shop")).contains("shop is still in the configuration");
+        var outdated = Files.writeString(folder.resolve("outdated.yaml"), Files.readString(file).replace("shop", "old"));
+        assertThat(call(2, "retire", "shop", "--config", outdated.toString())).contains("still in the policy in force");
         assertThat(retire(2, "typo")).contains("there is no cluster 'typo'");
         assertThat(retire(0, "gone")).contains("gone is retired");
         awaitState(reports.node(), NodeState.RETIRED);
@@ -179,6 +181,8 @@ final class OrdersIT {
                     reader.current(TOPICS.clusterStates(), ClusterStatus.class))
                     .filteredOn(status -> status.cluster().equals(gone)).singleElement()
                     .satisfies(status -> assertThat(status.state()).isEqualTo(ClusterState.RETIRED)));
+            assertThat(reader.current(TOPICS.targets(), ClusterExpected.class)).as("another id may use its nodes now")
+                    .contains(new ClusterExpected(gone, List.of(), ClusterUuids.NONE));
         }
     }
 
