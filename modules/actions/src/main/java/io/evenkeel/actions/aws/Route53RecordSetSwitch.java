@@ -72,8 +72,9 @@ final class Route53RecordSetSwitch implements TrafficSwitch {
             return new Switching.Switched(undo(before));
         } catch (InvalidChangeBatchException e) {
             // The SDK sends the batch again if the first answer got lost. Then the record has changed already.
-            return position(to) instanceof Position.OnTarget
-                    ? new CallFailure.Unavailable("the first answer got lost", e)
+            var now = position(to);
+            return now instanceof Position.OnTarget || now instanceof CallFailure
+                    ? new CallFailure.Unavailable("Route 53 may have applied the change already", e)
                     : CallFailures.of(e);
         } catch (SdkException e) {
             return CallFailures.of(e);

@@ -201,6 +201,21 @@ class AwsAdaptersTest {
         assertThat(adapters.trafficSwitch(RECORD).switchTo(STANDBY)).isInstanceOf(CallFailure.TryLater.class);
     }
 
+    @Test
+    void anInvalidBatchCountsAsRefusedOnlyIfTheRecordIsUnchanged() {
+        invalidBatch().answers(200, records("CNAME", "s.example.org"));
+        assertThat(adapters.trafficSwitch(RECORD).switchTo(STANDBY)).isInstanceOf(CallFailure.Unavailable.class);
+        invalidBatch().fails(403, "ExpiredToken", "expired");
+        assertThat(adapters.trafficSwitch(RECORD).switchTo(STANDBY)).isInstanceOf(CallFailure.Unavailable.class);
+        invalidBatch().answers(200, records("CNAME", "p.example.org"));
+        assertThat(adapters.trafficSwitch(RECORD).switchTo(STANDBY)).isInstanceOf(CallFailure.class)
+                .isNotInstanceOf(CallFailure.Unavailable.class);
+    }
+
+    private FakeAws invalidBatch() {
+        return aws.answers(200, records("CNAME", "p.example.org")).fails(400, "InvalidChangeBatch", "values differ");
+    }
+
     private static String instances(String members) {
         return "<DescribeAutoScalingInstancesResponse><DescribeAutoScalingInstancesResult><AutoScalingInstances>"
                 + members

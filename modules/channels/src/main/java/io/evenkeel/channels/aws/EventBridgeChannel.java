@@ -2,6 +2,7 @@ package io.evenkeel.channels.aws;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.services.eventbridge.model.ResourceNotFoundException;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.channels.content.NotificationJson;
@@ -59,14 +60,15 @@ final class EventBridgeChannel implements Channel {
         if (!checked) {
             try {
                 eventBridge.describeEventBus(request -> request.name(bus));
+                checked = true;
             } catch (ResourceNotFoundException missing) {
                 throw missing;
             } catch (SdkException e) {
                 LOG.atWarn().addKeyValue("bus", bus)
                         .addKeyValue("error", AwsFailures.detail(String.valueOf(e.getMessage())))
                         .log("failed to check that the event bus exists");
+                checked = e instanceof AwsServiceException answer && AwsFailures.code(answer).startsWith("AccessDenied");
             }
-            checked = true;
         }
     }
 

@@ -36,15 +36,15 @@ final class SmtpFailures {
     private static Receipt ofCommand(SMTPSendFailedException failure, Redactor redactor) {
         int code = failure.getReturnCode();
         boolean permanent = code / 100 == 5 && !isLogin(code) && !failure.getCommand().startsWith("MAIL")
-                && !isUnexplained(failure);
+                && !isUnverified(failure);
         return permanent || code == TOO_LARGE
                 ? refused("mail not accepted", failure, redactor)
                 : later("mail not accepted", failure, redactor);
     }
 
-    /** Without an enhanced status code (RFC 3463). Amazon SES sends such a reply if the sender is not verified. */
-    private static boolean isUnexplained(SMTPSendFailedException failure) {
-        return failure.getReturnCode() == 554 && !text(failure).matches("(?s)554[ -]5\\.\\d.*");
+    /** Amazon SES reports an address that is not verified only after it has received the content. */
+    private static boolean isUnverified(SMTPSendFailedException failure) {
+        return text(failure).contains("not verified");
     }
 
     /** RFC 4954, section 6. 530 can also ask for STARTTLS (RFC 3207). */

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -256,5 +258,30 @@ class AwsChannelsTest {
         try (var channel = bus(Receiver.dead())) {
             assertThat(channel.send(FIRING)).isInstanceOf(RetryLater.class);
         }
+    }
+
+    @Test
+    void aMissingBusIsFoundAlsoIfTheFirstCheckFails() {
+        var describe = new AtomicReference<>(AwsServer.jsonError(500, "InternalException", "oops"));
+        try (var server = describing(describe::get); var channel = bus(server.url(""))) {
+            assertThat(channel.send(FIRING)).isInstanceOf(Accepted.class);
+            describe.set(AwsServer.jsonError(400, "ResourceNotFoundException", "no bus"));
+            assertThat(channel.send(FIRING)).isInstanceOfSatisfying(RetryLater.class,
+                    later -> assertThat(later.detail()).contains("there is no EventBridge bus"));
+        }
+    }
+
+    @Test
+    void aRoleThatMayNotDescribeTheBusCanStillWriteToIt() {
+        try (var server = describing(() -> AwsServer.jsonError(400, "AccessDeniedException", "no"));
+                var channel = bus(server.url(""))) {
+            assertThat(channel.send(FIRING)).isInstanceOf(Accepted.class);
+        }
+    }
+
+    private static Receiver describing(Supplier<Answer> answer) {
+        return new Receiver(request -> request.header("x-amz-target").endsWith("PutEvents")
+                ? AwsServer.eventBridge(request)
+                : answer.get());
     }
 }

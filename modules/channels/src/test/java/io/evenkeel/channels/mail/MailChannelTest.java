@@ -150,7 +150,7 @@ class MailChannelTest {
 
     @ParameterizedTest
     @CsvSource({"END, 554 5.6.0 content rejected", "END, 552 5.3.4 too large", "DATA, 554 5.5.1 no",
-            "MAIL, 552 5.3.4 too large"})
+            "MAIL, 552 5.3.4 too large", "END, 554 Message rejected as spam"})
     void aBadMailIsRejected(String command, String answer) {
         assertThat(answered(command, answer)).isInstanceOfSatisfying(Rejected.class,
                 refused -> assertThat(refused.detail()).contains(answer.substring(4)));

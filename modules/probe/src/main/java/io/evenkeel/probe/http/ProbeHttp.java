@@ -221,7 +221,10 @@ public final class ProbeHttp implements AutoCloseable {
                 try {
                     return Connector.connect(new InetSocketAddress(address, target.port()), target.secure(), until);
                 } catch (IOException e) {
-                    failure = e;
+                    // Keep a timeout: a later address may be one that this agent can never reach, such as IPv6.
+                    if (Failures.classify(failure, false) != FailureReason.CONNECT_TIMEOUT) {
+                        failure = e;
+                    }
                 }
             }
             throw resolved.problem() == null ? failure : resolved.problem();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.core.health.FailureReason;
+import io.evenkeel.probe.testing.FullBacklog;
 import io.evenkeel.probe.testing.RawServer;
 import java.net.InetAddress;
 import java.net.URI;
@@ -44,5 +45,16 @@ class HostResolverTest {
         dnsIsGone.set(true);
         assertThatThrownBy(() -> names.of("es.example.com", System.nanoTime() + PATIENT.toNanos()))
                 .isInstanceOf(UnknownHostException.class);
+    }
+
+    @Test
+    void aTimeoutOfOneAddressIsNotHiddenByTheErrorOfTheNext() throws Exception {
+        var twoAddresses = new HostResolver(
+                _ -> new InetAddress[]{InetAddress.getLoopbackAddress(), InetAddress.ofLiteral("127.0.0.2")});
+        try (var silent = new FullBacklog(); var http = new ProbeHttp(Credentials.NONE, 0, twoAddresses)) {
+            var url = URI.create(silent.url().replace("127.0.0.1", "es.example.com"));
+            assertThat(http.get(url, Duration.ofSeconds(2))).isInstanceOfSatisfying(ProbeResponse.Failed.class,
+                    failed -> assertThat(failed.reason()).isEqualTo(FailureReason.CONNECT_TIMEOUT));
+        }
     }
 }
