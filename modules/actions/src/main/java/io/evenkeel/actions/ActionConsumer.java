@@ -2,7 +2,7 @@ package io.evenkeel.actions;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionTimes;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.decision.StopSignals;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.Topics;
@@ -54,11 +54,11 @@ public final class ActionConsumer implements AutoCloseable {
         var clients = new KafkaClients(kafka, "evenkeel-actions");
         var outcomes = new OutcomeLedger();
         var state = TopicReader.fromBeginning(kafka, "evenkeel-actions-state", serdes.deserializer())
-                .follow(topics.intents(), Intent.class, new IntentListener(signals))
+                .follow(topics.standingOrders(), StandingOrder.class, new OrderListener(signals))
                 .follow(topics.actionOutcomes(), ActionOutcome.class, outcomes);
-        var orders = new TopicPartition(topics.intents().name(), 0);
+        var orders = new TopicPartition(topics.standingOrders().name(), 0);
         var runner = new ActionRunner(handlers, times, signals,
-                new LastCheck(BrakeFile.in(home), () -> state.caughtUp(orders), signals));
+                new StopCheck(BrakeFile.in(home), () -> state.caughtUp(orders), signals));
         this.parts = new Parts(owner, topics, times, clients, serdes.serializer(), serdes.deserializer(),
                 new DeadLetters(topics.deadLetters()), signals, runner, state, outcomes);
         this.ticks = TopicReader.fromEnd(kafka, "evenkeel-actions-ticks", serdes.deserializer())
@@ -66,13 +66,13 @@ public final class ActionConsumer implements AutoCloseable {
         this.claims = new RestartingWorker("claims", () -> new ClaimLoop(parts), times.stopWithin());
     }
 
-    /** Each tick also checks that all intents up to now are read. */
+    /** Each tick also checks that all orders up to now are read. */
     private void readTick(TopicReader.Entry<Object> entry) {
         if (entry.value() instanceof Tick) {
             parts.signals().tick(entry.appendedAt());
             long asked = System.nanoTime();
-            var _ = parts.state().caughtUp(new TopicPartition(parts.topics().intents().name(), 0))
-                    .thenRun(() -> parts.signals().intentsComplete(asked));
+            var _ = parts.state().caughtUp(new TopicPartition(parts.topics().standingOrders().name(), 0))
+                    .thenRun(() -> parts.signals().ordersComplete(asked));
         }
     }
 

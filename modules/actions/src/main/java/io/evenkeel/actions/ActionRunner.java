@@ -29,7 +29,7 @@ final class ActionRunner implements AutoCloseable {
     private final ActionHandlers handlers;
     private final ActionTimes times;
     private final StopSignals signals;
-    private final LastCheck lastCheck;
+    private final StopCheck stopCheck;
     private final ExecutorService threads = Executors
             .newThreadPerTaskExecutor(Thread.ofVirtual().name("evenkeel-action-", 0).factory());
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
@@ -37,11 +37,11 @@ final class ActionRunner implements AutoCloseable {
 
     private record Finished(String serialKey, Optional<ActionOutcome> end) {}
 
-    ActionRunner(ActionHandlers handlers, ActionTimes times, StopSignals signals, LastCheck lastCheck) {
+    ActionRunner(ActionHandlers handlers, ActionTimes times, StopSignals signals, StopCheck stopCheck) {
         this.handlers = handlers;
         this.times = times;
         this.signals = signals;
-        this.lastCheck = lastCheck;
+        this.stopCheck = stopCheck;
     }
 
     boolean isIdle() {
@@ -124,7 +124,7 @@ final class ActionRunner implements AutoCloseable {
             throws InterruptedException {
         var request = claim.request();
         try {
-            return handlers.handle(request, () -> lastCheck.refusal(request, newestEpoch.getAsLong()), times,
+            return handlers.handle(request, () -> stopCheck.refusal(request, newestEpoch.getAsLong()), times,
                     sinceClaim);
         } catch (RuntimeException e) {
             LOG.atError().setCause(e).addKeyValue("request", request.id()).log("action handler failed");

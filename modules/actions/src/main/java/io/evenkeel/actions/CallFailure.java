@@ -1,6 +1,6 @@
 package io.evenkeel.actions;
 
-import io.evenkeel.core.action.Finding;
+import io.evenkeel.core.action.AwsResult;
 
 /** Why a call to AWS brought no result; shared by all ports. */
 public sealed interface CallFailure
@@ -22,11 +22,11 @@ public sealed interface CallFailure
     /** No answer, or a server error: a changing call <em>may have taken effect</em>. Only a read can tell. */
     record Unavailable(String detail, Throwable cause) implements CallFailure {}
 
-    default Finding finding() {
+    default AwsResult finding() {
         return switch (this) {
-            case TryLater(var detail) -> new Finding.TryLater(detail);
-            case Denied(var detail) -> new Finding.Denied(detail);
-            case Unavailable(var detail, _) -> new Finding.NoAnswer(detail);
+            case TryLater(var detail) -> new AwsResult.TryLater(detail);
+            case Denied(var detail) -> new AwsResult.Denied(detail);
+            case Unavailable(var detail, _) -> new AwsResult.NoAnswer(detail);
         };
     }
 }

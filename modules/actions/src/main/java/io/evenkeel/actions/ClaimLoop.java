@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  * <li>until all outcomes of the partition are read,
  * <li>while another request of the serial key is in flight or has no end,
- * <li>while there is no fresh tick, or the intents are not up to date.
+ * <li>while there is no fresh tick, or the orders are not up to date.
  * </ul>
  *
  * <p>A failed claim ends the membership, and the next one starts from the committed state.

@@ -1,11 +1,11 @@
 package io.evenkeel.actions;
 
 import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.AwsResult;
+import io.evenkeel.core.action.AwsResult.Blocked;
+import io.evenkeel.core.action.AwsResult.Done;
+import io.evenkeel.core.action.AwsResult.NotDone;
 import io.evenkeel.core.action.Command.FailOver;
-import io.evenkeel.core.action.Finding;
-import io.evenkeel.core.action.Finding.Blocked;
-import io.evenkeel.core.action.Finding.Done;
-import io.evenkeel.core.action.Finding.NotDone;
 
 /** Sends a service's traffic to the other cluster. */
 final class FailOverEffect implements Effect {
@@ -19,7 +19,7 @@ final class FailOverEffect implements Effect {
     }
 
     @Override
-    public Finding read() {
+    public AwsResult read() {
         return switch (traffic.position(command.to())) {
             case TrafficSwitch.Position.OnTarget(var detail) -> new Done(detail);
             case TrafficSwitch.Position.Elsewhere(var detail) -> new NotDone(detail);
@@ -29,7 +29,7 @@ final class FailOverEffect implements Effect {
     }
 
     @Override
-    public Finding call() {
+    public AwsResult call() {
         return switch (traffic.switchTo(command.to())) {
             case TrafficSwitch.Switching.Switched(var undo) ->
                 new Done(ActionOutcome.reversible("Route 53 leads to " + command.to() + " now", undo));

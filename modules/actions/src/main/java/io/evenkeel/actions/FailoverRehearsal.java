@@ -4,11 +4,11 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.DecisionPolicy.Service;
 import io.evenkeel.core.facts.PreflightProbe;
 import io.evenkeel.core.facts.TrafficCheck;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.io.IOException;
 
 /**
  * Reads everything that a failover of a service needs, and changes nothing.
@@ -39,7 +39,7 @@ public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLook
     }
 
     /** The cluster that the name leads to; empty when it is none of the two, or both. */
-    private String followed(Route route, List<String> problems) {
+    private String followed(DnsRouting route, List<String> problems) {
         var answer = addresses(route.name(), problems);
         if (answer.isEmpty()) {
             return "";

@@ -1,10 +1,10 @@
 package io.evenkeel.actions;
 
+import io.evenkeel.core.action.AwsResult;
+import io.evenkeel.core.action.AwsResult.Blocked;
+import io.evenkeel.core.action.AwsResult.Done;
+import io.evenkeel.core.action.AwsResult.NotDone;
 import io.evenkeel.core.action.Command.ReplaceInstance;
-import io.evenkeel.core.action.Finding;
-import io.evenkeel.core.action.Finding.Blocked;
-import io.evenkeel.core.action.Finding.Done;
-import io.evenkeel.core.action.Finding.NotDone;
 
 /** Marks an instance unhealthy, so that its Auto Scaling group replaces it. */
 final class ReplaceInstanceEffect implements Effect {
@@ -18,7 +18,7 @@ final class ReplaceInstanceEffect implements Effect {
     }
 
     @Override
-    public Finding read() {
+    public AwsResult read() {
         return switch (instances.read(command.instanceId())) {
             case InstanceHealth.PreState.Healthy(var group) -> group.equals(command.autoScalingGroup())
                     ? new NotDone("InService and healthy in " + group)
@@ -44,7 +44,7 @@ final class ReplaceInstanceEffect implements Effect {
     }
 
     @Override
-    public Finding call() {
+    public AwsResult call() {
         return switch (instances.markUnhealthy(command.instanceId())) {
             case InstanceHealth.Marking.Marked() -> new Done("marked " + command.instanceId() + " Unhealthy");
             case InstanceHealth.Marking.Deferred(var detail) -> new Blocked("grace-period: " + detail);

@@ -19,7 +19,7 @@ public interface TrafficSwitch {
      *
      * @param turn called before each call to AWS; may wait
      */
-    Route route(Runnable turn);
+    DnsRouting route(Runnable turn);
 
     /** Where traffic goes. */
     sealed interface Position permits Position.OnTarget, Position.Elsewhere, Position.Unclear, CallFailure {

@@ -1,8 +1,8 @@
 package io.evenkeel.actions;
 
-import static io.evenkeel.actions.Requests.SCALING_GROUP;
 import static io.evenkeel.actions.Requests.INSTANCE_ID;
 import static io.evenkeel.actions.Requests.PRIMARY;
+import static io.evenkeel.actions.Requests.SCALING_GROUP;
 import static io.evenkeel.actions.Requests.SERVICE;
 import static io.evenkeel.actions.Requests.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -119,7 +119,7 @@ class CommandsTest {
     @ValueSource(strings = {"maintenance primary/d1 --reason r", "silence primary/d1 --reason r --for 8h",
             "alerts --output json", "orders --output json", "arm * --reason r",
             "arm primary replace --reason r --by ann",
-            "disarm primary fail-over", "brake --reason r", "release --brake --by ann --reason r",
+            "disarm primary failover", "brake --reason r", "release --brake --by ann --reason r",
             "release cluster=quiet --silence", "lab --scenario hold --output json --dns-strategy record-set",
             "lab status --output json",
             "simulate --seed 1 --seeds 5"})

@@ -1,7 +1,7 @@
 package io.evenkeel.events;
 
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
+import io.evenkeel.core.decision.StandingOrder;
 import java.time.Instant;
 
 /** Every reader of records passes decoded events through here, so that orders last from when Kafka had them. */
@@ -12,8 +12,8 @@ public final class AppendTime {
     /** @param appendedAt when the record was first appended, not its copy */
     public static Object applied(Object event, Instant appendedAt) {
         return switch (event) {
-            case Intent intent -> intent.appendedAt(appendedAt);
-            case Order order -> order.appendedAt(appendedAt);
+            case StandingOrder order -> order.appendedAt(appendedAt);
+            case OneTimeOrder order -> order.appendedAt(appendedAt);
             default -> event;
         };
     }

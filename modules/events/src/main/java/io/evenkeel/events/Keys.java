@@ -3,12 +3,13 @@ package io.evenkeel.events;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.decision.Decision;
 import io.evenkeel.core.decision.FailoverTransition;
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
 import io.evenkeel.core.decision.ServiceStatus;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.ClusterStatus;
@@ -20,7 +21,6 @@ import io.evenkeel.core.health.NodeTransition;
 import io.evenkeel.core.health.ProbeResult;
 import io.evenkeel.core.health.VantageStatus;
 import io.evenkeel.core.health.VantageTransition;
-import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.notification.Notification;
 
 /** Record keys, as text. */
@@ -54,8 +54,8 @@ public final class Keys {
             case Alert alert -> alert.key();
             case Notification notification -> notification.incident();
             case Delivery delivery -> delivery.incident();
-            case Intent intent -> intent.key();
-            case Order order -> order.id();
+            case StandingOrder order -> order.key();
+            case OneTimeOrder order -> order.id();
             case TrafficCheck check -> check.service().value();
             case ClusterFacts facts -> facts.cluster().value();
             case PolicyRecord policy -> policy.revision() + "/" + policy.part();

@@ -124,13 +124,13 @@ public record Topics(String prefix) {
         return kept("alert-deliveries", 1, 30);
     }
 
-    public TopicSpec intents() {
-        return compacted("intents", 1, 0);
+    public TopicSpec standingOrders() {
+        return compacted("standing-orders", 1, 0);
     }
 
     /** Orders of operators that are about one incident and take effect once. */
-    public TopicSpec orders() {
-        return kept("orders", 1, 30);
+    public TopicSpec oneTimeOrders() {
+        return kept("one-time-orders", 1, 30);
     }
 
     /** Records that could not be processed, as they were received. Headers say where they came from. */
@@ -144,8 +144,8 @@ public record Topics(String prefix) {
                 clusterStates(), vantageTransitions(), vantageStates(), healthProgress(), failoverTransitions(),
                 serviceStates(),
                 decisionInputs(), decisions(),
-                actionRequests(), actionOutcomes(), alerts(), notifications(), alertDeliveries(), intents(),
-                orders(),
+                actionRequests(), actionOutcomes(), alerts(), notifications(), alertDeliveries(), standingOrders(),
+                oneTimeOrders(),
                 deadLetters());
     }
 

@@ -5,8 +5,6 @@ import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
-import io.evenkeel.core.notification.Link;
-import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ClusterUuids;
 import io.evenkeel.core.cluster.Member;
@@ -29,7 +27,6 @@ import io.evenkeel.core.health.ClusterState;
 import io.evenkeel.core.health.ClusterStatus;
 import io.evenkeel.core.health.ClusterTransition;
 import io.evenkeel.core.health.ClusterView;
-import io.evenkeel.core.health.Proof;
 import io.evenkeel.core.health.Consequence;
 import io.evenkeel.core.health.Evidence;
 import io.evenkeel.core.health.FailureReason;
@@ -45,11 +42,14 @@ import io.evenkeel.core.health.ProbeResult.Outcome;
 import io.evenkeel.core.health.ProbeResult.Purpose;
 import io.evenkeel.core.health.ProbeResult.Timing;
 import io.evenkeel.core.health.ProbeSource;
+import io.evenkeel.core.health.Proof;
 import io.evenkeel.core.health.VantageState;
 import io.evenkeel.core.health.VantageStatus;
 import io.evenkeel.core.health.VantageTransition;
 import io.evenkeel.core.health.Vote;
 import io.evenkeel.core.health.Voters;
+import io.evenkeel.core.notification.Link;
+import io.evenkeel.core.notification.Notification;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -75,8 +75,8 @@ public final class Samples {
             NodeTarget.Phase.RETIRING);
     private static final Cause CAUSE = new Cause(List.of(FailureReason.CONNECT_REFUSED, FailureReason.RESET), true,
             Consequence.REPLACE);
-    private static final List<Vote> VOTES = List.of(new Vote("vantage-a", "eu-west-1a", Vote.Stand.DOWN, 3),
-            new Vote("vantage-b", "eu-west-1b", Vote.Stand.RECOVERING, 1));
+    private static final List<Vote> VOTES = List.of(new Vote("vantage-a", "eu-west-1a", Vote.State.DOWN, 3),
+            new Vote("vantage-b", "eu-west-1b", Vote.State.RECOVERING, 1));
     private static final List<Evidence> EVIDENCE = List.of(new Evidence(SOURCE, T0.minusSeconds(3),
             Purpose.CONFIRMATION, true, "200 OK"));
     private static final Voters VOTERS = new Voters(3, 1, 2);

@@ -14,11 +14,11 @@ import io.evenkeel.probe.discovery.AutoScalingGroups;
 import io.evenkeel.probe.discovery.StaticNode;
 import io.evenkeel.probe.discovery.TargetBook;
 import io.evenkeel.probe.facts.FactReader;
-import io.evenkeel.probe.http.KnownCluster;
-import io.evenkeel.probe.http.ProbeResponse;
-import io.evenkeel.probe.http.OneLine;
+import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.Elasticsearch;
+import io.evenkeel.probe.http.OneLine;
 import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.http.ProbeResponse;
 import io.evenkeel.probe.node.NodeProbe;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,7 +51,7 @@ final class ClusterPreflight implements AutoCloseable {
     private final TargetBook book;
     private final ExecutorService threads;
     private final ProbeHttp http;
-    private final KnownCluster known;
+    private final ClusterIdentity known;
     private final NodeProbe nodeProbe;
     private final ClusterProbe clusterProbe;
 

@@ -172,13 +172,13 @@ final class ResultReporter {
     }
 
     /** A pause as long as the timeout can cause a failure, but never a success. */
-    private String doubt(ClusterSettings cluster, ProbePace pace, boolean fine, Duration stopped) {
+    private String doubt(ClusterSettings cluster, ProbePace pace, boolean healthy, Duration stopped) {
         boolean shortTimeout = pace.timeout().compareTo(HealthDefaults.MAX_LATENESS) < 0;
-        var tolerated = !fine && shortTimeout ? pace.timeout() : HealthDefaults.MAX_LATENESS;
+        var tolerated = !healthy && shortTimeout ? pace.timeout() : HealthDefaults.MAX_LATENESS;
         if (stopped.compareTo(tolerated) > 0) {
             return String.format(Locale.ROOT, "was stopped for %.1f s", stopped.toMillis() / 1000.0);
         }
-        return fine ? "" : selfDoubt.reason(cluster.cluster().value());
+        return healthy ? "" : selfDoubt.reason(cluster.cluster().value());
     }
 
     private ProbeSource count(String target, boolean healthy, String doubt) {

@@ -38,7 +38,7 @@ final class ShareAssignment implements ConsumerRebalanceListener {
             shares.clear();
         }
         added.forEach(partition -> shares.add(partition.partition()));
-        tell();
+        notifyListener();
     }
 
     /** From now on revoked partitions don't count, until new ones are assigned. */
@@ -52,7 +52,7 @@ final class ShareAssignment implements ConsumerRebalanceListener {
             return;
         }
         revoked.forEach(partition -> shares.remove(partition.partition()));
-        tell();
+        notifyListener();
     }
 
     @Override
@@ -62,7 +62,7 @@ final class ShareAssignment implements ConsumerRebalanceListener {
                 .addKeyValue("group", group).addKeyValue("shares", shares).log();
     }
 
-    private void tell() {
+    private void notifyListener() {
         try {
             listener.changed(new Shares(shares));
         } catch (RuntimeException e) {

@@ -1,9 +1,9 @@
 package io.evenkeel.topology;
 
-import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.events.Keys;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.topology.run.StreamsSettings;
 import java.nio.file.Path;
 import java.time.Instant;

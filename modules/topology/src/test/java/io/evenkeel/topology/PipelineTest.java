@@ -6,10 +6,6 @@ import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
-import io.evenkeel.core.notification.Notification;
-import io.evenkeel.core.notification.NotificationPolicy;
-import io.evenkeel.core.notification.TestPage;
-import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
@@ -18,8 +14,8 @@ import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.Decision;
 import io.evenkeel.core.decision.DecisionPolicy;
 import io.evenkeel.core.decision.FailoverPolicy;
-import io.evenkeel.core.decision.Intent;
 import io.evenkeel.core.decision.SafetyPolicy;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.health.Cause;
 import io.evenkeel.core.health.ClusterPolicy;
@@ -42,6 +38,9 @@ import io.evenkeel.core.health.VantageState;
 import io.evenkeel.core.health.VantageTransition;
 import io.evenkeel.core.health.Vote;
 import io.evenkeel.core.health.Voters;
+import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.notification.NotificationPolicy;
+import io.evenkeel.core.notification.TestPage;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Keys;
 import io.evenkeel.events.Partitioning;
@@ -53,6 +52,7 @@ import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.topology.alert.AlertTopology;
 import io.evenkeel.topology.decision.DecisionTopology;
 import io.evenkeel.topology.health.HealthTopology;
+import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.topology.policy.PolicySource;
 import io.evenkeel.topology.run.StreamsSettings;
 import java.nio.file.Files;
@@ -328,7 +328,7 @@ class PipelineTest {
             String... roles) {
         return new NodeTransition(target(node, roles), from, to, at, version, version - 1, at,
                 new Cause(List.of(FailureReason.CONNECT_REFUSED), true, Consequence.REPLACE), "because",
-                List.of(new Vote("va", "z1", Vote.Stand.CONFIRMED_DOWN, 3)), List.of(), "r1");
+                List.of(new Vote("va", "z1", Vote.State.CONFIRMED_DOWN, 3)), List.of(), "r1");
     }
 
     static ClusterTransition moved(ClusterState to, Instant at) {
@@ -338,7 +338,7 @@ class PipelineTest {
 
     private static ClusterTransition failed(Instant at) {
         return new ClusterTransition(CLUSTER, ClusterState.HEALTHY, ClusterState.FAILED, at, 2, 1, at, "because",
-                Voters.of(3, 0), List.of(new Vote("va", "z1", Vote.Stand.DOWN, 3)), List.of(), "r1");
+                Voters.of(3, 0), List.of(new Vote("va", "z1", Vote.State.DOWN, 3)), List.of(), "r1");
     }
 
     private static ClusterTransition standbyIs(ClusterState to) {
@@ -383,13 +383,14 @@ class PipelineTest {
     @Test
     void aReleasedHoldIsATombstoneThatReachesTheRules() {
         try (var driver = driver(new DecisionTopology(TOPICS, serdes, SOURCE).get())) {
-            var hold = new Intent(Intent.Kind.HOLD, CLUSTER.value(), "alex", "deploy", T0, T0.plusSeconds(3_600));
-            write(driver, TOPICS.intents(), hold, T0);
+            var hold = new StandingOrder(StandingOrder.Kind.HOLD, CLUSTER.value(), "alex", "deploy", T0,
+                    T0.plusSeconds(3_600));
+            write(driver, TOPICS.standingOrders(), hold, T0);
             twoDataNodesOneDown(driver);
             write(driver, TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(60));
             assertThat(read(driver, TOPICS.actionRequests(), ActionRequest.class)).isEmpty();
             write(driver, TOPICS.healthProgress(), new HealthProgress(0, T0.plusSeconds(60)), T0.plusSeconds(60));
-            driver.createInputTopic(TOPICS.intents().name(), new StringSerializer(), new ByteArraySerializer())
+            driver.createInputTopic(TOPICS.standingOrders().name(), new StringSerializer(), new ByteArraySerializer())
                     .pipeInput(hold.key(), null, T0.plusSeconds(61));
             write(driver, TOPICS.healthProgress(), new HealthProgress(0, T0.plusSeconds(66)), T0.plusSeconds(66));
             write(driver, TOPICS.decisionInputs(), new Tick("run", 2), T0.plusSeconds(66));
@@ -418,7 +419,7 @@ class PipelineTest {
     }
 
     @Test
-    void aBrakeThatTripsItselfIsPublishedAsAnIntent() {
+    void aBrakeThatTripsItselfIsPublishedAsAnOrder() {
         try (var driver = driver(new DecisionTopology(TOPICS, serdes, SOURCE).get())) {
             twoDataNodesOneDown(driver);
             write(driver, TOPICS.clusterTransitions(), standbyIs(ClusterState.HEALTHY), T0);
@@ -429,9 +430,9 @@ class PipelineTest {
                     T0.plusSeconds(6));
             write(driver, TOPICS.clusterTransitions(), failed(T0.plusSeconds(6)), T0.plusSeconds(6));
             assertThat(read(driver, TOPICS.actionRequests(), ActionRequest.class)).isEmpty();
-            assertThat(read(driver, TOPICS.intents(), Intent.class)).singleElement()
+            assertThat(read(driver, TOPICS.standingOrders(), StandingOrder.class)).singleElement()
                     .satisfies(brake -> assertThat(brake.key()).isEqualTo("brake/*"));
-            write(driver, TOPICS.intents(), Intent.brakeRelease("ann", "looked", T0), T0.plusSeconds(7));
+            write(driver, TOPICS.standingOrders(), StandingOrder.brakeRelease("ann", "looked", T0), T0.plusSeconds(7));
             assertThat(read(driver, TOPICS.actionRequests(), ActionRequest.class)).singleElement()
                     .satisfies(request -> assertThat(request.command()).isInstanceOf(Command.FailOver.class));
         }

@@ -2,10 +2,10 @@ package io.evenkeel.actions.aws;
 
 import io.evenkeel.actions.CallFailure;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.AbortedException;
 import software.amazon.awssdk.core.exception.SdkException;
-import org.jspecify.annotations.Nullable;
 
 /** Converts exceptions of the SDK to {@link CallFailure}. */
 final class CallFailures {

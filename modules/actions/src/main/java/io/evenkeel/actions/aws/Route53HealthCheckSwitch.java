@@ -1,7 +1,7 @@
 package io.evenkeel.actions.aws;
 
+import io.evenkeel.actions.DnsRouting;
 import io.evenkeel.actions.DnsStrategy;
-import io.evenkeel.actions.Route;
 import io.evenkeel.actions.TrafficSwitch;
 import io.evenkeel.core.cluster.ClusterId;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ final class Route53HealthCheckSwitch implements TrafficSwitch {
     }
 
     @Override
-    public Route route(Runnable turn) {
+    public DnsRouting route(Runnable turn) {
         try {
             turn.run();
             var check = read();
@@ -85,9 +85,9 @@ final class Route53HealthCheckSwitch implements TrafficSwitch {
                 notChecked.add("whether a record uses the health check, because dns.hostedZoneId is not set");
             }
             var active = inverted(check) ? strategy.standby() : strategy.primary();
-            return new Route(active.value(), strategy.recordName(), records.targets(), problems, notChecked);
+            return new DnsRouting(active.value(), strategy.recordName(), records.targets(), problems, notChecked);
         } catch (SdkException e) {
-            return Route.unknown(strategy.recordName(), CallFailures.of(e));
+            return DnsRouting.unknown(strategy.recordName(), CallFailures.of(e));
         }
     }
 

@@ -1,9 +1,8 @@
 package io.evenkeel.actions.aws;
 
-import software.amazon.awssdk.services.route53.model.InvalidChangeBatchException;
 import io.evenkeel.actions.CallFailure;
+import io.evenkeel.actions.DnsRouting;
 import io.evenkeel.actions.DnsStrategy;
-import io.evenkeel.actions.Route;
 import io.evenkeel.actions.TrafficSwitch;
 import io.evenkeel.core.cluster.ClusterId;
 import java.util.List;
@@ -17,6 +16,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.route53.Route53Client;
 import software.amazon.awssdk.services.route53.model.Change;
 import software.amazon.awssdk.services.route53.model.ChangeAction;
+import software.amazon.awssdk.services.route53.model.InvalidChangeBatchException;
 import software.amazon.awssdk.services.route53.model.ResourceRecord;
 import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 
@@ -82,22 +82,22 @@ final class Route53RecordSetSwitch implements TrafficSwitch {
     }
 
     @Override
-    public Route route(Runnable turn) {
+    public DnsRouting route(Runnable turn) {
         try {
             turn.run();
             var found = read();
             if (found.record().isEmpty()) {
-                return new Route("", name, strategy.values(), List.of(found.problem()), List.of());
+                return new DnsRouting("", name, strategy.values(), List.of(found.problem()), List.of());
             }
             var values = values(found.record().get());
             String leadsTo = strategy.values().entrySet().stream()
                     .filter(side -> normal(side.getValue()).equals(normal(values))).map(side -> side.getKey().value())
                     .findFirst().orElse("");
-            return new Route(leadsTo, name, strategy.values(), leadsTo.isEmpty()
+            return new DnsRouting(leadsTo, name, strategy.values(), leadsTo.isEmpty()
                     ? List.of(name + " is " + values + ", neither dns.primaryValues nor dns.standbyValues")
                     : List.of(), List.of("the IAM permission route53:ChangeResourceRecordSets"));
         } catch (SdkException e) {
-            return Route.unknown(name, CallFailures.of(e));
+            return DnsRouting.unknown(name, CallFailures.of(e));
         }
     }
 

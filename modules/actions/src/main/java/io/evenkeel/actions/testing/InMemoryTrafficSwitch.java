@@ -1,6 +1,6 @@
 package io.evenkeel.actions.testing;
 
-import io.evenkeel.actions.Route;
+import io.evenkeel.actions.DnsRouting;
 import io.evenkeel.actions.TrafficSwitch;
 import io.evenkeel.core.cluster.ClusterId;
 import java.util.ArrayDeque;
@@ -38,9 +38,9 @@ public final class InMemoryTrafficSwitch implements TrafficSwitch {
     }
 
     @Override
-    public synchronized Route route(Runnable turn) {
+    public synchronized DnsRouting route(Runnable turn) {
         turn.run();
-        return new Route(at.value(), "", Map.of(), List.of(), List.of());
+        return new DnsRouting(at.value(), "", Map.of(), List.of(), List.of());
     }
 
     @Override

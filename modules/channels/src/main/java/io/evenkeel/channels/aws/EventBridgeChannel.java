@@ -1,9 +1,5 @@
 package io.evenkeel.channels.aws;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import software.amazon.awssdk.awscore.exception.AwsServiceException;
-import software.amazon.awssdk.services.eventbridge.model.ResourceNotFoundException;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.channels.content.NotificationJson;
 import io.evenkeel.channels.content.TextLimits;
@@ -11,10 +7,14 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.notification.Notification;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.eventbridge.EventBridgeClient;
 import software.amazon.awssdk.services.eventbridge.model.PutEventsRequestEntry;
 import software.amazon.awssdk.services.eventbridge.model.PutEventsResultEntry;
+import software.amazon.awssdk.services.eventbridge.model.ResourceNotFoundException;
 
 /** Puts notifications on an EventBridge bus (API reference of PutEvents). */
 final class EventBridgeChannel implements Channel {
@@ -67,7 +67,8 @@ final class EventBridgeChannel implements Channel {
                 LOG.atWarn().addKeyValue("bus", bus)
                         .addKeyValue("error", AwsFailures.detail(String.valueOf(e.getMessage())))
                         .log("failed to check that the event bus exists");
-                checked = e instanceof AwsServiceException answer && AwsFailures.code(answer).startsWith("AccessDenied");
+                checked = e instanceof AwsServiceException answer
+                        && AwsFailures.code(answer).startsWith("AccessDenied");
             }
         }
     }

@@ -1,9 +1,9 @@
 package io.evenkeel.channels.content;
 
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.text.CommandLine;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.text.CommandLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

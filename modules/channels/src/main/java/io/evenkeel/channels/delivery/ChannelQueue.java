@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  * <li>Notifications of an incident stay in order. Incidents with a page go first, then the oldest.
  * <li>While the channel fails or has reached its rate limit, only the newest notification of an incident is kept. A problem
  * that is resolved before anybody was notified is then sent once, as resolved.
- * <li>If the channel has failed for its {@code failoverAfter}, the next channel takes over. The first one is tried again
+ * <li>If the channel has failed for its {@code fallbackAfter}, the next channel takes over. The first one is tried again
  * whenever its backoff is over. If no other channel works either, the receipt FAILING says so once.
  * </ul>
  */

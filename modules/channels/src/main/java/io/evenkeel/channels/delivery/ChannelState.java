@@ -10,7 +10,7 @@ final class ChannelState {
 
     private final String name;
     private final RateLimit rate;
-    private final Duration failoverAfter;
+    private final Duration fallbackAfter;
     private Instant lastSeen = Instant.EPOCH;
     /** Each attempt moves this on by the interval of the rate limit. The channel may run ahead of it by the burst. */
     private Instant rateUsedUntil = Instant.EPOCH;
@@ -19,10 +19,10 @@ final class ChannelState {
     private int failures;
     private String lastFailure = "";
 
-    ChannelState(String name, RateLimit rate, Duration failoverAfter) {
+    ChannelState(String name, RateLimit rate, Duration fallbackAfter) {
         this.name = name;
         this.rate = rate;
-        this.failoverAfter = failoverAfter;
+        this.fallbackAfter = fallbackAfter;
     }
 
     String name() {
@@ -57,7 +57,7 @@ final class ChannelState {
 
     /** Whether it has failed for so long that another channel takes over. */
     boolean isGivenUp(Instant now) {
-        return failingSince != null && !failingSince.plus(failoverAfter).isAfter(now);
+        return failingSince != null && !failingSince.plus(fallbackAfter).isAfter(now);
     }
 
     void used(Instant now) {

@@ -46,7 +46,7 @@ final class DeliveryLoop implements RestartingWorker.Task {
 
         ChannelQueue emptyQueue() {
             return new ChannelQueue(adapters.stream().map(adapter -> new ChannelState(adapter.name(),
-                    adapter.policy().rate(), adapter.policy().failoverAfter())).toList(), new SplittableRandom());
+                    adapter.policy().rate(), adapter.policy().fallbackAfter())).toList(), new SplittableRandom());
         }
 
         Channel channel(String wanted) {

@@ -1,7 +1,7 @@
 package io.evenkeel.channels.http;
 
-import io.evenkeel.channels.Channel.Receipt.RetryLater;
 import io.evenkeel.channels.Channel.Receipt.Rejected;
+import io.evenkeel.channels.Channel.Receipt.RetryLater;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -2,9 +2,9 @@ package io.evenkeel.channels.http;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.HashMap;
 
 /**
  * A request to a receiver. Not a record, because its {@code toString} must not show secrets.

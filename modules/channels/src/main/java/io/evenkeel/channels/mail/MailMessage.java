@@ -3,8 +3,8 @@ package io.evenkeel.channels.mail;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.evenkeel.channels.content.Content;
-import io.evenkeel.channels.content.ShortIds;
 import io.evenkeel.channels.content.PlainText;
+import io.evenkeel.channels.content.ShortIds;
 import io.evenkeel.channels.content.TextLimits;
 import io.evenkeel.core.notification.Notification;
 import jakarta.mail.Message;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.channels.Channel;
 import io.evenkeel.channels.Channel.Receipt;
-import io.evenkeel.channels.Channel.Receipt.RetryLater;
-import io.evenkeel.channels.Channel.Receipt.Rejected;
 import io.evenkeel.channels.Channel.Receipt.Accepted;
+import io.evenkeel.channels.Channel.Receipt.Rejected;
+import io.evenkeel.channels.Channel.Receipt.RetryLater;
 import io.evenkeel.channels.Notifications;
 import io.evenkeel.channels.http.Receiver;
 import io.evenkeel.channels.http.Receiver.Answer;

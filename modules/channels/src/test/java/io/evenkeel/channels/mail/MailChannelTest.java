@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.channels.Channel.Receipt;
-import io.evenkeel.channels.Channel.Receipt.RetryLater;
-import io.evenkeel.channels.Channel.Receipt.Rejected;
 import io.evenkeel.channels.Channel.Receipt.Accepted;
+import io.evenkeel.channels.Channel.Receipt.Rejected;
+import io.evenkeel.channels.Channel.Receipt.RetryLater;
 import io.evenkeel.channels.Golden;
 import io.evenkeel.channels.Notifications;
 import io.evenkeel.channels.Secret;

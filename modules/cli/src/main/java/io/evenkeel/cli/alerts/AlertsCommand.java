@@ -4,11 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.OutputOption;
-import io.evenkeel.cli.Table;
+import io.evenkeel.cli.TextTable;
 import io.evenkeel.cli.explain.ReportTimes;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.notification.FiringAlert;
 import io.evenkeel.events.json.Json;
 import java.io.PrintWriter;
@@ -43,7 +43,7 @@ public final class AlertsCommand implements Callable<Integer> {
         try (var kafka = new KafkaSession(read)) {
             firing = FiringAlert.of(read.alerts().policy(),
                     kafka.reader().current(kafka.topics().alerts(), Alert.class),
-                    kafka.reader().current(kafka.topics().intents(), Intent.class), now);
+                    kafka.reader().current(kafka.topics().standingOrders(), StandingOrder.class), now);
         }
         var out = spec.commandLine().getOut();
         if (output.isJson()) {
@@ -59,7 +59,7 @@ public final class AlertsCommand implements Callable<Integer> {
             out.println("no alert fires");
             return;
         }
-        var table = new Table("SEVERITY", "SINCE", "ALERT", "TITLE", "KEY", "SUPPRESSED");
+        var table = new TextTable("SEVERITY", "SINCE", "ALERT", "TITLE", "KEY", "SUPPRESSED");
         for (var each : firing) {
             var alert = each.alert();
             table.row(alert.severity().label(), ReportTimes.relative(alert.since(), now), alert.label(Labels.NAME),

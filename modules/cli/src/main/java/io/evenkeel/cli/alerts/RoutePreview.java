@@ -46,8 +46,8 @@ record RoutePreview(Alerts alerts, Alert alert) {
             route.escalation().forEach(step -> names.addAll(step.channels()));
         }
         for (var name : List.copyOf(names)) {
-            for (var next = channel(name).terms().failover(); next.isPresent(); next = channel(next.get()).terms()
-                    .failover()) {
+            for (var next = channel(name).terms().fallback(); next.isPresent(); next = channel(next.get()).terms()
+                    .fallback()) {
                 names.add(next.get());
             }
         }
@@ -88,9 +88,9 @@ record RoutePreview(Alerts alerts, Alert alert) {
         var fields = new LinkedHashMap<String, Object>();
         fields.put("name", name);
         fields.put("type", channel.config().type());
-        channel.terms().failover().ifPresent(failover -> {
-            fields.put("failover", failover);
-            fields.put("failoverAfter", channel.terms().failoverAfter());
+        channel.terms().fallback().ifPresent(fallback -> {
+            fields.put("fallback", fallback);
+            fields.put("fallbackAfter", channel.terms().fallbackAfter());
         });
         return fields;
     }

@@ -1,6 +1,6 @@
 package io.evenkeel.cli.alerts;
 
-import io.evenkeel.cli.Table;
+import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.notification.Route;
 import io.evenkeel.core.time.Durations;
@@ -21,7 +21,7 @@ final class RouteReport {
     void print(RoutePreview test) {
         out.println("an alert with " + pairs(test.labels()) + " at " + test.alert().at() + ":");
         out.println();
-        var routes = new Table("ROUTE", "CHANNELS", "GROUP", "FIRST", "AGAIN", "ESCALATION");
+        var routes = new TextTable("ROUTE", "CHANNELS", "GROUP", "FIRST", "AGAIN", "ESCALATION");
         test.routes().forEach(route -> routes.row(route.path(), names(route), group(test, route), first(test, route),
                 again(test, route), escalation(route)));
         routes.print(out);
@@ -35,11 +35,11 @@ final class RouteReport {
     }
 
     private void printChannels(RoutePreview test) {
-        var channels = new Table("CHANNEL", "TYPE", "FAILOVER");
+        var channels = new TextTable("CHANNEL", "TYPE", "FALLBACK");
         test.channels().forEach(name -> {
             var channel = test.channel(name);
-            channels.row(name, channel.config().type(), channel.terms().failover()
-                    .map(next -> next + " after " + Durations.text(channel.terms().failoverAfter())).orElse("-"));
+            channels.row(name, channel.config().type(), channel.terms().fallback()
+                    .map(next -> next + " after " + Durations.text(channel.terms().fallbackAfter())).orElse("-"));
         });
         out.println();
         if (!channels.isEmpty()) {

@@ -1,6 +1,6 @@
 package io.evenkeel.cli.config;
 
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.dashboard.api.ApiSettings;
 import io.evenkeel.dashboard.api.Permission;
 import java.nio.file.Path;
@@ -53,9 +53,9 @@ final class ApiReader {
 
     private Api.Token token(Section section) {
         String name = section.text("name");
-        if (!NAME.matcher(name).matches() || name.equals(Intent.ITSELF)) {
+        if (!NAME.matcher(name).matches() || name.equals(StandingOrder.ITSELF)) {
             section.complain("name", "must be 1 to 64 letters, digits, '.', '_', '@' and '-', and not "
-                    + Intent.ITSELF + ", was '" + name + "'");
+                    + StandingOrder.ITSELF + ", was '" + name + "'");
         }
         return new Api.Token(name, secrets.required(section, "token"),
                 Permission.valueOf(section.choice("access", "operate", "read", "operate").toUpperCase(Locale.ROOT)));

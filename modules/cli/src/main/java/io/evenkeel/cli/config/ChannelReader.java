@@ -49,13 +49,13 @@ final class ChannelReader {
                 channels.put(name, channel(section));
             }
         });
-        checkFailovers(sections, channels);
+        checkFallbacks(sections, channels);
         return channels;
     }
 
     private Alerts.Channel channel(Section section) {
-        var terms = new DeliveryPolicy(section.optionalText("failover"),
-                section.duration("failoverAfter", DeliveryPolicy.DEFAULT.failoverAfter(), Duration.ofSeconds(1),
+        var terms = new DeliveryPolicy(section.optionalText("fallback"),
+                section.duration("fallbackAfter", DeliveryPolicy.DEFAULT.fallbackAfter(), Duration.ofSeconds(1),
                         Duration.ofHours(1)),
                 section.parsed("rate", RateLimit.DEFAULT,
                         "must be 1 to 9999 per second, minute or hour, such as 1/s or 30/m",
@@ -152,27 +152,27 @@ final class ChannelReader {
         return user.flatMap(name -> password.map(secret -> new Email.Login(name, secret)));
     }
 
-    private static void checkFailovers(Map<String, Section> sections, Map<String, Alerts.Channel> channels) {
-        channels.forEach((name, channel) -> channel.terms().failover().ifPresent(failover -> {
+    private static void checkFallbacks(Map<String, Section> sections, Map<String, Alerts.Channel> channels) {
+        channels.forEach((name, channel) -> channel.terms().fallback().ifPresent(fallback -> {
             var section = sections.get(name);
             if (section != null) {
-                complaint(name, failover, channels).ifPresent(rule -> section.complain("failover", rule));
+                complaint(name, fallback, channels).ifPresent(rule -> section.complain("fallback", rule));
             }
         }));
     }
 
-    private static Optional<String> complaint(String name, String failover, Map<String, Alerts.Channel> channels) {
-        var next = channels.get(failover);
+    private static Optional<String> complaint(String name, String fallback, Map<String, Alerts.Channel> channels) {
+        var next = channels.get(fallback);
         if (next == null) {
             return Optional.of("must name another channel in this file (" + String.join(", ", channels.keySet())
-                    + "), was '" + failover + "'");
+                    + "), was '" + fallback + "'");
         }
         if (next.config().takesHeartbeatsOnly()) {
-            return Optional.of("must not be a channel for heartbeats only, was '" + failover + "'");
+            return Optional.of("must not be a channel for heartbeats only, was '" + fallback + "'");
         }
         var chain = new ArrayList<>(List.of(name));
-        for (var step = Optional.of(failover); step.isPresent(); step = Optional.ofNullable(channels.get(step.get()))
-                .flatMap(channel -> channel.terms().failover())) {
+        for (var step = Optional.of(fallback); step.isPresent(); step = Optional.ofNullable(channels.get(step.get()))
+                .flatMap(channel -> channel.terms().fallback())) {
             boolean again = chain.contains(step.get());
             chain.add(step.get());
             if (again) {

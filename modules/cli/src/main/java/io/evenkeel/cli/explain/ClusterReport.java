@@ -1,10 +1,10 @@
 package io.evenkeel.cli.explain;
 
-import io.evenkeel.cli.Table;
+import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.health.ClusterExplanation;
 import io.evenkeel.core.health.ClusterStatus;
 import io.evenkeel.core.health.NodeExplanation;
-import io.evenkeel.core.health.Vote.Stand;
+import io.evenkeel.core.health.Vote.State;
 import io.evenkeel.core.time.Durations;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -39,10 +39,11 @@ record ClusterReport(PrintWriter out, Instant now) {
     }
 
     private void votes(ClusterExplanation why) {
-        var table = new Table("VANTAGE", "ZONE", "VOTE", "UNUSABLE", "NO MASTER", "DEGRADED", "HEALTHY", "LAST RESULT",
+        var table = new TextTable("VANTAGE", "ZONE", "VOTE", "UNUSABLE", "NO MASTER", "DEGRADED", "HEALTHY",
+                "LAST RESULT",
                 "DETAILS");
         for (var view : why.views()) {
-            table.row(view.vote().vantage(), view.vote().zone(), view.vote().stand().name(),
+            table.row(view.vote().vantage(), view.vote().zone(), view.vote().state().name(),
                     "" + view.counts().failing(),
                     "" + view.counts().masterless(), "" + view.counts().unhealthy(), "" + view.counts().healthy(),
                     ReportTimes.relative(view.observedAt(), now), view.newest());
@@ -52,7 +53,7 @@ record ClusterReport(PrintWriter out, Instant now) {
     }
 
     private void vantages(ClusterExplanation why) {
-        var table = new Table("VANTAGE", "STATE", "SINCE", "LAST RESULT", "DOUBT");
+        var table = new TextTable("VANTAGE", "STATE", "SINCE", "LAST RESULT", "DOUBT");
         why.vantages().forEach(watched -> table.row(watched.vantage(), watched.state().name(),
                 watched.since().toString(), ReportTimes.relative(watched.lastReportAt(), now), watched.doubt()));
         out.println();
@@ -60,9 +61,9 @@ record ClusterReport(PrintWriter out, Instant now) {
     }
 
     private void nodes(List<NodeExplanation> nodes) {
-        var table = new Table("NODE", "ROLE", "STATE", "SINCE", "VOTES");
+        var table = new TextTable("NODE", "ROLE", "STATE", "SINCE", "VOTES");
         for (var node : nodes) {
-            long up = node.views().stream().filter(view -> view.vote().stand() == Stand.UP).count();
+            long up = node.views().stream().filter(view -> view.vote().state() == State.UP).count();
             table.row(node.target().node().name(), node.role().name().toLowerCase(Locale.ROOT),
                     node.state().name(), ReportTimes.relative(node.since(), now),
                     node.target().isWatched()

@@ -1,6 +1,6 @@
 package io.evenkeel.cli.explain;
 
-import io.evenkeel.cli.Table;
+import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.decision.GateAnswer;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -14,7 +14,7 @@ public record GateTable(List<GateAnswer> gates) {
     }
 
     public void print(PrintWriter out, Instant now) {
-        var table = new Table("GATE", "ANSWER", "MAY CHANGE", "BECAUSE");
+        var table = new TextTable("GATE", "ANSWER", "MAY CHANGE", "BECAUSE");
         for (var gate : gates) {
             table.row(gate.gate(), switch (gate.answer()) {
                 case YES -> "passes";

@@ -1,6 +1,6 @@
 package io.evenkeel.cli.explain;
 
-import io.evenkeel.cli.Table;
+import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.decision.Decision;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -43,7 +43,7 @@ record IncidentReport(PrintWriter out, Instant now) {
     }
 
     private void history(List<Decision> decisions) {
-        var table = new Table("AT", "SUBJECT", "ACTION", "VERDICT", "REASON");
+        var table = new TextTable("AT", "SUBJECT", "ACTION", "VERDICT", "REASON");
         decisions.subList(Math.max(0, decisions.size() - SHOWN), decisions.size())
                 .forEach(decision -> table.row(decision.at().toString(), decision.subject(),
                         decision.action().label(), decision.verdict().name(), decision.reason()));

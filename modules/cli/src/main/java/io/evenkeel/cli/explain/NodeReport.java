@@ -1,6 +1,6 @@
 package io.evenkeel.cli.explain;
 
-import io.evenkeel.cli.Table;
+import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.health.Evidence;
 import io.evenkeel.core.health.NodeExplanation;
 import io.evenkeel.core.health.NodeStatus;
@@ -44,7 +44,7 @@ record NodeReport(PrintWriter out, Instant now) {
         line("next check", ReportTimes.relative(why.nextCheck(), now));
         votes(why);
         evidence(why.evidence());
-        lives(why);
+        lifeSigns(why);
     }
 
     private void line(String what, String text) {
@@ -52,9 +52,10 @@ record NodeReport(PrintWriter out, Instant now) {
     }
 
     private void votes(NodeExplanation why) {
-        var table = new Table("VANTAGE", "ZONE", "VOTE", "NEEDED", "CONFIRMED", "LAST RESULT", "RESULTS, NEWEST FIRST");
+        var table = new TextTable("VANTAGE", "ZONE", "VOTE", "NEEDED", "CONFIRMED", "LAST RESULT",
+                "RESULTS, NEWEST FIRST");
         for (var view : why.views()) {
-            table.row(view.vote().vantage(), view.vote().zone(), view.vote().stand().name(), view.threshold(),
+            table.row(view.vote().vantage(), view.vote().zone(), view.vote().state().name(), view.threshold(),
                     view.confirmations() == 0 ? "" : view.confirmations() + " of " + why.policy().confirmations(),
                     ReportTimes.relative(view.observedAt(), now),
                     runs(view.history()) + (view.doubt().isEmpty() ? "" : "; not counted: " + view.doubt()));
@@ -80,7 +81,7 @@ record NodeReport(PrintWriter out, Instant now) {
     }
 
     private void evidence(List<Evidence> evidence) {
-        var table = new Table("EVIDENCE", "VANTAGE", "PURPOSE", "AGENT", "RESULT");
+        var table = new TextTable("EVIDENCE", "VANTAGE", "PURPOSE", "AGENT", "RESULT");
         evidence.forEach(seen -> table.row(seen.observedAt().toString(), seen.source().vantage(), seen.purpose().name(),
                 seen.source().agent(), seen.summary()));
         if (!table.isEmpty()) {
@@ -89,9 +90,9 @@ record NodeReport(PrintWriter out, Instant now) {
         }
     }
 
-    private void lives(NodeExplanation why) {
-        var table = new Table("OTHER EVIDENCE", "SHOWS", "OBSERVED");
-        why.lives().forEach(life -> table.row(life.kind().name(), life.alive() ? "alive" : "gone",
+    private void lifeSigns(NodeExplanation why) {
+        var table = new TextTable("OTHER EVIDENCE", "SHOWS", "OBSERVED");
+        why.lifeSigns().forEach(life -> table.row(life.kind().name(), life.alive() ? "alive" : "gone",
                 ReportTimes.relative(life.observedAt(), now)));
         if (!table.isEmpty()) {
             out.println();

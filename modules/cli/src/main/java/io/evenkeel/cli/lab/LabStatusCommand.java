@@ -1,7 +1,7 @@
 package io.evenkeel.cli.lab;
 
 import io.evenkeel.cli.KafkaSession;
-import io.evenkeel.cli.Table;
+import io.evenkeel.cli.TextTable;
 import io.evenkeel.cli.config.ConfigFile;
 import io.evenkeel.core.decision.ServiceStatus;
 import io.evenkeel.core.health.ClusterStatus;
@@ -45,7 +45,7 @@ final class LabStatusCommand implements Callable<Integer> {
         out.println("the lab is running, pid " + addresses.pid());
         addresses.environment().forEach((name, value) -> out.println("  %-30s %s".formatted(name, value)));
         out.println();
-        var table = new Table("KIND", "SUBJECT", "STATE", "SINCE", "REASON");
+        var table = new TextTable("KIND", "SUBJECT", "STATE", "SINCE", "REASON");
         rows.forEach(row -> table.row(row.kind(), row.subject(), row.state(), row.since(), row.reason()));
         table.print(out);
         return 0;

@@ -2,7 +2,7 @@ package io.evenkeel.cli.orders;
 
 import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.explain.KnownIncidents;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
 import io.evenkeel.events.registry.RegistryUnavailableException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -31,7 +31,7 @@ public final class AcknowledgeCommand implements Callable<Integer> {
         try (var kafka = new KafkaSession(options.read())) {
             String what = described(kafka).orElseThrow(
                     () -> options.refused(KnownIncidents.unknown(incident)));
-            kafka.operatorLog().give(Order.acknowledgement(UUID.randomUUID().toString(), incident, options.by(),
+            kafka.operatorLog().give(OneTimeOrder.acknowledgement(UUID.randomUUID().toString(), incident, options.by(),
                     reason.text(), Instant.now().truncatedTo(ChronoUnit.MILLIS)));
             options.print("acknowledged: " + what);
         }

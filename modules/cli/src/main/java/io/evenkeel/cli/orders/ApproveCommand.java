@@ -3,7 +3,7 @@ package io.evenkeel.cli.orders;
 import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.explain.KnownIncidents;
 import io.evenkeel.core.decision.Decision;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
 import io.evenkeel.events.registry.RegistryUnavailableException;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,7 @@ public final class ApproveCommand implements Callable<Integer> {
         try (var kafka = new KafkaSession(options.read())) {
             var approved = approved(kafka);
             var now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-            kafka.operatorLog().give(new Order(UUID.randomUUID().toString(), Order.Kind.APPROVE, incident,
+            kafka.operatorLog().give(new OneTimeOrder(UUID.randomUUID().toString(), OneTimeOrder.Kind.APPROVE, incident,
                     approved.subject(), options.by(), reason.text(), now, now.plus(lasting), approved.version()));
             options.print(approved.message());
         }
@@ -81,7 +81,7 @@ public final class ApproveCommand implements Callable<Integer> {
         if (decision == null) {
             throw options.refused("say which action you approve:" + newest.values().stream()
                     .map(each -> "%n  %s".formatted(
-                            Order.approveCommand(incident, each.action(), each.subject())))
+                            OneTimeOrder.approveCommand(incident, each.action(), each.subject())))
                     .collect(Collectors.joining()));
         }
         return new Approved(decision.subject(), decision.transitionVersion(), decision.action().label() + " of "

@@ -1,7 +1,7 @@
 package io.evenkeel.cli.orders;
 
 import io.evenkeel.cli.KafkaSession;
-import io.evenkeel.core.decision.Intent.Kind;
+import io.evenkeel.core.decision.StandingOrder.Kind;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
         In a dry run, decisions are recorded and no action is taken. 'evenkeel why INCIDENT' shows what would have \
         been done. Arming a subject also ends what 'disarm' has ordered for the same subject.""", footer = """
         evenkeel arm primary replace --reason "two weeks of dry run were right"
-        evenkeel arm search fail-over --reason "drill" --for 2h""")
+        evenkeel arm search failover --reason "drill" --for 2h""")
 public final class ArmCommand implements Callable<Integer> {
 
     @Mixin

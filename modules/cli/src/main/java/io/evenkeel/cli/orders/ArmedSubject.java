@@ -13,7 +13,7 @@ final class ArmedSubject {
 
     @Parameters(index = "0", paramLabel = "SUBJECT", description = "cluster id, service name, or * for everything")
     private String subject = "";
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ACTION", description = "replace or fail-over; default: both")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ACTION", description = "replace or failover; default: both")
     private @Nullable String action;
 
     /** The subject of the order. */

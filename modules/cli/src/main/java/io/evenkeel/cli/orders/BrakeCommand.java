@@ -1,8 +1,8 @@
 package io.evenkeel.cli.orders;
 
 import io.evenkeel.cli.KafkaSession;
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Intent.Kind;
+import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.decision.StandingOrder.Kind;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +22,7 @@ public final class BrakeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var kafka = new KafkaSession(options.read())) {
-            var brake = options.give(kafka, Kind.BRAKE, Intent.EVERYTHING, reason.text(), null);
+            var brake = options.give(kafka, Kind.BRAKE, StandingOrder.EVERYTHING, reason.text(), null);
             options.print("the brake is on: all actions on all clusters are stopped. To release it: "
                     + brake.releaseCommand());
         }

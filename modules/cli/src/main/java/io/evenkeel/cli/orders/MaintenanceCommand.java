@@ -1,6 +1,6 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.core.decision.Intent.Kind;
+import io.evenkeel.core.decision.StandingOrder.Kind;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -3,8 +3,8 @@ package io.evenkeel.cli.orders;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.config.EvenkeelConfig;
-import io.evenkeel.core.decision.Intent;
 import io.evenkeel.core.decision.OrderScope;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.decision.Subjects;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,16 +70,17 @@ final class OrderOptions {
      *
      * @param lasting null for an order that never expires
      */
-    Intent give(KafkaSession kafka, Intent.Kind kind, String subject, String reason, @Nullable Duration lasting)
+    StandingOrder give(KafkaSession kafka, StandingOrder.Kind kind, String subject, String reason,
+            @Nullable Duration lasting)
             throws InterruptedException {
         var now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        String id = kind == Intent.Kind.BRAKE ? "" : UUID.randomUUID().toString().substring(0, ID_LENGTH);
-        return kafka.operatorLog().set(new Intent(id, kind, subject, by, reason, now,
+        String id = kind == StandingOrder.Kind.BRAKE ? "" : UUID.randomUUID().toString().substring(0, ID_LENGTH);
+        return kafka.operatorLog().set(new StandingOrder(id, kind, subject, by, reason, now,
                 lasting == null ? Instant.MAX : now.plus(lasting)));
     }
 
     /** Prints what the order stops, what it does not stop, and how to end it. */
-    void printScope(EvenkeelConfig read, Intent order) {
+    void printScope(EvenkeelConfig read, StandingOrder order) {
         var scope = OrderScope.of(order, read.clusterIds(), read.policies().decision().services());
         printAll("Stopped", scope.stopped());
         printAll("Not stopped", scope.possible());

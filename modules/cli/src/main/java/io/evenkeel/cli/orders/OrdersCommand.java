@@ -4,9 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.OutputOption;
-import io.evenkeel.cli.Table;
+import io.evenkeel.cli.TextTable;
 import io.evenkeel.cli.explain.ReportTimes;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.events.json.Json;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -47,12 +47,12 @@ public final class OrdersCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static void print(PrintWriter out, List<Intent> active, Instant now) {
+    private static void print(PrintWriter out, List<StandingOrder> active, Instant now) {
         if (active.isEmpty()) {
             out.println("no orders in force: no hold, maintenance, silence, arm, disarm or brake");
             return;
         }
-        var table = new Table("ORDER", "SUBJECT", "EXPIRES", "GIVEN", "BY", "ID", "REASON");
+        var table = new TextTable("ORDER", "SUBJECT", "EXPIRES", "GIVEN", "BY", "ID", "REASON");
         active.forEach(order -> table.row(order.kind().name().toLowerCase(Locale.ROOT), order.subject(),
                 ReportTimes.relative(order.expiresAt(), now), ReportTimes.relative(order.setAt(), now), order.by(),
                 order.id(), order.reason()));

@@ -4,8 +4,8 @@ import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Intent.Kind;
+import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.decision.StandingOrder.Kind;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -70,11 +70,11 @@ public final class ReleaseCommand implements Callable<Integer> {
 
     private void releaseBrake(KafkaSession kafka) throws InterruptedException {
         var orders = StandingOrders.read(kafka);
-        if (orders.of(Kind.BRAKE, Intent.EVERYTHING).isEmpty()) {
-            throw options.refused(orders.missing(Kind.BRAKE, Intent.EVERYTHING));
+        if (orders.of(Kind.BRAKE, StandingOrder.EVERYTHING).isEmpty()) {
+            throw options.refused(orders.missing(Kind.BRAKE, StandingOrder.EVERYTHING));
         }
         kafka.operatorLog().set(
-                Intent.brakeRelease(options.by(), reason, Instant.now().truncatedTo(ChronoUnit.MILLIS)));
+                StandingOrder.brakeRelease(options.by(), reason, Instant.now().truncatedTo(ChronoUnit.MILLIS)));
         options.print("brake is released");
     }
 
@@ -87,7 +87,7 @@ public final class ReleaseCommand implements Callable<Integer> {
         if (!ended.isEmpty()) {
             orders.end(ended);
         } else if (kind == Kind.HOLD && hasRuleError(kafka)) {
-            kafka.operatorLog().release(Intent.key(kind, subject));
+            kafka.operatorLog().release(StandingOrder.key(kind, subject));
         } else if (!id.isEmpty() && isUnreadable(kafka, kind)) {
             kafka.operatorLog().release(keyWithId(kind));
         } else {
@@ -99,7 +99,7 @@ public final class ReleaseCommand implements Callable<Integer> {
         options.print(StandingOrders.named(kind, subject) + " is released" + left(others));
     }
 
-    private static String left(List<Intent> others) {
+    private static String left(List<StandingOrder> others) {
         return others.isEmpty()
                 ? ""
                 : ", but orders of others stand. To end them:" + StandingOrders.listed(others);
@@ -107,18 +107,18 @@ public final class ReleaseCommand implements Callable<Integer> {
 
     /** An order that only a newer version can read is in force until it is released. */
     private boolean isUnreadable(KafkaSession kafka, Kind kind) {
-        return kafka.reader().keys(kafka.topics().intents()).contains(keyWithId(kind));
+        return kafka.reader().keys(kafka.topics().standingOrders()).contains(keyWithId(kind));
     }
 
     private String keyWithId(Kind kind) {
-        return new Intent(id, kind, subject, "", "", Instant.EPOCH, Instant.MAX).key();
+        return new StandingOrder(id, kind, subject, "", "", Instant.EPOCH, Instant.MAX).key();
     }
 
     private void check(Kind kind) {
         if (kind == Kind.BRAKE && (!options.isNamed() || reason.isBlank())) {
             throw options.refused("--brake needs --by NAME and --reason TEXT");
         }
-        if (kind == Kind.BRAKE && !subject.isEmpty() && !subject.equals(Intent.EVERYTHING)) {
+        if (kind == Kind.BRAKE && !subject.isEmpty() && !subject.equals(StandingOrder.EVERYTHING)) {
             throw options.refused("the brake stops all clusters and can't be released for '" + subject + "' alone");
         }
         if (kind != Kind.BRAKE && subject.isEmpty()) {
@@ -131,6 +131,7 @@ public final class ReleaseCommand implements Callable<Integer> {
         return kafka.reader().current(kafka.topics().alerts(), Alert.class).stream()
                 .filter(alert -> alert.status() == Alert.Status.FIRING
                         && alert.label(Labels.NAME).equals(AlertName.RULE_ERROR.label()))
-                .anyMatch(alert -> subject.equals(Intent.EVERYTHING) || subject.equals(alert.label(Labels.CLUSTER)));
+                .anyMatch(alert -> subject.equals(StandingOrder.EVERYTHING)
+                        || subject.equals(alert.label(Labels.CLUSTER)));
     }
 }

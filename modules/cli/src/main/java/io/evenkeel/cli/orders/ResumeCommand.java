@@ -1,7 +1,7 @@
 package io.evenkeel.cli.orders;
 
 import io.evenkeel.cli.KafkaSession;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.UUID;
@@ -34,7 +34,7 @@ public final class ResumeCommand implements Callable<Integer> {
                     + String.join(", ", read.clusterIds().stream().map(Object::toString).toList()) + ", zone:NAME");
         }
         try (var kafka = new KafkaSession(read)) {
-            kafka.operatorLog().give(Order.resumption(UUID.randomUUID().toString(), subject, options.by(),
+            kafka.operatorLog().give(OneTimeOrder.resumption(UUID.randomUUID().toString(), subject, options.by(),
                     reason.text(), Instant.now().truncatedTo(ChronoUnit.MILLIS)));
         }
         options.print("Evenkeel may replace the failing nodes of " + subject

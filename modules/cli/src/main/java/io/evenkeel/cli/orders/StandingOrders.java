@@ -1,8 +1,8 @@
 package io.evenkeel.cli.orders;
 
 import io.evenkeel.cli.KafkaSession;
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Intent.Kind;
+import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.decision.StandingOrder.Kind;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -16,22 +16,24 @@ import java.util.stream.Stream;
  * @param now broker time: the clock of this machine may be wrong
  * @param active sorted by kind and subject
  */
-record StandingOrders(KafkaSession kafka, Instant now, List<Intent> active) {
+record StandingOrders(KafkaSession kafka, Instant now, List<StandingOrder> active) {
 
     static StandingOrders read(KafkaSession kafka) {
-        var now = Stream.of(kafka.topics().healthProgress(), kafka.topics().intents())
+        var now = Stream.of(kafka.topics().healthProgress(), kafka.topics().standingOrders())
                 .flatMap(topic -> kafka.reader().newestAppendTime(topic).stream()).max(Comparator.naturalOrder())
                 .orElseGet(Instant::now);
-        return new StandingOrders(kafka, now, kafka.reader().current(kafka.topics().intents(), Intent.class).stream()
-                .filter(order -> order.activeAt(now))
-                .sorted(Comparator.comparing(Intent::kind).thenComparing(Intent::subject)).toList());
+        return new StandingOrders(kafka, now,
+                kafka.reader().current(kafka.topics().standingOrders(), StandingOrder.class).stream()
+                        .filter(order -> order.activeAt(now))
+                        .sorted(Comparator.comparing(StandingOrder::kind).thenComparing(StandingOrder::subject))
+                        .toList());
     }
 
-    List<Intent> of(Kind kind, String subject) {
+    List<StandingOrder> of(Kind kind, String subject) {
         return active.stream().filter(order -> order.kind() == kind && order.subject().equals(subject)).toList();
     }
 
-    void end(List<Intent> orders) throws InterruptedException {
+    void end(List<StandingOrder> orders) throws InterruptedException {
         for (var order : orders) {
             kafka.operatorLog().release(order.key());
         }
@@ -47,7 +49,7 @@ record StandingOrders(KafkaSession kafka, Instant now, List<Intent> active) {
     }
 
     /** One line for each order: who gave it, and the command that ends it. */
-    static String listed(List<Intent> orders) {
+    static String listed(List<StandingOrder> orders) {
         return orders.stream().map(order -> "%n  %s  # %s of %s by %s%s".formatted(order.releaseCommand(),
                 order.kind().name().toLowerCase(Locale.ROOT), order.subject(), order.by(),
                 order.reason().isEmpty() ? "" : ": " + order.reason())).collect(Collectors.joining());

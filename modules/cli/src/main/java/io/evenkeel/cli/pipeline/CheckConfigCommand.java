@@ -33,7 +33,7 @@ public final class CheckConfigCommand implements Callable<Integer> {
 
     private boolean areReady(EvenkeelConfig read) throws InterruptedException {
         var out = spec.commandLine().getOut();
-        var checks = LiveCheck.of(read);
+        var checks = OneTimeRehearsal.of(read);
         for (var check : checks) {
             out.println(check.service() + ": " + (check.problems().isEmpty()
                     ? "could fail over, it is on " + check.record()

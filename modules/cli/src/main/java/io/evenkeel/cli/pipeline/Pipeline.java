@@ -6,7 +6,7 @@ import io.evenkeel.actions.DnsStrategy;
 import io.evenkeel.actions.FailoverRehearsal;
 import io.evenkeel.actions.NameLookup;
 import io.evenkeel.actions.PreflightCheck;
-import io.evenkeel.actions.TrafficChecks;
+import io.evenkeel.actions.RehearsalLoop;
 import io.evenkeel.actions.TrafficSwitch;
 import io.evenkeel.actions.aws.AwsAdapters;
 import io.evenkeel.channels.delivery.Deliverer;
@@ -252,7 +252,7 @@ final class Pipeline implements AutoCloseable {
                 .map(service -> rehearsal(service, aws, probe, times.callTimeout())).toList();
         if (!rehearsals.isEmpty()) {
             started(new RestartingWorker("traffic-checks",
-                    () -> new TrafficChecks(kafka, topics, publisher, serdes.deserializer(), rehearsals))).start();
+                    () -> new RehearsalLoop(kafka, topics, publisher, serdes.deserializer(), rehearsals))).start();
         }
     }
 

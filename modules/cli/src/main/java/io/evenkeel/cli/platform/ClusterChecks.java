@@ -1,12 +1,12 @@
 package io.evenkeel.cli.platform;
 
-import io.evenkeel.actions.Route;
+import io.evenkeel.actions.DnsRouting;
 import io.evenkeel.actions.aws.AwsAdapters;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.cli.config.ChannelConfig;
 import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.cli.config.EvenkeelConfig.Cluster;
-import io.evenkeel.cli.pipeline.LiveCheck;
+import io.evenkeel.cli.pipeline.OneTimeRehearsal;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.FailureReason;
 import io.evenkeel.probe.http.Credentials;
@@ -106,7 +106,7 @@ record ClusterChecks(EvenkeelConfig config) {
             return List.of(Finding.skipped("there are no services, so nothing fails over"));
         }
         try {
-            return LiveCheck.of(config).stream().flatMap(ClusterChecks::traffic).toList();
+            return OneTimeRehearsal.of(config).stream().flatMap(ClusterChecks::traffic).toList();
         } catch (IllegalStateException refused) {
             return List.of(Finding.skipped(String.valueOf(refused.getMessage())));
         }
@@ -115,7 +115,7 @@ record ClusterChecks(EvenkeelConfig config) {
     private static Stream<Finding> traffic(TrafficCheck check) {
         return check.problems().isEmpty()
                 ? Stream.of(Finding.ok(check.service() + " is on " + check.record()))
-                : check.problems().stream().map(problem -> problem.startsWith(Route.UNREADABLE)
+                : check.problems().stream().map(problem -> problem.startsWith(DnsRouting.UNREADABLE)
                         ? Finding.skipped(check.service() + ": " + problem)
                         : Finding.failed(check.service() + ": " + problem,
                                 "correct it, then: evenkeel check-config --live"));

@@ -5,7 +5,7 @@ import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.cli.explain.ReportTimes;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.health.HealthProgress;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
@@ -132,15 +132,16 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
     List<Finding> orders(Instant now) {
         try (var session = new KafkaSession(config)) {
             var findings = new ArrayList<>(List.of(Finding.OK));
-            session.reader().current(topics.intents(), Intent.class).stream().filter(order -> order.activeAt(now))
+            session.reader().current(topics.standingOrders(), StandingOrder.class).stream()
+                    .filter(order -> order.activeAt(now))
                     .forEach(order -> findings.add(finding(order, now)));
             return findings;
         }
     }
 
-    private static Finding finding(Intent order, Instant now) {
-        boolean old = order.kind() != Intent.Kind.ARM && order.setAt().isBefore(now.minus(FORGOTTEN));
-        return order.kind() == Intent.Kind.BRAKE
+    private static Finding finding(StandingOrder order, Instant now) {
+        boolean old = order.kind() != StandingOrder.Kind.ARM && order.setAt().isBefore(now.minus(FORGOTTEN));
+        return order.kind() == StandingOrder.Kind.BRAKE
                 ? Finding.failed("the brake is on, so nothing acts: " + order.reason(),
                         "evenkeel alerts, then evenkeel release --brake --by NAME --reason TEXT")
                 : Finding.warning(order.kind().name().toLowerCase(Locale.ROOT) + " of " + order.subject() + " by "

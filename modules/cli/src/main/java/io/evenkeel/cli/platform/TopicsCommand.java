@@ -2,7 +2,7 @@ package io.evenkeel.cli.platform;
 
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
-import io.evenkeel.cli.Table;
+import io.evenkeel.cli.TextTable;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.json.Json;
@@ -83,7 +83,7 @@ public final class TopicsCommand implements Callable<Integer> {
 
     private void print(List<TopicSpec> all, int replicas, Map<String, String> states) {
         var out = spec.commandLine().getOut();
-        var table = new Table("TOPIC", "PARTITIONS", "REPLICAS", "NOW", "SETTINGS");
+        var table = new TextTable("TOPIC", "PARTITIONS", "REPLICAS", "NOW", "SETTINGS");
         all.forEach(topic -> table.row(topic.name(), Integer.toString(topic.partitions()),
                 replicas < 0 ? "default" : Integer.toString(replicas), state(topic, states),
                 new TreeMap<>(topic.configs()).entrySet().stream().map(Object::toString)

@@ -45,14 +45,14 @@ public final class ServeCommand implements Callable<Integer> {
         readiness.started();
         try (var signal = new ShutdownSignal();
                 var serdes = new EventSerdes(read.registry().settings());
-                var picture = KafkaAlertsView.start(kafka, topics, serdes, clock);
+                var alerts = KafkaAlertsView.start(kafka, topics, serdes, clock);
                 var orders = new KafkaOperatorLog(kafka, topics, "evenkeel-serve", serdes.serializer());
                 var incidents = new KafkaIncidents(kafka, topics, serdes);
                 var _ = new AccessWatch(kafka, Rights.of(Role.SERVE, topics),
-                        List.of(topics.alerts().name(), topics.intents().name(), topics.notifications().name(),
-                                topics.decisions().name(), topics.orders().name(), topics.targets().name()),
+                        List.of(topics.alerts().name(), topics.standingOrders().name(), topics.notifications().name(),
+                                topics.decisions().name(), topics.oneTimeOrders().name(), topics.targets().name()),
                         List.of(), readiness).start();
-                var _ = ApiServer.start(read.api().settings(), tokens, new ApiPorts(picture, incidents, orders,
+                var _ = ApiServer.start(read.api().settings(), tokens, new ApiPorts(alerts, incidents, orders,
                         read.alerts().policy(), read.clusterIds(), readiness::reasons, clock))) {
             signal.await();
             LoggerFactory.getLogger(ServeCommand.class).info("api stops");

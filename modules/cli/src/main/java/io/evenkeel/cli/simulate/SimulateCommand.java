@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
         Simulates hours in seconds and checks the safety rules after every event. Needs no Kafka. A seed that breaks a rule \
         is printed, and always gives the same history.""", exitCodeListHeading = "%nExit codes:%n", exitCodeList = {
         " 0:every rule held", " 1:a rule was broken", " 2:wrong command line"}, footer = """
-                evenkeel simulate --for 2m
+                evenkeel simulate --duration 2m
                 evenkeel simulate --seeds 42 --threads 4 --reference
                 evenkeel simulate --seed 9 --hours 6 --trace c8/data-3""")
 public final class SimulateCommand implements Callable<Integer> {
@@ -37,9 +37,9 @@ public final class SimulateCommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec;
-    @Option(names = "--seed", paramLabel = "SEED", description = "first seed; default: 0, with --for a random one")
+    @Option(names = "--seed", paramLabel = "SEED", description = "first seed; default: 0, with --duration a random one")
     private @Nullable Long seed;
-    @Option(names = "--seeds", paramLabel = "N", description = "how many seeds; default: 10, with --seed 1, with --for as many as there is time for")
+    @Option(names = "--seeds", paramLabel = "N", description = "how many seeds; default: 10, with --seed 1, with --duration as many as there is time for")
     private @Nullable Integer seeds;
     @Option(names = "--hours", paramLabel = "H", defaultValue = "24", description = "simulated hours for each seed; default: ${DEFAULT-VALUE}")
     private double hours;
@@ -49,7 +49,7 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(names = "--lost", paramLabel = "SHARE", defaultValue = ""
             + SimulationOptions.LOST_PROBES, description = "share of probes that fail although the node is healthy; default: ${DEFAULT-VALUE}")
     private double lost;
-    @Option(names = "--for", paramLabel = "DURATION", description = "start no new seed after this time, such as 2m")
+    @Option(names = "--duration", paramLabel = "DURATION", description = "start no new seed after this time, such as 2m")
     private @Nullable Duration limit;
     @Option(names = "--threads", paramLabel = "N", defaultValue = "1", description = "seeds to run at the same time; default: ${DEFAULT-VALUE}")
     private int threads = 1;
@@ -106,7 +106,7 @@ public final class SimulateCommand implements Callable<Integer> {
                     "--threads must be 1 to " + MOST_THREADS + ", was " + threads);
         }
         if (trace != null && (seed == null || seeds != null || limit != null)) {
-            throw new ParameterException(spec.commandLine(), "--trace needs --seed, and no --seeds or --for");
+            throw new ParameterException(spec.commandLine(), "--trace needs --seed, and no --seeds or --duration");
         }
         if (seeds != null && seeds < 1) {
             throw new ParameterException(spec.commandLine(), "--seeds must be 1 or more, was " + seeds);

@@ -1,6 +1,6 @@
 package io.evenkeel.cli.whatif;
 
-import io.evenkeel.cli.Table;
+import io.evenkeel.cli.TextTable;
 import io.evenkeel.cli.explain.GateTable;
 import io.evenkeel.core.decision.Decision;
 import io.evenkeel.core.decision.FailoverCheck;
@@ -11,7 +11,7 @@ import java.util.List;
 record FailoverReport(PrintWriter out, AsOf asOf) {
 
     void print(List<FailoverCheck> checks) {
-        var table = new Table("SERVICE", "ACTIVE", "OTHER", "FAILOVER NOW", "BECAUSE");
+        var table = new TextTable("SERVICE", "ACTIVE", "OTHER", "FAILOVER NOW", "BECAUSE");
         for (var check : checks) {
             table.row(check.service().id().value(), check.active() + ", " + check.activeState(),
                     check.other() + ", " + check.otherState(), possible(check), reason(check));

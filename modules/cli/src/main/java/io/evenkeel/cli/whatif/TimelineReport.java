@@ -1,6 +1,6 @@
 package io.evenkeel.cli.whatif;
 
-import io.evenkeel.cli.Table;
+import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.core.whatif.AssumedLoss;
@@ -33,7 +33,7 @@ record TimelineReport(PrintWriter out, AsOf asOf) {
     }
 
     private void events(Timeline timeline) {
-        var table = new Table("AFTER", "SUBJECT", "WOULD", "BECAUSE");
+        var table = new TextTable("AFTER", "SUBJECT", "WOULD", "BECAUSE");
         for (var event : timeline.events()) {
             switch (event) {
                 case Moved(var after, var subject, var from, var to, var reason) ->
@@ -50,7 +50,7 @@ record TimelineReport(PrintWriter out, AsOf asOf) {
     }
 
     private void outlooks(Timeline timeline) {
-        var table = new Table("SUBJECT", "WOULD", "VERDICT", "WHEN", "BLOCKED BY");
+        var table = new TextTable("SUBJECT", "WOULD", "VERDICT", "WHEN", "BLOCKED BY");
         timeline.outlooks().forEach(line -> table.row(line.subject(), line.would(), line.verdict(),
                 time(line.after()), line.stoppedBy()));
         table.print(out);

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
         Shows each action with its time, or what would block it. Vantages in a lost zone are lost too.""", footer = """
         evenkeel what-if primary/data-1
         evenkeel what-if zone:us-east-1a
-        evenkeel what-if region:us-east-1 --for 30m --output json""")
+        evenkeel what-if region:us-east-1 --ahead 30m --output json""")
 public final class WhatIfCommand implements Callable<Integer> {
 
     private static final Duration SHORTEST = Duration.ofSeconds(1);
@@ -42,7 +42,7 @@ public final class WhatIfCommand implements Callable<Integer> {
     private CommandSpec spec;
     @Parameters(paramLabel = "SUBJECT", description = "CLUSTER/NODE, cluster id, zone:NAME, or region:NAME for all zones whose names begin with it")
     private String subject = "";
-    @Option(names = "--for", paramLabel = "DURATION", defaultValue = "10m", description = "how far to look ahead, 1s to 2h; default: ${DEFAULT-VALUE}")
+    @Option(names = "--ahead", paramLabel = "DURATION", defaultValue = "10m", description = "how far to look ahead, 1s to 2h; default: ${DEFAULT-VALUE}")
     private Duration horizon = Duration.ZERO;
     @Mixin
     private OutputOption output = new OutputOption();
@@ -52,7 +52,7 @@ public final class WhatIfCommand implements Callable<Integer> {
         var read = config.read();
         if (horizon.compareTo(SHORTEST) < 0 || horizon.compareTo(LONGEST) > 0) {
             throw new ParameterException(spec.commandLine(),
-                    "--for must be 1s to 2h, was " + Durations.text(horizon));
+                    "--ahead must be 1s to 2h, was " + Durations.text(horizon));
         }
         try (var kafka = new KafkaSession(read)) {
             var present = kafka.present();

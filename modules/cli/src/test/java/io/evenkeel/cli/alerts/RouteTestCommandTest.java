@@ -24,7 +24,7 @@ class RouteTestCommandTest {
             services: [{name: search, primary: primary, standby: standby, dns: {healthCheckId: h}}]
             alerts:
               channels:
-                pager: {type: pagerduty, routingKey: {env: NOT_SET}, failover: mail}
+                pager: {type: pagerduty, routingKey: {env: NOT_SET}, fallback: mail}
                 chat: {type: slack, url: {file: /nowhere}}
                 mail: {type: email, host: smtp, from: a@b.example, to: [c@d.example]}
               route:
@@ -64,7 +64,7 @@ class RouteTestCommandTest {
                         ROUTE            CHANNELS     GROUP            FIRST    AGAIN      ESCALATION
                         route.routes[0]  pager, chat  cluster=primary  at once  every 30m  -
 
-                        CHANNEL  TYPE       FAILOVER
+                        CHANNEL  TYPE       FALLBACK
                         pager    pagerduty  mail after 1m
                         chat     slack      -
                         mail     email      -
@@ -99,7 +99,7 @@ class RouteTestCommandTest {
         assertThat(read.at("/routes/0/route").asText()).isEqualTo("route.routes[0]");
         assertThat(read.at("/routes/0/group/cluster").asText()).isEqualTo("primary");
         assertThat(read.at("/routes/0/pace/remind").asText()).isEqualTo("PT30M");
-        assertThat(read.at("/channels/0/failover").asText()).isEqualTo("mail");
+        assertThat(read.at("/channels/0/fallback").asText()).isEqualTo("mail");
         assertThat(read.at("/inhibitedBy/0/sources").isArray()).isTrue();
     }
 

@@ -60,7 +60,7 @@ class AlertsConfigTest {
                     alerts:
                       channels:
                         pager: {type: pagerduty, url: "https://events.eu.pagerduty.com", routingKey: {env: PAGER_KEY},
-                                failover: mail, failoverAfter: 90s, rate: 30/m}
+                                fallback: mail, fallbackAfter: 90s, rate: 30/m}
                         chat: {type: slack, url: "${SLACK_URL}"}
                         hook: {type: webhook, url: "https://example.com/hook", secret: {secretsManager: evenkeel/hook}}
                         mail: {type: email, host: smtp.example.com, port: 2525, tls: implicit, from: evenkeel@example.com,
@@ -306,7 +306,7 @@ class AlertsConfigTest {
             "{type: sns, topicArn: a, bus: b}| bus: is not a key here",
             "{type: sns, topicArn: a, rate: 0/s}| rate: must be 1 to 9999 per second, minute or hour",
             "{type: sns, topicArn: a, rate: fast}| rate: must be 1 to 9999 per second, minute or hour",
-            "{type: sns, topicArn: a, failoverAfter: 0s}| failoverAfter: must be a duration from 1s to 1h"})
+            "{type: sns, topicArn: a, fallbackAfter: 0s}| fallbackAfter: must be a duration from 1s to 1h"})
     void errorsInAChannelNameLineAndKey(String channel, String complaint) {
         assertThatThrownBy(
                 () -> parse(BASE + "alerts:\n  channels:\n    it: " + channel + "\n  route: {channels: []}\n"))
@@ -316,26 +316,26 @@ class AlertsConfigTest {
     }
 
     @Test
-    void aFailoverMustNameAnotherUsableChannel() {
+    void aFallbackMustNameAnotherUsableChannel() {
         complains("""
                 alerts:
                   channels:
-                    a: {type: sns, topicArn: t, failover: b}
-                    b: {type: sns, topicArn: t, failover: c}
-                    c: {type: sns, topicArn: t, failover: b}
-                    d: {type: sns, topicArn: t, failover: nobody}
-                    e: {type: sns, topicArn: t, failover: beat}
-                    f: {type: sns, topicArn: t, failover: f}
-                    g: {type: sns, topicArn: t, failover: metric}
+                    a: {type: sns, topicArn: t, fallback: b}
+                    b: {type: sns, topicArn: t, fallback: c}
+                    c: {type: sns, topicArn: t, fallback: b}
+                    d: {type: sns, topicArn: t, fallback: nobody}
+                    e: {type: sns, topicArn: t, fallback: beat}
+                    f: {type: sns, topicArn: t, fallback: f}
+                    g: {type: sns, topicArn: t, fallback: metric}
                     metric: {type: cloudwatch}
                     beat: {type: heartbeat, url: {env: DEADMAN_URL}}
                     "no name!": {type: sns, topicArn: t}
                   route: {channels: []}
-                """, "evenkeel.yaml:10:43: alerts.channels.a.failover: must not form a loop", "a -> b -> c -> b",
-                "evenkeel.yaml:13:43: alerts.channels.d.failover: must name another channel in this file (a, b, beat, c",
-                "was 'nobody'", "alerts.channels.e.failover: must not be a channel for heartbeats only",
-                "alerts.channels.g.failover: must not be a channel for heartbeats only, was 'metric'",
-                "alerts.channels.f.failover: must not form a loop: f -> f",
+                """, "evenkeel.yaml:10:43: alerts.channels.a.fallback: must not form a loop", "a -> b -> c -> b",
+                "evenkeel.yaml:13:43: alerts.channels.d.fallback: must name another channel in this file (a, b, beat, c",
+                "was 'nobody'", "alerts.channels.e.fallback: must not be a channel for heartbeats only",
+                "alerts.channels.g.fallback: must not be a channel for heartbeats only, was 'metric'",
+                "alerts.channels.f.fallback: must not form a loop: f -> f",
                 "alerts.channels: a channel's name must be 1 to 64 letters");
     }
 

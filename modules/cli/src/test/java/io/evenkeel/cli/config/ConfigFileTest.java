@@ -92,7 +92,7 @@ class ConfigFileTest {
                        storm: {nodes: 13, percent: 14, window: 15s, coolDown: 16s},
                        zone: {targets: 17, percent: 18, othersBelow: 19},
                        brake: {incidents: 20, window: 21s}, facts: {use: required, maxAge: 22s},
-                       approval: [replace, fail-over]}
+                       approval: [replace, failover]}
             actions: {home: /var/lib/evenkeel, lease: 23s, callTimeout: 7s}
             agent:
               health: {host: 0.0.0.0, port: 8081, localNode: "http://localhost:9200"}

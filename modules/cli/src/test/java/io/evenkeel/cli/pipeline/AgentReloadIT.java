@@ -40,7 +40,7 @@ final class AgentReloadIT {
             var file = folder.resolve("evenkeel.yaml");
             Files.writeString(file, configuration(bench, nodes, List.of("n0")), UTF_8);
             var agent = bench.evenkeel("agent", List.of("agent", "--config", file.toString(), "--vantage", "a"));
-            try (var results = new TopicReader<>(bench.kafka(), TOPICS.probeResults(),
+            try (var results = new RecordedEvents<>(bench.kafka(), TOPICS.probeResults(),
                     bench.serdes().deserializer())) {
                 await().atMost(START).untilAsserted(() -> assertThat(probed(results)).containsExactly("n0"));
 
@@ -63,8 +63,8 @@ final class AgentReloadIT {
         }
     }
 
-    private static Set<String> probed(TopicReader<Object> results) {
-        return results.seen().stream().map(TopicReader.Seen::event).filter(NodeProbed.class::isInstance)
+    private static Set<String> probed(RecordedEvents<Object> results) {
+        return results.seen().stream().map(RecordedEvents.Seen::event).filter(NodeProbed.class::isInstance)
                 .map(event -> ((NodeProbed) event).node().name()).collect(Collectors.toSet());
     }
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.evenkeel.cli.pipeline.TopicReader.Seen;
+import io.evenkeel.cli.pipeline.RecordedEvents.Seen;
 import io.evenkeel.core.health.NodeState;
 import io.evenkeel.core.health.NodeTransition;
 import io.evenkeel.core.health.ProbeResult.NodeProbed;
@@ -47,8 +47,9 @@ final class AgentTakeOverFaultIT {
             var group = new GroupMembers(bench.kafka(), TOPICS.prefix() + "agents.a", TOPICS.targets());
             var victim = agent(bench, group, file, 1);
             var heir = agent(bench, group, file, 2);
-            try (var results = new TopicReader<>(bench.kafka(), TOPICS.probeResults(), bench.serdes().deserializer());
-                    var transitions = new TopicReader<>(bench.kafka(), TOPICS.nodeTransitions(),
+            try (var results = new RecordedEvents<>(bench.kafka(), TOPICS.probeResults(),
+                    bench.serdes().deserializer());
+                    var transitions = new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(),
                             bench.serdes().deserializer())) {
                 var owned = awaitSplit(nodes, results, victim, heir);
                 String sick = owned.iterator().next();
@@ -78,7 +79,7 @@ final class AgentTakeOverFaultIT {
     }
 
     /** Waits until only one agent has probed each target for three intervals, and returns the targets of the victim. */
-    private static Set<String> awaitSplit(ProbedNodes nodes, TopicReader<Object> results, ChildProcess victim,
+    private static Set<String> awaitSplit(ProbedNodes nodes, RecordedEvents<Object> results, ChildProcess victim,
             ChildProcess heir) {
         await().atMost(START).untilAsserted(() -> {
             long since = System.nanoTime() - Duration.ofSeconds(3).toNanos();
@@ -92,7 +93,7 @@ final class AgentTakeOverFaultIT {
         return names(results, victim, System.nanoTime() - Duration.ofSeconds(3).toNanos());
     }
 
-    private static Set<String> names(TopicReader<Object> results, ChildProcess agent, long sinceNanos) {
+    private static Set<String> names(RecordedEvents<Object> results, ChildProcess agent, long sinceNanos) {
         return probed(results).filter(seen -> seen.nanos() > sinceNanos && by(agent, seen))
                 .map(seen -> ((NodeProbed) seen.event()).node().name()).collect(Collectors.toSet());
     }
@@ -101,17 +102,17 @@ final class AgentTakeOverFaultIT {
         return ((NodeProbed) seen.event()).source().agent().equals("a/" + agent.pid());
     }
 
-    private static Stream<Seen<Object>> probed(TopicReader<Object> results) {
+    private static Stream<Seen<Object>> probed(RecordedEvents<Object> results) {
         return results.seen().stream().filter(seen -> seen.event() instanceof NodeProbed);
     }
 
-    private static List<Seen<Object>> failures(TopicReader<Object> results, String name) {
+    private static List<Seen<Object>> failures(RecordedEvents<Object> results, String name) {
         return probed(results).filter(seen -> seen.event() instanceof NodeProbed result
                 && result.node().name().equals(name) && result.outcome() instanceof Outcome.Failure).toList();
     }
 
     /** Milliseconds from the kill to the first result of the other agent, by target. */
-    private static Map<String, Long> gaps(TopicReader<Object> results, Set<String> owned, ChildProcess heir,
+    private static Map<String, Long> gaps(RecordedEvents<Object> results, Set<String> owned, ChildProcess heir,
             long killedNanos) {
         await().atMost(START).untilAsserted(() -> assertThat(names(results, heir, killedNanos)).containsAll(owned));
         var gaps = new HashMap<String, Long>();
@@ -124,14 +125,15 @@ final class AgentTakeOverFaultIT {
         return gaps;
     }
 
-    private static long countedUntilDown(TopicReader<Object> results, TopicReader<Object> transitions, String sick) {
+    private static long countedUntilDown(RecordedEvents<Object> results, RecordedEvents<Object> transitions,
+            String sick) {
         await().atMost(START).untilAsserted(() -> assertThat(down(transitions, sick)).isNotEmpty());
         long at = down(transitions, sick).getFirst().at().toEpochMilli();
         return failures(results, sick).stream().filter(seen -> seen.bytes().timestamp() <= at)
                 .filter(seen -> ((NodeProbed) seen.event()).purpose() == Purpose.SCHEDULED).count();
     }
 
-    private static List<NodeTransition> down(TopicReader<Object> transitions, String sick) {
+    private static List<NodeTransition> down(RecordedEvents<Object> transitions, String sick) {
         return transitions.seen().stream().map(Seen::event).filter(NodeTransition.class::isInstance)
                 .map(NodeTransition.class::cast)
                 .filter(transition -> transition.node().name().equals(sick) && transition.to() == NodeState.DOWN)

@@ -3,7 +3,7 @@ package io.evenkeel.cli.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.evenkeel.cli.pipeline.TopicReader.Seen;
+import io.evenkeel.cli.pipeline.RecordedEvents.Seen;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.health.FailureReason;
@@ -61,8 +61,8 @@ final class ConfirmationFaultIT {
     private static final Map<String, List<StaticNode>> CLUSTERS = new TreeMap<>();
     private static final List<ProbeAgent> AGENTS = new ArrayList<>();
     private static PipelineBench bench;
-    private static TopicReader<Object> transitions;
-    private static TopicReader<Object> results;
+    private static RecordedEvents<Object> transitions;
+    private static RecordedEvents<Object> results;
 
     @BeforeAll
     static void start() throws Exception {
@@ -75,8 +75,8 @@ final class ConfirmationFaultIT {
         node("quick", "frozen");
         proxied("quick", "cut");
         await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
-        transitions = new TopicReader<>(bench.kafka(), TOPICS.nodeTransitions(), bench.serdes().deserializer());
-        results = new TopicReader<>(bench.kafka(), TOPICS.probeResults(), bench.serdes().deserializer());
+        transitions = new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(), bench.serdes().deserializer());
+        results = new RecordedEvents<>(bench.kafka(), TOPICS.probeResults(), bench.serdes().deserializer());
         for (var vantage : VANTAGES) {
             var agent = new ProbeAgent(settings(vantage), bench.kafka(), bench.serdes(), TOPICS,
                     AutoScalingGroups.NONE);

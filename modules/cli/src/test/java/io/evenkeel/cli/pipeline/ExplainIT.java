@@ -46,7 +46,7 @@ final class ExplainIT {
         await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
         var agent = bench.reports("shop");
         agent.expect();
-        try (var transitions = new TopicReader<>(bench.kafka(), TOPICS.nodeTransitions(),
+        try (var transitions = new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(),
                 bench.serdes().deserializer())) {
             for (boolean healthy : List.of(true, false, true, false, false)) {
                 agent.report(healthy).toCompletableFuture().get(30, TimeUnit.SECONDS);
@@ -84,7 +84,7 @@ final class ExplainIT {
         var report = new ObjectMapper()
                 .readTree(call(0, "why", "shop/n1", "--output", "json", "--config", config.toString()));
         assertThat(report.at("/state/state").asText()).isEqualTo("DOWN");
-        assertThat(report.at("/explanation/views/0/vote/stand").asText()).isEqualTo("DOWN");
+        assertThat(report.at("/explanation/views/0/vote/state").asText()).isEqualTo("DOWN");
         assertThat(report.at("/explanation/revision").asText()).hasSize(12);
     }
 

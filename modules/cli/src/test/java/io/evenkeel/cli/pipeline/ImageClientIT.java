@@ -33,7 +33,7 @@ final class ImageClientIT {
     void anAgentProbesFromAReadOnlyContainer() throws Exception {
         try (var nodes = new ProbedNodes(1);
                 var bench = new PipelineBench(folder.resolve("bench"), TOPICS, List.of("unused"));
-                var results = new TopicReader<>(bench.kafka(), TOPICS.probeResults(), bench.serdes().deserializer());
+                var results = new RecordedEvents<>(bench.kafka(), TOPICS.probeResults(), bench.serdes().deserializer());
                 var agent = agent(configuration(bench, nodes))) {
             agent.start();
             await().atMost(LIMIT).untilAsserted(() -> assertThat(results.seen()).as(agent.getLogs())

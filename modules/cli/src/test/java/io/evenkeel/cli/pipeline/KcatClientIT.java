@@ -38,7 +38,7 @@ final class KcatClientIT {
     static Path folder;
 
     private static PipelineBench bench;
-    private static TopicReader<Object> transitions;
+    private static RecordedEvents<Object> transitions;
     private static Kcat kcat;
 
     private static int crc32(String key) {
@@ -53,7 +53,7 @@ final class KcatClientIT {
         kcat = new Kcat(folder, bench.kafka().bootstrapServers(), bench.registry().url().toString());
         ChildProcess run = bench.run("run");
         await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
-        transitions = new TopicReader<>(bench.kafka(), TOPICS.nodeTransitions(), bench.serdes().deserializer());
+        transitions = new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(), bench.serdes().deserializer());
     }
 
     @AfterAll

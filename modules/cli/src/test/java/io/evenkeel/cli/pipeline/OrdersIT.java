@@ -16,9 +16,9 @@ import io.evenkeel.core.facts.ClusterFacts.Membership;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.health.ClusterState;
 import io.evenkeel.core.health.ClusterStatus;
+import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.health.NodeState;
 import io.evenkeel.core.health.NodeStatus;
-import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.lab.kafka.SharedKafka;
@@ -167,11 +167,14 @@ final class OrdersIT {
         var reports = bench.reports("gone");
         reports.expect();
         try (var publisher = new EventPublisher(bench.kafka(), "retire", bench.serdes().serializer())) {
-            publisher.send(TOPICS.targets(), new ClusterExpected(gone, List.of(NodeReports.VANTAGE), new ClusterUuids("uuid", "")))
+            publisher
+                    .send(TOPICS.targets(),
+                            new ClusterExpected(gone, List.of(NodeReports.VANTAGE), new ClusterUuids("uuid", "")))
                     .toCompletableFuture().get(30, TimeUnit.SECONDS);
         }
         assertThat(retire(2, "shop")).contains("shop is still in the configuration");
-        var outdated = Files.writeString(folder.resolve("outdated.yaml"), Files.readString(file).replace("shop", "old"));
+        var outdated = Files.writeString(folder.resolve("outdated.yaml"),
+                Files.readString(file).replace("shop", "old"));
         assertThat(call(2, "retire", "shop", "--config", outdated.toString())).contains("still in the policy in force");
         assertThat(retire(2, "typo")).contains("there is no cluster 'typo'");
         assertThat(retire(0, "gone")).contains("gone is retired");

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.evenkeel.cli.pipeline.TopicReader.Seen;
+import io.evenkeel.cli.pipeline.RecordedEvents.Seen;
 import io.evenkeel.core.health.NodeState;
 import io.evenkeel.core.health.NodeTransition;
 import io.evenkeel.events.Partitioning;
@@ -52,8 +52,8 @@ final class PipelineIT {
     private static PipelineBench bench;
     private static ChildProcess run;
     private static KafkaProducer<byte[], byte[]> raw;
-    private static TopicReader<Object> transitions;
-    private static TopicReader<byte[]> deadLetters;
+    private static RecordedEvents<Object> transitions;
+    private static RecordedEvents<byte[]> deadLetters;
 
     @BeforeAll
     static void start() throws Exception {
@@ -62,8 +62,8 @@ final class PipelineIT {
         run = bench.run("run");
         await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
         raw = new KafkaProducer<>(bench.kafka().producer("raw"), new ByteArraySerializer(), new ByteArraySerializer());
-        transitions = new TopicReader<>(bench.kafka(), TOPICS.nodeTransitions(), bench.serdes().deserializer());
-        deadLetters = new TopicReader<>(bench.kafka(), TOPICS.deadLetters(), new ByteArrayDeserializer());
+        transitions = new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(), bench.serdes().deserializer());
+        deadLetters = new RecordedEvents<>(bench.kafka(), TOPICS.deadLetters(), new ByteArrayDeserializer());
     }
 
     @AfterAll

@@ -44,7 +44,7 @@ final class RehearsalFaultIT {
             await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
             String config = folder.resolve("bench").resolve("run.yaml").toString();
 
-            try (var alerts = new TopicReader<>(bench.kafka(), topics.alerts(), bench.serdes().deserializer())) {
+            try (var alerts = new RecordedEvents<>(bench.kafka(), topics.alerts(), bench.serdes().deserializer())) {
                 problems.forEach((service, problem) -> await().atMost(LIMIT).untilAsserted(() -> assertThat(
                         alerts.seen()).map(seen -> (Alert) seen.event())
                         .filteredOn(alert -> alert.subject().equals(service + "/readiness"))

@@ -72,7 +72,7 @@ final class SecuredClusterFaultIT {
     private static LabReceiver people;
     private static Path trusted;
     private static List<ChildProcess> evenkeel;
-    private static TopicReader<Object> transitions;
+    private static RecordedEvents<Object> transitions;
 
     @BeforeAll
     static void start() throws Exception {
@@ -93,7 +93,7 @@ final class SecuredClusterFaultIT {
         }
         awaitAllReady();
         transitions = started(
-                new TopicReader<>(new KafkaSettings(Map.of("bootstrap.servers", kafka.bootstrapServers())),
+                new RecordedEvents<>(new KafkaSettings(Map.of("bootstrap.servers", kafka.bootstrapServers())),
                         TOPICS.nodeTransitions(), bench.serdes().deserializer()));
         awaitAllUp();
     }

@@ -64,9 +64,9 @@ final class StopsIT {
 
     private static PipelineBench bench;
     private static EventPublisher publisher;
-    private static TopicReader<Object> inputs;
-    private static TopicReader<Object> decisions;
-    private static TopicReader<Object> outcomes;
+    private static RecordedEvents<Object> inputs;
+    private static RecordedEvents<Object> decisions;
+    private static RecordedEvents<Object> outcomes;
     private static Path config;
     /** Instance ids by cluster. */
     private static final Map<String, List<String>> INSTANCES = new HashMap<>();
@@ -130,15 +130,15 @@ final class StopsIT {
                 clusters.stream().map(StopsIT::clusterItem).collect(Collectors.joining()),
                 """
                         services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: %s}}]
-                        decision: {armed: true, approval: [fail-over], actAfter: 0s, %s%s}
+                        decision: {armed: true, approval: [failover], actAfter: 0s, %s%s}
                         """
                         .formatted(createHealthCheck(), UNLIMITED, ALWAYS));
         config = folder.resolve("bench").resolve("run.yaml");
         await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
         publisher = new EventPublisher(bench.kafka(), "test", bench.serdes().serializer());
-        inputs = new TopicReader<>(bench.kafka(), TOPICS.decisionInputs(), bench.serdes().deserializer());
-        decisions = new TopicReader<>(bench.kafka(), TOPICS.decisions(), bench.serdes().deserializer());
-        outcomes = new TopicReader<>(bench.kafka(), TOPICS.actionOutcomes(), bench.serdes().deserializer());
+        inputs = new RecordedEvents<>(bench.kafka(), TOPICS.decisionInputs(), bench.serdes().deserializer());
+        decisions = new RecordedEvents<>(bench.kafka(), TOPICS.decisions(), bench.serdes().deserializer());
+        outcomes = new RecordedEvents<>(bench.kafka(), TOPICS.actionOutcomes(), bench.serdes().deserializer());
         for (String cluster : clusters) {
             start(cluster);
         }
@@ -236,7 +236,7 @@ final class StopsIT {
     }
 
     private static long policyOffset() {
-        return inputs.seen().stream().map(TopicReader.Seen::event).filter(Tick.class::isInstance)
+        return inputs.seen().stream().map(RecordedEvents.Seen::event).filter(Tick.class::isInstance)
                 .mapToLong(tick -> ((Tick) tick).policy().offset()).max().orElse(-1);
     }
 
@@ -321,7 +321,7 @@ final class StopsIT {
     @Test
     void eachStopOfAFailoverIsEnough() throws Exception {
         String hold = paste("hold search --by ann --reason r");
-        String disarm = paste("disarm search fail-over --by ann --reason r");
+        String disarm = paste("disarm search failover --by ann --reason r");
         for (int i = 0; i < 3; i++) {
             report("primary", Proof.GONE);
         }

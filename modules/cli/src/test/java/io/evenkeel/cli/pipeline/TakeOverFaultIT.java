@@ -3,7 +3,7 @@ package io.evenkeel.cli.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.evenkeel.cli.pipeline.TopicReader.Seen;
+import io.evenkeel.cli.pipeline.RecordedEvents.Seen;
 import io.evenkeel.core.health.NodeState;
 import io.evenkeel.core.health.NodeTransition;
 import io.evenkeel.events.Topics;
@@ -46,7 +46,7 @@ final class TakeOverFaultIT {
             var running = new ArrayList<Running>();
             running.add(start(bench, group, "run-0", 1));
             running.add(start(bench, group, "run-1", 2));
-            try (var transitions = new TopicReader<>(bench.kafka(), TOPICS.nodeTransitions(),
+            try (var transitions = new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(),
                     bench.serdes().deserializer());
                     var nodes = new FlippingNodes(clusters.stream().map(bench::reports).toList())) {
                 nodes.start();
@@ -81,14 +81,14 @@ final class TakeOverFaultIT {
         return new Running(process, joined.get());
     }
 
-    private static void awaitOneOfEachPartition(TopicReader<Object> transitions) {
+    private static void awaitOneOfEachPartition(RecordedEvents<Object> transitions) {
         await().atMost(START).untilAsserted(
                 () -> assertThat(transitions.seen().stream().map(seen -> seen.bytes().partition())
                         .collect(Collectors.toSet())).hasSize(Topics.SPREAD));
     }
 
     /** Milliseconds from the kill to the next transition, by partition of the killed process. */
-    private static Map<Integer, Long> kill(Running victim, GroupMembers group, TopicReader<Object> transitions)
+    private static Map<Integer, Long> kill(Running victim, GroupMembers group, RecordedEvents<Object> transitions)
             throws Exception {
         // None while the group rebalances.
         var partitions = await().atMost(START).until(
@@ -108,7 +108,7 @@ final class TakeOverFaultIT {
     }
 
     /** When the first transition that was appended after the kill reached the reader. */
-    private static OptionalLong firstAfter(TopicReader<Object> transitions, int partition, long millis) {
+    private static OptionalLong firstAfter(RecordedEvents<Object> transitions, int partition, long millis) {
         return transitions.seen().stream()
                 .filter(seen -> seen.bytes().partition() == partition && seen.bytes().timestamp() > millis)
                 .mapToLong(Seen::nanos).min();

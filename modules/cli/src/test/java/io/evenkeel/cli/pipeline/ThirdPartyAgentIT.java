@@ -38,14 +38,14 @@ final class ThirdPartyAgentIT {
 
     private static PipelineBench bench;
     private static ChildProcess first;
-    private static TopicReader<Object> transitions;
+    private static RecordedEvents<Object> transitions;
 
     @BeforeAll
     static void start() throws Exception {
         bench = new PipelineBench(folder.resolve("bench"), TOPICS, List.of("theirs", "astray"));
         first = bench.run("first");
         await().atMost(LIMIT).untilAsserted(() -> assertThat(first.log()).content().contains("pipeline runs"));
-        transitions = new TopicReader<>(bench.kafka(), TOPICS.nodeTransitions(), bench.serdes().deserializer());
+        transitions = new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(), bench.serdes().deserializer());
     }
 
     @AfterAll

@@ -48,8 +48,8 @@ final class WhatIfIT {
 
     private static PipelineBench bench;
     private static EventPublisher publisher;
-    private static TopicReader<Object> decisions;
-    private static TopicReader<Object> requests;
+    private static RecordedEvents<Object> decisions;
+    private static RecordedEvents<Object> requests;
     private static Path config;
     private static ChildProcess run;
 
@@ -81,8 +81,8 @@ final class WhatIfIT {
                     Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, ""), TIMING));
         }
         awaitWell();
-        decisions = new TopicReader<>(bench.kafka(), TOPICS.decisions(), bench.serdes().deserializer());
-        requests = new TopicReader<>(bench.kafka(), TOPICS.actionRequests(), bench.serdes().deserializer());
+        decisions = new RecordedEvents<>(bench.kafka(), TOPICS.decisions(), bench.serdes().deserializer());
+        requests = new RecordedEvents<>(bench.kafka(), TOPICS.actionRequests(), bench.serdes().deserializer());
         awaitGates();
     }
 
@@ -93,8 +93,8 @@ final class WhatIfIT {
     }
 
     private static void awaitWell() {
-        try (var nodes = new TopicReader<>(bench.kafka(), TOPICS.nodeTransitions(), bench.serdes().deserializer());
-                var clusters = new TopicReader<>(bench.kafka(), TOPICS.clusterTransitions(),
+        try (var nodes = new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(), bench.serdes().deserializer());
+                var clusters = new RecordedEvents<>(bench.kafka(), TOPICS.clusterTransitions(),
                         bench.serdes().deserializer())) {
             await().atMost(LIMIT).untilAsserted(() -> {
                 assertThat(nodes.seen()).filteredOn(seen -> ((NodeTransition) seen.event()).to() == NodeState.UP)
@@ -169,7 +169,7 @@ final class WhatIfIT {
                 .contains("there is no service 'find'", "There are: search");
         assertThat(call(2, "what-if", "shop/n9", "--config", config.toString()))
                 .contains("there is no node 'n9' in shop. There are: n1, n2, n3");
-        assertThat(call(2, "what-if", "shop", "--for", "3h", "--config", config.toString())).contains("1s to 2h");
+        assertThat(call(2, "what-if", "shop", "--ahead", "3h", "--config", config.toString())).contains("1s to 2h");
     }
 
     @Test
@@ -190,14 +190,14 @@ final class WhatIfIT {
         var report = json(0, "what-if", "shop");
         assertThat(report.at("/lost/nodes")).hasSize(3);
         assertThat(report.at("/outlook/0/subject").asText()).isEqualTo("search");
-        assertThat(report.at("/outlook/0/would").asText()).isEqualTo("fail-over");
+        assertThat(report.at("/outlook/0/would").asText()).isEqualTo("failover");
         assertThat(report.at("/outlook/0/after").asText()).isEqualTo("PT4S");
         assertThat(report.at("/events/0/after").asText()).isEqualTo("PT0S");
     }
 
     @Test
     void losingTheZoneOfTheOnlyVantageLeavesClustersUnknown() throws Exception {
-        var report = json(0, "what-if", "zone:zone-a", "--for", "2h");
+        var report = json(0, "what-if", "zone:zone-a", "--ahead", "2h");
         assertThat(report.at("/lost/nodes")).isEmpty();
         assertThat(report.at("/outlook")).anySatisfy(line -> {
             assertThat(line.at("/would").asText()).isEqualTo("be UNKNOWN");

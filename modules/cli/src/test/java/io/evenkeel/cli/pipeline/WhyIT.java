@@ -79,7 +79,7 @@ final class WhyIT {
                     SampleAlerts.T0, 2, "r1"));
             assertThat(call(0, "why", SampleAlerts.INCIDENT, "--config", config)).contains("a person must approve it");
             assertThat(call(0, "approve", SampleAlerts.INCIDENT, "--reason", "r", "--config", config))
-                    .contains("fail-over of search is approved");
+                    .contains("failover of search is approved");
 
             // An alert can outlast a failure. A command that names the first one must not approve the next.
             send(publisher, TOPICS.decisions(), new Decision(SampleAlerts.INCIDENT, "search",

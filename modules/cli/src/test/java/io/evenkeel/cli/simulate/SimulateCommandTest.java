@@ -54,7 +54,7 @@ class SimulateCommandTest {
         assertThat(run("--threads", "0")).isEqualTo(2);
         assertThat(err.toString()).contains("--threads must be 1 to 256, was 0");
         assertThat(run("--trace", "c0")).isEqualTo(2);
-        assertThat(run("--for", "soon")).isEqualTo(2);
+        assertThat(run("--duration", "soon")).isEqualTo(2);
         assertThat(err.toString()).contains("--trace needs --seed", "must be a duration", "'soon'");
     }
 }

@@ -82,16 +82,16 @@ public final class ActionAttempt {
     }
 
     /** @param sinceClaim monotonic time since the claim was written, in this and all other methods */
-    public Next afterRead(Finding found, Duration sinceClaim) {
+    public Next afterRead(AwsResult found, Duration sinceClaim) {
         return switch (found) {
-            case Finding.Done(var detail) ->
+            case AwsResult.Done(var detail) ->
                 end(callMayHaveTakenEffect ? Status.SUCCEEDED : Status.ALREADY_DONE, detail);
-            case Finding.NotDone _ -> {
+            case AwsResult.NotDone _ -> {
                 skipped = "";
                 yield unlessRefused(Step.PREFLIGHT, sinceClaim);
             }
-            case Finding.Blocked(var detail) -> endWithoutEffect(Status.REFUSED, detail);
-            case Finding.TryLater _,Finding.Denied _,Finding.NoAnswer _ -> readAgain(found, sinceClaim);
+            case AwsResult.Blocked(var detail) -> endWithoutEffect(Status.REFUSED, detail);
+            case AwsResult.TryLater _,AwsResult.Denied _,AwsResult.NoAnswer _ -> readAgain(found, sinceClaim);
         };
     }
 
@@ -102,12 +102,12 @@ public final class ActionAttempt {
                 .orElseGet(() -> unlessRefused(Step.CALL, sinceClaim));
     }
 
-    public Next afterCall(Finding found, Duration sinceClaim) {
+    public Next afterCall(AwsResult found, Duration sinceClaim) {
         return switch (found) {
-            case Finding.Done(var detail) -> end(Status.SUCCEEDED, detail);
-            case Finding.NotDone _,Finding.Blocked _ -> endWithoutEffect(Status.REFUSED, found.detail());
-            case Finding.TryLater _,Finding.Denied _ -> readAgain(found, sinceClaim);
-            case Finding.NoAnswer _ -> {
+            case AwsResult.Done(var detail) -> end(Status.SUCCEEDED, detail);
+            case AwsResult.NotDone _,AwsResult.Blocked _ -> endWithoutEffect(Status.REFUSED, found.detail());
+            case AwsResult.TryLater _,AwsResult.Denied _ -> readAgain(found, sinceClaim);
+            case AwsResult.NoAnswer _ -> {
                 callMayHaveTakenEffect = true;
                 yield readAgain(found, sinceClaim);
             }
@@ -126,8 +126,8 @@ public final class ActionAttempt {
                 : Optional.empty();
     }
 
-    private Next readAgain(Finding failure, Duration sinceClaim) {
-        if (failure instanceof Finding.Denied) {
+    private Next readAgain(AwsResult failure, Duration sinceClaim) {
+        if (failure instanceof AwsResult.Denied) {
             return endWithoutEffect(Status.FAILED, describe(failure));
         }
         var pause = pause();
@@ -161,12 +161,12 @@ public final class ActionAttempt {
         return pause.plusMillis((long) (random.getAsDouble() * pause.toMillis() / 4));
     }
 
-    private static String describe(Finding found) {
+    private static String describe(AwsResult found) {
         return switch (found) {
-            case Finding.TryLater(var detail) -> "AWS refuses for now: " + detail;
-            case Finding.Denied(var detail) -> "AWS refuses: " + detail;
-            case Finding.NoAnswer(var detail) -> "no answer from AWS: " + detail;
-            case Finding.Done _,Finding.NotDone _,Finding.Blocked _ -> found.detail();
+            case AwsResult.TryLater(var detail) -> "AWS refuses for now: " + detail;
+            case AwsResult.Denied(var detail) -> "AWS refuses: " + detail;
+            case AwsResult.NoAnswer(var detail) -> "no answer from AWS: " + detail;
+            case AwsResult.Done _,AwsResult.NotDone _,AwsResult.Blocked _ -> found.detail();
         };
     }
 }

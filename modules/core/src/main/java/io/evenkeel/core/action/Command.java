@@ -11,7 +11,7 @@ public sealed interface Command {
     /** The Auto Scaling group or the service. Requests with the same key never run at the same time. */
     String serialKey();
 
-    /** Subjects of intents that stop it. */
+    /** Subjects of orders that stop it. */
     List<String> names();
 
     /** One line for people, such as {@code replace instance i-0123456789abcdef0 of primary/data-1}. */

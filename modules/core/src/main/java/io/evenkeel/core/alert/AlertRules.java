@@ -66,7 +66,7 @@ public final class AlertRules {
                 new ClusterAlerts(step).onTick();
                 new ObserverAlerts(step).onTick();
             }
-            case DecisionInput.IntentSet _,DecisionInput.IntentReleased _,DecisionInput.OrderGiven _,DecisionInput.FactsRead _,DecisionInput.RuleFailed _ -> {
+            case DecisionInput.StandingOrderSet _,DecisionInput.StandingOrderReleased _,DecisionInput.OneTimeOrderGiven _,DecisionInput.FactsRead _,DecisionInput.RuleFailed _ -> {
                 // They matter only if they change a decision, and that arrives too.
             }
         }

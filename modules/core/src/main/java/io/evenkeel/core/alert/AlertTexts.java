@@ -97,7 +97,7 @@ final class AlertTexts {
 
     /** @param subject a cluster, or a zone as {@code zone:NAME} */
     private static String resume(String subject) {
-        return "If the machines are lost, let Evenkeel replace them: " + CommandLine.evenkeel("resume", subject) + " "
+        return "If the instances are lost, let Evenkeel replace them: " + CommandLine.evenkeel("resume", subject) + " "
                 + CommandLine.REASON;
     }
 

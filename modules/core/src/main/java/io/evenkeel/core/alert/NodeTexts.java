@@ -57,7 +57,7 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
             return new AlertText(node.node() + " is down. Evenkeel replaces it now", lines, "");
         }
         if (lasting.isEmpty()) {
-            lines.add("To keep its machine: " + CommandLine.evenkeel("hold", node.node().toString()) + " "
+            lines.add("To keep its instance: " + CommandLine.evenkeel("hold", node.node().toString()) + " "
                     + CommandLine.REASON);
             lines.add(node.reason());
             return new AlertText(node.node() + " is down. Evenkeel replaces it at "

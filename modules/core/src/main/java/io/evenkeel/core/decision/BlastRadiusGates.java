@@ -29,7 +29,7 @@ final class BlastRadiusGates {
         var impaired = context.state().freeze(Freeze.Kind.ZONE, zone)
                 .filter(freeze -> !freeze.resumed());
         return impaired.map(freeze -> no("zone", "zone impaired: " + freeze.numbers() + " in " + zone + " since "
-                + freeze.since()).endedBy(Order.resumeCommand(freeze.kind(), zone)))
+                + freeze.since()).endedBy(OneTimeOrder.resumeCommand(freeze.kind(), zone)))
                 .orElseGet(() -> yes("zone", zone.isEmpty() ? "unknown" : zone + " is not impaired"));
     }
 
@@ -39,7 +39,7 @@ final class BlastRadiusGates {
         return storm.map(freeze -> waitUntil(freeze.overAt(context.safety().storm().coolDown()), "storm",
                 freeze.numbers() + " since " + freeze.since()
                         + (freeze.isCalm() ? ", fewer since " + freeze.calmSince() : ""))
-                .endedBy(Order.resumeCommand(freeze.kind(), freeze.subject())))
+                .endedBy(OneTimeOrder.resumeCommand(freeze.kind(), freeze.subject())))
                 .orElseGet(() -> yes("storm", "none"));
     }
 

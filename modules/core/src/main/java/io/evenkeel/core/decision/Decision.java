@@ -42,7 +42,7 @@ public record Decision(String incident, String subject, Action action, Verdict v
         public String label() {
             return switch (this) {
                 case REPLACE_INSTANCE -> "replace";
-                case FAIL_OVER -> "fail-over";
+                case FAIL_OVER -> "failover";
                 case ZONAL_SHIFT -> "zonal-shift";
                 case FREEZE -> "freeze";
             };

@@ -22,17 +22,17 @@ public sealed interface DecisionInput {
 
     record OutcomeReported(ActionOutcome outcome) implements DecisionInput {}
 
-    record IntentSet(Intent intent) implements DecisionInput {}
+    record StandingOrderSet(StandingOrder order) implements DecisionInput {}
 
-    /** @param key the intent's record key, {@code kind/subject} */
-    record IntentReleased(String key) implements DecisionInput {}
+    /** @param key the order's record key, {@code kind/subject} */
+    record StandingOrderReleased(String key) implements DecisionInput {}
 
     /** @param receivedAt append time of the agent's record, not of its copy in {@code decision-inputs} */
     record FactsRead(ClusterFacts facts, Instant receivedAt) implements DecisionInput {}
 
     record TrafficChecked(TrafficCheck check) implements DecisionInput {}
 
-    record OrderGiven(Order order) implements DecisionInput {}
+    record OneTimeOrderGiven(OneTimeOrder order) implements DecisionInput {}
 
     /** A rule threw for an input about this cluster. */
     record RuleFailed(ClusterId cluster, String error) implements DecisionInput {}
@@ -50,7 +50,7 @@ public sealed interface DecisionInput {
             case VantageChanged(var transition) -> Optional.of(transition.cluster());
             case FactsRead(var facts, _) -> Optional.of(facts.cluster());
             case RuleFailed(var cluster, _) -> Optional.of(cluster);
-            case TrafficChecked _,OutcomeReported _,IntentSet _,IntentReleased _,OrderGiven _,HealthProgressed _,Ticked _ ->
+            case TrafficChecked _,OutcomeReported _,StandingOrderSet _,StandingOrderReleased _,OneTimeOrderGiven _,HealthProgressed _,Ticked _ ->
                 Optional.empty();
         };
     }

@@ -9,8 +9,8 @@ public sealed interface DecisionOutput {
 
     record Requested(ActionRequest request) implements DecisionOutput {}
 
-    /** The brake tripped itself: the only intent that no person sets. */
-    record IntentRaised(Intent intent) implements DecisionOutput {}
+    /** The brake tripped itself: the only order that no person sets. */
+    record StandingOrderRaised(StandingOrder order) implements DecisionOutput {}
 
     record ServiceChanged(FailoverTransition transition) implements DecisionOutput {}
 }

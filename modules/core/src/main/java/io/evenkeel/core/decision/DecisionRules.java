@@ -72,9 +72,9 @@ public final class DecisionRules {
                 judged(state, transition.cluster(), transition.at());
             }
             case DecisionInput.OutcomeReported(var outcome) -> new InFlightRequests(step).onOutcome(outcome);
-            case DecisionInput.IntentSet(var intent) -> new OperatorInputs(step).onIntent(intent);
-            case DecisionInput.IntentReleased(var key) -> new OperatorInputs(step).onReleased(key);
-            case DecisionInput.OrderGiven(var order) -> new OperatorInputs(step).onOrder(order);
+            case DecisionInput.StandingOrderSet(var order) -> new OperatorInputs(step).onStandingOrder(order);
+            case DecisionInput.StandingOrderReleased(var key) -> new OperatorInputs(step).onReleased(key);
+            case DecisionInput.OneTimeOrderGiven(var order) -> new OperatorInputs(step).onOneTimeOrder(order);
             case DecisionInput.FactsRead(var facts, var receivedAt) -> {
                 state.put(state.facts(facts.cluster()).with(facts, receivedAt));
                 new FactProblems(step).check(facts.cluster());

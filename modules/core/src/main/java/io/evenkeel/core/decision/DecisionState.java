@@ -20,13 +20,13 @@ public final class DecisionState {
     private final Tables tables = new Tables();
     private final Table<ClusterSituation> clusters = tables.table("cluster", ClusterSituation.class);
     private final Table<ServiceSituation> services = tables.table("service", ServiceSituation.class);
-    private final Table<Intent> intents = tables.table("intent", Intent.class);
+    private final Table<StandingOrder> standingOrders = tables.table("standing-order", StandingOrder.class);
     private final Table<Fault> faults = tables.table("fault", Fault.class);
     private final Table<InFlightRequest> inFlight = tables.table("in-flight", InFlightRequest.class);
     private final Table<KnownFacts> facts = tables.table("facts", KnownFacts.class);
     private final Table<RecentAction> recentActions = tables.table("asked", RecentAction.class);
     private final Table<Freeze> freezes = tables.table("freeze", Freeze.class);
-    private final Table<Order> orders = tables.table("order", Order.class);
+    private final Table<OneTimeOrder> oneTimeOrders = tables.table("one-time-order", OneTimeOrder.class);
     private final Table<DryRuns> dryRuns = tables.table("dry-run", DryRuns.class);
     private final Table<Isolation> isolations = tables.table("isolated", Isolation.class);
     private final Table<KnownTraffic> traffic = tables.table("traffic", KnownTraffic.class);
@@ -82,13 +82,13 @@ public final class DecisionState {
         traffic.put(known.check().service().value(), known);
     }
 
-    /** By {@link Intent#key()}. */
-    public Table<Intent> intents() {
-        return intents;
+    /** By {@link StandingOrder#key()}. */
+    public Table<StandingOrder> standingOrders() {
+        return standingOrders;
     }
 
-    void put(Intent intent) {
-        intents.put(intent.key(), intent);
+    void put(StandingOrder order) {
+        standingOrders.put(order.key(), order);
     }
 
     /** By subject. */
@@ -97,7 +97,7 @@ public final class DecisionState {
     }
 
     /** The order stops nothing from this time on. */
-    void end(Intent stop, Instant at) {
+    void end(StandingOrder stop, Instant at) {
         if (stop.kind().stops()) {
             endedStops.put(stop.subject(), new EndedStop(stop.subject(), at));
         }
@@ -105,7 +105,7 @@ public final class DecisionState {
 
     /** When the newest stop on one of these subjects ended; {@link Instant#EPOCH} if there was none. */
     Instant lastStopEnded(List<String> subjects) {
-        return Stream.concat(subjects.stream(), Stream.of(Intent.EVERYTHING)).map(endedStops::get)
+        return Stream.concat(subjects.stream(), Stream.of(StandingOrder.EVERYTHING)).map(endedStops::get)
                 .filter(Objects::nonNull).map(EndedStop::at).max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
     }
 
@@ -159,31 +159,31 @@ public final class DecisionState {
     }
 
     /** By {@code kind/incident/subject}. Approvals that were used, or replaced by newer ones, by {@code done/id}. */
-    public Table<Order> orders() {
-        return orders;
+    public Table<OneTimeOrder> oneTimeOrders() {
+        return oneTimeOrders;
     }
 
-    Optional<Order> order(Order.Kind kind, String incident, String subject) {
-        return Optional.ofNullable(orders.get(Order.key(kind, incident, subject)));
+    Optional<OneTimeOrder> order(OneTimeOrder.Kind kind, String incident, String subject) {
+        return Optional.ofNullable(oneTimeOrders.get(OneTimeOrder.key(kind, incident, subject)));
     }
 
     /** Replaces an older order of the same kind about the same incident and subject, which is then done too. */
-    void put(Order order) {
+    void put(OneTimeOrder order) {
         order(order.kind(), order.incident(), order.subject()).filter(known -> !known.id().equals(order.id()))
                 .ifPresent(this::finish);
-        orders.put(order.key(), order);
+        oneTimeOrders.put(order.key(), order);
     }
 
     /** Remembers an approval until it expires: a record may arrive twice, and must not approve two actions. */
-    void finish(Order order) {
-        orders.remove(order.key());
-        if (order.kind() == Order.Kind.APPROVE) {
-            orders.put(DONE + order.id(), order);
+    void finish(OneTimeOrder order) {
+        oneTimeOrders.remove(order.key());
+        if (order.kind() == OneTimeOrder.Kind.APPROVE) {
+            oneTimeOrders.put(DONE + order.id(), order);
         }
     }
 
-    boolean isDone(Order order) {
-        return orders.contains(DONE + order.id());
+    boolean isDone(OneTimeOrder order) {
+        return oneTimeOrders.contains(DONE + order.id());
     }
 
     DryRuns dryRuns(Fault fault) {

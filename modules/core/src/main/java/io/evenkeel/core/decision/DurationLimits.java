@@ -3,7 +3,7 @@ package io.evenkeel.core.decision;
 import io.evenkeel.core.time.Durations;
 import java.time.Duration;
 
-/** Limits on how long a hold, a silence or another intent may last. */
+/** Limits on how long a hold, a silence or another order may last. */
 public final class DurationLimits {
 
     private static final Duration SHORTEST = Duration.ofSeconds(1);

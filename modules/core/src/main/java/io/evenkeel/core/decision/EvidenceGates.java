@@ -82,7 +82,7 @@ final class EvidenceGates {
         var ballot = Ballot.of(votes);
         var muted = votes.stream().map(Vote::vantage).filter(vantage -> MUTE.contains(
                 vantages.getOrDefault(vantage, VantageState.VOTING))).toList();
-        Predicate<Vote> down = vote -> Ballot.DOWN.contains(vote.stand()) && !muted.contains(vote.vantage());
+        Predicate<Vote> down = vote -> Ballot.DOWN.contains(vote.state()) && !muted.contains(vote.vantage());
         String numbers = votes.stream().filter(down).count() + " of " + votes.size() + " vantages see it DOWN, "
                 + ballot.quorum() + " needed; from " + votes.stream().filter(down).map(Vote::zone).distinct().count()
                 + " zones, " + ballot.zonesNeeded() + " needed"

@@ -83,25 +83,25 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
 
     /** AWS would end the whole machine, so nothing else may run on it. */
     GateAnswer machine() {
-        var inGroup = answer("machine", FactGroup.SCALING, this::inService);
-        return inGroup.isYes() ? answer("machine", FactGroup.MEMBERSHIP, this::aloneOnMachine) : inGroup;
+        var inGroup = answer("instance", FactGroup.SCALING, this::inService);
+        return inGroup.isYes() ? answer("instance", FactGroup.MEMBERSHIP, this::aloneOnMachine) : inGroup;
     }
 
     private GateAnswer inService(ClusterFacts facts) {
         String instance = command.instanceId();
         return facts.instance(instance)
                 .map(known -> known.lifecycleState().equals("InService")
-                        ? yes("machine", instance + " is InService")
-                        : notYet("machine", instance + " is " + known.lifecycleState() + " in its Auto Scaling group"))
-                .orElseGet(() -> notYet("machine", "no Auto Scaling group lists " + instance));
+                        ? yes("instance", instance + " is InService")
+                        : notYet("instance", instance + " is " + known.lifecycleState() + " in its Auto Scaling group"))
+                .orElseGet(() -> notYet("instance", "no Auto Scaling group lists " + instance));
     }
 
     private GateAnswer aloneOnMachine(ClusterFacts facts) {
         var others = facts.membership().on(command.instanceId()).stream().filter(name -> !name.equals(node()))
                 .toList();
         return others.isEmpty()
-                ? yes("machine", "no other member runs on " + command.instanceId())
-                : notYet("machine", command.instanceId() + " also runs " + String.join(", ", others)
+                ? yes("instance", "no other member runs on " + command.instanceId())
+                : notYet("instance", command.instanceId() + " also runs " + String.join(", ", others)
                         + ", which the elected master lists as members");
     }
 
@@ -156,7 +156,7 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
             holders.addAll(List.of(node(), ""));
             return holders.stream().filter(holder -> facts.copies().lastOn().containsKey(holder)).findFirst()
                     .map(holder -> lastCopies(holder, facts.copies()))
-                    .orElseGet(() -> yes("last-copy", "every shard has a copy on another machine"));
+                    .orElseGet(() -> yes("last-copy", "every shard has a copy on another instance"));
         });
     }
 
@@ -166,7 +166,7 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
                 ? "it is unknown which node had the last copy of "
                 : holder.equals(node())
                         ? "the node holds the last copy of "
-                        : holder + " on the same machine holds the last copy of ")
+                        : holder + " on the same instance holds the last copy of ")
                 + last.shards() + " shards, such as "
                 + String.join(", ", last.examples())
                 + (copies.leaving().isEmpty()

@@ -1,9 +1,9 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.facts.KnownFacts;
 import io.evenkeel.core.decision.Decision.Verdict;
 import io.evenkeel.core.decision.SafetyPolicy.Facts.Use;
+import io.evenkeel.core.facts.KnownFacts;
 import io.evenkeel.core.health.ClusterState;
 import java.time.Duration;
 import java.util.stream.Collectors;

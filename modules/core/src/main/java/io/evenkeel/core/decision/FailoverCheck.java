@@ -72,7 +72,7 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
 
     private static ClusterTransition failed(ClusterSituation cluster, DecisionPolicy policy, Instant now) {
         var votes = cluster.expectedVantages().stream()
-                .map(vantage -> new Vote(vantage.name(), vantage.zone(), Vote.Stand.CONFIRMED_DOWN, 1)).toList();
+                .map(vantage -> new Vote(vantage.name(), vantage.zone(), Vote.State.CONFIRMED_DOWN, 1)).toList();
         return new ClusterTransition(cluster.cluster(), cluster.state(), ClusterState.FAILED, now,
                 cluster.version() + 1, cluster.version(), now.minus(policy.failover().after()), "assumed",
                 cluster.voters(), votes, List.of(),

@@ -81,7 +81,8 @@ final class Faults {
 
     private void openFailovers(ClusterTransition transition) {
         var using = step.policy().services().stream().filter(service -> service.uses(transition.cluster())).toList();
-        boolean mayHaveServed = transition.from() == ClusterState.QUORUM_LOST || transition.from() == ClusterState.UNKNOWN;
+        boolean mayHaveServed = transition.from() == ClusterState.QUORUM_LOST
+                || transition.from() == ClusterState.UNKNOWN;
         for (var service : using) {
             var open = open(Action.FAIL_OVER, service.id().value()).stream()
                     .filter(fault -> fault.cluster().equals(transition.cluster())).toList();

@@ -23,7 +23,7 @@ sealed interface GateContext {
 
     Instant now();
 
-    /** Names that an intent may give to stop the action. */
+    /** Names that an order may give to stop the action. */
     List<String> subjects();
 
     /** Clusters whose state the answer depends on. */
@@ -39,7 +39,7 @@ sealed interface GateContext {
     }
 
     default OrdersInForce orders() {
-        return new OrdersInForce(state().intents().values(), now());
+        return new OrdersInForce(state().standingOrders().values(), now());
     }
 
     default ClusterSituation cluster() {

@@ -122,7 +122,8 @@ final class GateEvaluator {
     private boolean tripsTheBrake(Fault fault) {
         var brake = step.policy().safety().brake();
         var since = step.now().minus(brake.window());
-        var released = step.state().intents().get(Intent.key(Intent.Kind.BRAKE, Intent.EVERYTHING));
+        var released = step.state().standingOrders()
+                .get(StandingOrder.key(StandingOrder.Kind.BRAKE, StandingOrder.EVERYTHING));
         var from = released != null && released.setAt().isAfter(since) ? released.setAt() : since;
         long incidents = Stream.concat(Stream.of(fault.incident()),
                 step.state().recentActions().values().stream().filter(action -> !action.at().isBefore(from))
@@ -131,16 +132,17 @@ final class GateEvaluator {
         if (incidents <= brake.incidents()) {
             return false;
         }
-        var tripped = Intent.trippedBrake(incidents + " incidents needed an action within " + brake.window().toSeconds()
-                + " s in all clusters, at most " + brake.incidents() + " are allowed", step.now());
+        var tripped = StandingOrder
+                .trippedBrake(incidents + " incidents needed an action within " + brake.window().toSeconds()
+                        + " s in all clusters, at most " + brake.incidents() + " are allowed", step.now());
         step.state().put(tripped);
-        step.publish(new DecisionOutput.IntentRaised(tripped));
+        step.publish(new DecisionOutput.StandingOrderRaised(tripped));
         step.publish(brakeIncident(tripped), BRAKE_SUBJECT, Action.FREEZE, Verdict.ACT, "brake tripped: "
                 + tripped.reason() + "; Evenkeel does nothing anywhere until: " + tripped.releaseCommand());
         return true;
     }
 
-    static String brakeIncident(Intent brake) {
+    static String brakeIncident(StandingOrder brake) {
         return Incidents.of("brake", brake.setAt());
     }
 
@@ -158,7 +160,7 @@ final class GateEvaluator {
         state.recentActions().removeIf(earlier -> earlier.incident().equals(fault.incident()));
         state.put(inFlight(context, request));
         state.put(new RecentAction(id, fault.incident(), fault.action(), fault.cluster(), step.now()));
-        state.order(Order.Kind.APPROVE, fault.incident(), fault.subject()).ifPresent(state::finish);
+        state.order(OneTimeOrder.Kind.APPROVE, fault.incident(), fault.subject()).ifPresent(state::finish);
         publish(context, Verdict.ACT, request.reason(), answers, id, step.now());
         step.publish(new DecisionOutput.Requested(request));
     }

@@ -4,7 +4,7 @@ import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.decision.Decision.Action;
 import io.evenkeel.core.decision.SafetyPolicy.Facts.Use;
-import io.evenkeel.core.decision.Intent.Kind;
+import io.evenkeel.core.decision.StandingOrder.Kind;
 import io.evenkeel.core.facts.NodePreflight;
 import io.evenkeel.core.facts.SearchPreflight;
 import java.time.Instant;
@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 
 /**
  * The gates of each action, in fixed order (docs/understand/gates.md). The first that does not pass decides; the published decision has
- * the answers of all. The gates on intents and facts, and the deadline, are asked again right before the call to AWS, on
+ * the answers of all. The gates on orders and facts, and the deadline, are asked again right before the call to AWS, on
  * what was read just then.
  */
 public final class Gates {
 
     private static final List<Gate<GateContext.Replacement>> REPLACEMENT = List.of(
-            IntentGates.on(Kind.BRAKE), IntentGates.on(Kind.HOLD), IntentGates.on(Kind.MAINTENANCE),
+            OrderGates.on(Kind.BRAKE), OrderGates.on(Kind.HOLD), OrderGates.on(Kind.MAINTENANCE),
             EvidenceGates::nodeIsDown, EvidenceGates::failureClass, EvidenceGates::nodeVotes, EvidenceGates::inputLag,
             NodeGates::role, NodeGates::group, NodeGates::masterQuorum,
             BlastRadiusGates::zone, BlastRadiusGates::storm, BlastRadiusGates::clusterState,
@@ -30,11 +30,11 @@ public final class Gates {
             node -> node.facts().foreignOperation(), node -> node.facts().membership(),
             node -> node.facts().votingConfiguration(), NodeGates::machine, node -> node.facts().capacity(),
             NodeGates::lastCopy, node -> node.facts().allocation(), node -> node.facts().diskHeadroom(),
-            PaceGates::attempts, PaceGates::actAfter, PaceGates::block,
+            PaceGates::attempts, PaceGates::actAfter, PaceGates::blockPeriod,
             ModeGates::approval, ModeGates::armed);
 
     private static final List<Gate<GateContext.Failover>> FAILOVER = List.of(
-            IntentGates.on(Kind.BRAKE), IntentGates.on(Kind.HOLD), IntentGates.on(Kind.MAINTENANCE),
+            OrderGates.on(Kind.BRAKE), OrderGates.on(Kind.HOLD), OrderGates.on(Kind.MAINTENANCE),
             EvidenceGates::clusterHasFailed, EvidenceGates::clusterVotes, EvidenceGates::inputLag,
             ServiceGates::latch, ServiceGates::standby,
             PaceGates::attempts, PaceGates::failOverAfter, PaceGates::coolDown,
@@ -66,14 +66,15 @@ public final class Gates {
     /**
      * Right before any call to AWS.
      *
-     * @param intents as read just now
+     * @param standingOrders as read just now
      * @param now broker time
      */
-    public static List<GateAnswer> beforeTheCall(ActionRequest request, Collection<Intent> intents, Instant now) {
-        var orders = new OrdersInForce(intents, now);
+    public static List<GateAnswer> beforeTheCall(ActionRequest request, Collection<StandingOrder> standingOrders,
+            Instant now) {
+        var orders = new OrdersInForce(standingOrders, now);
         var action = Action.of(request.command());
         return Stream.concat(Stream.of(Kind.BRAKE, Kind.HOLD, Kind.MAINTENANCE, Kind.DISARM)
-                .map(kind -> IntentGates.check(kind, orders, action, request.command().names())),
+                .map(kind -> OrderGates.check(kind, orders, action, request.command().names())),
                 Stream.of(deadline(request, now)))
                 .toList();
     }

@@ -53,14 +53,14 @@ final class InFlightRequests {
     }
 
     /** A person has checked the subject: overdue requests stop blocking, and the gates decide again. */
-    void release(Intent intent) {
+    void release(StandingOrder order) {
         step.state().inFlight().values().stream()
-                .filter(request -> covers(intent, request) && request.isOverdue(step.now()))
+                .filter(request -> covers(order, request) && request.isOverdue(step.now()))
                 .forEach(request -> giveUp(request, fault -> fault.retried(step.now()), "released by a person"));
     }
 
-    private static boolean covers(Intent intent, InFlightRequest request) {
-        return intent.covers(request.cluster().value()) || intent.covers(request.request().serialKey());
+    private static boolean covers(StandingOrder order, InFlightRequest request) {
+        return order.covers(request.cluster().value()) || order.covers(request.request().serialKey());
     }
 
     private void giveUp(InFlightRequest request, UnaryOperator<Fault> retry, String reason) {
@@ -112,7 +112,7 @@ final class InFlightRequests {
         return cluster.state() == ClusterState.RETIRED
                 || cluster.dataNodesUp(request.excused()) >= request.dataNodes()
                 || (request.request().command() instanceof Command.ReplaceInstance replace
-                        && new ClusterPicture(cluster, step.state().facts(request.cluster()))
+                        && new ClusterCapacity(cluster, step.state().facts(request.cluster()))
                                 .isWhole(request.request().issuedAt(), replace.instanceId()));
     }
 

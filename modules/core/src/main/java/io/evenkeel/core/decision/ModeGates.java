@@ -25,7 +25,7 @@ final class ModeGates {
         if (fault.requests().delay().requests() > 0) {
             return yes("approval", "given, and AWS has not taken the call yet");
         }
-        var approved = context.state().order(Order.Kind.APPROVE, fault.incident(), fault.subject())
+        var approved = context.state().order(OneTimeOrder.Kind.APPROVE, fault.incident(), fault.subject())
                 .filter(order -> order.activeAt(context.now()));
         if (approved.isEmpty()) {
             return notYet("approval", "a person must approve it").endedBy(approve(fault));
@@ -39,11 +39,11 @@ final class ModeGates {
 
     /** Allows one more action, or another hour of attempts. */
     static String approve(Fault fault) {
-        return Order.approveCommand(fault.incident(), fault.action(), fault.subject());
+        return OneTimeOrder.approveCommand(fault.incident(), fault.action(), fault.subject());
     }
 
     static GateAnswer armed(GateContext context) {
-        var disarmed = IntentGates.<GateContext>on(Intent.Kind.DISARM).ask(context);
+        var disarmed = OrderGates.<GateContext>on(StandingOrder.Kind.DISARM).ask(context);
         return disarmed.isYes() ? armedOrDryRun(context) : disarmed;
     }
 
@@ -59,7 +59,7 @@ final class ModeGates {
 
     private static Optional<String> armedBy(GateContext context) {
         var fault = context.fault();
-        if (!context.orders().stopping(Intent.Kind.DISARM, fault.action(), context.subjects()).isEmpty()) {
+        if (!context.orders().stopping(StandingOrder.Kind.DISARM, fault.action(), context.subjects()).isEmpty()) {
             return Optional.empty();
         }
         if (context.policy().armed()) {
@@ -70,6 +70,6 @@ final class ModeGates {
             case REPLACE_INSTANCE, ZONAL_SHIFT, FREEZE -> List.of(fault.cluster().value());
         };
         return context.orders().arming(fault.action(), names)
-                .map(intent -> "by " + intent.by() + ": " + intent.reason());
+                .map(order -> "by " + order.by() + ": " + order.reason());
     }
 }

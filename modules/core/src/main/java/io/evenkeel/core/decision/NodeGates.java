@@ -51,10 +51,10 @@ final class NodeGates {
         String instance = context.node().target().incarnation();
         for (var other : context.neighbours()) {
             if (other.target().masterEligible()) {
-                return no("machine", instance + " also runs " + other.target().node() + ", which is master-eligible");
+                return no("instance", instance + " also runs " + other.target().node() + ", which is master-eligible");
             }
             if (other.state() != NodeState.DOWN) {
-                return notYet("machine", instance + " also runs " + other.target().node() + ", which is "
+                return notYet("instance", instance + " also runs " + other.target().node() + ", which is "
                         + other.state() + ", not DOWN");
             }
         }

@@ -2,10 +2,10 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.decision.Decision.Action;
 import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.decision.Intent.Kind;
+import io.evenkeel.core.decision.StandingOrder.Kind;
 import java.time.Duration;
 
-/** Intents and orders: set, released and expired. */
+/** Standing and one-time orders: set, released and expired. */
 final class OperatorInputs {
 
     private static final Duration HOUR = Duration.ofHours(1);
@@ -20,54 +20,55 @@ final class OperatorInputs {
         this.step = step;
     }
 
-    void onIntent(Intent intent) {
-        if (intent.kind() == Kind.BRAKE && !intent.activeAt(step.now())) {
-            releaseBrake(intent);
-        } else if (intent.kind() != Kind.BRAKE || !isHeld(intent)) {
-            step.state().put(intent);
+    void onStandingOrder(StandingOrder order) {
+        if (order.kind() == Kind.BRAKE && !order.activeAt(step.now())) {
+            releaseBrake(order);
+        } else if (order.kind() != Kind.BRAKE || !isHeld(order)) {
+            step.state().put(order);
         }
     }
 
     /** The first brake stays. One that DECISION has set itself also comes back as an input, with another time. */
-    private boolean isHeld(Intent brake) {
-        var held = step.state().intents().get(brake.key());
+    private boolean isHeld(StandingOrder brake) {
+        var held = step.state().standingOrders().get(brake.key());
         return held != null && held.activeAt(step.now());
     }
 
     /** Keeps the release with its time: the brake counts only later actions. */
-    private void releaseBrake(Intent intent) {
-        if (intent.by().isBlank() || intent.by().equals(Intent.ITSELF)) {
+    private void releaseBrake(StandingOrder order) {
+        if (order.by().isBlank() || order.by().equals(StandingOrder.ITSELF)) {
             return;
         }
-        var held = step.state().intents().get(intent.key());
-        step.state().put(intent.releasedAt(step.now()));
+        var held = step.state().standingOrders().get(order.key());
+        step.state().put(order.releasedAt(step.now()));
         if (held != null && held.activeAt(step.now())) {
             step.state().end(held, step.now());
             step.publish(GateEvaluator.brakeIncident(held), GateEvaluator.BRAKE_SUBJECT, Action.FREEZE, Verdict.CLOSED,
-                    "brake released by " + intent.by() + ": " + intent.reason());
+                    "brake released by " + order.by() + ": " + order.reason());
         }
     }
 
     void onReleased(String key) {
-        if (!Intent.endsByTombstone(key)) {
+        if (!StandingOrder.endsByTombstone(key)) {
             return;
         }
-        var intent = step.state().intents().get(key);
-        if (intent != null) {
-            step.state().intents().remove(key);
-            step.state().end(intent, intent.activeAt(step.now()) ? step.now() : intent.expiresAt());
-            if (intent.kind() == Kind.HOLD) {
-                new InFlightRequests(step).release(intent);
+        var order = step.state().standingOrders().get(key);
+        if (order != null) {
+            step.state().standingOrders().remove(key);
+            step.state().end(order, order.activeAt(step.now()) ? step.now() : order.expiresAt());
+            if (order.kind() == Kind.HOLD) {
+                new InFlightRequests(step).release(order);
             }
         }
-        if (key.startsWith(Intent.key(Kind.HOLD, ""))) {
-            endIsolation(Intent.subjectOf(key));
+        if (key.startsWith(StandingOrder.key(Kind.HOLD, ""))) {
+            endIsolation(StandingOrder.subjectOf(key));
         }
     }
 
     private void endIsolation(String subject) {
         step.state().isolations().values().stream()
-                .filter(isolation -> subject.equals(Intent.EVERYTHING) || subject.equals(isolation.cluster().value()))
+                .filter(isolation -> subject.equals(StandingOrder.EVERYTHING)
+                        || subject.equals(isolation.cluster().value()))
                 .forEach(isolation -> {
                     step.state().isolations().remove(isolation.cluster().value());
                     step.publish(isolation.incident(), isolation.decisionSubject(), Action.FREEZE, Verdict.CLOSED,
@@ -75,7 +76,7 @@ final class OperatorInputs {
                 });
     }
 
-    void onOrder(Order order) {
+    void onOneTimeOrder(OneTimeOrder order) {
         if (!order.activeAt(step.now()) || step.state().isDone(order)) {
             return;
         }
@@ -94,18 +95,18 @@ final class OperatorInputs {
     }
 
     void expire() {
-        step.state().intents().values().stream()
-                .filter(intent -> !intent.activeAt(step.now()) && intent.kind() != Kind.BRAKE).forEach(intent -> {
-                    step.state().intents().remove(intent.key());
-                    step.state().end(intent, intent.expiresAt());
+        step.state().standingOrders().values().stream()
+                .filter(order -> !order.activeAt(step.now()) && order.kind() != Kind.BRAKE).forEach(order -> {
+                    step.state().standingOrders().remove(order.key());
+                    step.state().end(order, order.expiresAt());
                 });
         step.state().endedStops().removeIf(ended -> ended.at().plus(ENDED_STOPS_KEPT).isBefore(step.now()));
-        step.state().orders().removeIf(this::isOver);
+        step.state().oneTimeOrders().removeIf(this::isOver);
         var kept = step.now().minus(longestMemory());
         step.state().recentActions().removeIf(action -> action.at().isBefore(kept));
     }
 
-    private boolean isOver(Order order) {
+    private boolean isOver(OneTimeOrder order) {
         return switch (order.kind()) {
             case APPROVE, ACKNOWLEDGE -> !order.activeAt(step.now());
             case RESUME -> order.givenAt().plus(RESUMED_FOR).isBefore(step.now());

@@ -3,7 +3,7 @@ package io.evenkeel.core.decision;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.Decision.Action;
 import io.evenkeel.core.decision.DecisionPolicy.Service;
-import io.evenkeel.core.decision.Intent.Kind;
+import io.evenkeel.core.decision.StandingOrder.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,10 +26,10 @@ public record OrderScope(List<String> stopped, List<String> possible) {
 
     private record Line(boolean stopped, String text) {}
 
-    public static OrderScope of(Intent order, Collection<ClusterId> clusters, Collection<Service> services) {
+    public static OrderScope of(StandingOrder order, Collection<ClusterId> clusters, Collection<Service> services) {
         String subject = order.armedName();
         // Conditions on labels, as silences have, can match anything.
-        boolean isEverything = subject.equals(Intent.EVERYTHING) || subject.contains("=");
+        boolean isEverything = subject.equals(StandingOrder.EVERYTHING) || subject.contains("=");
         var lines = isEverything ? everything(order) : lines(order, subject, clusters, services);
         return new OrderScope(texts(lines, true), texts(lines, false));
     }
@@ -38,13 +38,13 @@ public record OrderScope(List<String> stopped, List<String> possible) {
         return lines.stream().filter(line -> line.stopped() == stopped).map(Line::text).toList();
     }
 
-    private static List<Line> everything(Intent order) {
-        var all = List.of(Intent.EVERYTHING);
+    private static List<Line> everything(StandingOrder order) {
+        var all = List.of(StandingOrder.EVERYTHING);
         return List.of(line(order, Action.REPLACE_INSTANCE, all, "no node is replaced", "nodes may still be replaced"),
                 line(order, Action.FAIL_OVER, all, "no service fails over", "services may still fail over"));
     }
 
-    private static List<Line> lines(Intent order, String subject, Collection<ClusterId> clusters,
+    private static List<Line> lines(StandingOrder order, String subject, Collection<ClusterId> clusters,
             Collection<Service> services) {
         var lines = new ArrayList<Line>();
         boolean isNode = subject.contains("/");
@@ -66,7 +66,8 @@ public record OrderScope(List<String> stopped, List<String> possible) {
         return lines;
     }
 
-    private static Line line(Intent order, Action action, List<String> subjects, String stopped, String possible) {
+    private static Line line(StandingOrder order, Action action, List<String> subjects, String stopped,
+            String possible) {
         boolean stops = order.kind() != Kind.SILENCE && !new OrdersInForce(List.of(order), order.setAt())
                 .stopping(order.kind(), action, subjects).isEmpty();
         return new Line(stops, stops ? stopped : possible);

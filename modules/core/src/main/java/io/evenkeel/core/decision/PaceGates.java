@@ -52,7 +52,7 @@ final class PaceGates {
                 + " s since " + (begun.equals(context.fault().firstFailureAt())
                         ? "the first failure"
                         : STOP_ENDED)
-                + (machine == Machine.UNKNOWN ? "" : "; the machine is " + machine);
+                + (machine == Machine.UNKNOWN ? "" : "; the instance is " + machine);
         return context.now().isBefore(due) ? waitUntil(due, "act-after", failing) : yes("act-after", failing);
     }
 
@@ -70,26 +70,26 @@ final class PaceGates {
     }
 
     /** Time between two replacements in a cluster. A person can end it with {@code resume}. */
-    static GateAnswer block(GateContext.Replacement context) {
+    static GateAnswer blockPeriod(GateContext.Replacement context) {
         var last = context.state().recentActions().values().stream()
                 .filter(action -> action.isReplacementIn(context.fault().cluster())
                         && !action.incident().equals(context.fault().incident()))
                 .max(Comparator.comparing(RecentAction::at));
         if (last.isEmpty()) {
-            return yes("block", "no recent replacement in this cluster");
+            return yes("block-period", "no recent replacement in this cluster");
         }
         var action = last.get();
         var over = action.at().plus(context.safety().blockPeriod());
         if (!context.now().isBefore(over)) {
-            return yes("block", "last replacement at " + action.at());
+            return yes("block-period", "last replacement at " + action.at());
         }
         String cluster = context.fault().cluster().value();
-        return context.state().order(Order.Kind.RESUME, "", cluster)
+        return context.state().order(OneTimeOrder.Kind.RESUME, "", cluster)
                 .filter(order -> order.givenAt().isAfter(action.at()))
-                .map(order -> yes("block", "resumed by " + order.by() + ": " + order.reason()))
-                .orElseGet(() -> waitUntil(over, "block", "last replacement in this cluster at " + action.at()
+                .map(order -> yes("block-period", "resumed by " + order.by() + ": " + order.reason()))
+                .orElseGet(() -> waitUntil(over, "block-period", "last replacement in this cluster at " + action.at()
                         + ", the next one not before " + over)
-                        .endedBy(Order.resumeCommand(Freeze.Kind.STORM, cluster)));
+                        .endedBy(OneTimeOrder.resumeCommand(Freeze.Kind.STORM, cluster)));
     }
 
     static GateAnswer coolDown(GateContext.Failover context) {

@@ -6,9 +6,9 @@ import static io.evenkeel.core.decision.GateAnswer.yes;
 
 import io.evenkeel.core.decision.SafetyPolicy.Facts.Use;
 import io.evenkeel.core.health.ClusterView;
-import io.evenkeel.core.health.Proof;
 import io.evenkeel.core.health.ClusterView.Master;
 import io.evenkeel.core.health.ProbeResult.Outcome;
+import io.evenkeel.core.health.Proof;
 import java.util.Optional;
 
 /** Gates on what the node or the standby answers right before the call to AWS. */

@@ -16,16 +16,16 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What can stop a call to AWS at the last moment: the newest tick and the intents, as one process has read them, and how old
+ * What can stop a call to AWS at the last moment: the newest tick and the orders, as one process has read them, and how old
  * both are. Unknown or stale data blocks the call. Readers write it, all threads read it.
  */
 public final class StopSignals {
 
     private final LongSupplier nanoTime;
     private final boolean armed;
-    private final Map<String, Intent> intents = new ConcurrentHashMap<>();
+    private final Map<String, StandingOrder> standingOrders = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable ArrivedTick> newestTick = new AtomicReference<>();
-    private volatile @Nullable Long intentsCompleteAt;
+    private volatile @Nullable Long ordersCompleteAt;
 
     private record ArrivedTick(Instant appendedAt, long arrivedNanos) {}
 
@@ -51,20 +51,20 @@ public final class StopSignals {
                 : next);
     }
 
-    public void put(Intent intent) {
-        intents.put(intent.key(), intent);
+    public void put(StandingOrder order) {
+        standingOrders.put(order.key(), order);
     }
 
     /** A tombstone. It does not release a brake: only a record with a person's name does. */
     public void release(String key) {
-        if (Intent.endsByTombstone(key)) {
-            intents.remove(key);
+        if (StandingOrder.endsByTombstone(key)) {
+            standingOrders.remove(key);
         }
     }
 
-    /** @param asOfNanos when the end of the topic was asked for, up to which all intents are read now */
-    public void intentsComplete(long asOfNanos) {
-        intentsCompleteAt = asOfNanos;
+    /** @param asOfNanos when the end of the topic was asked for, up to which all orders are read now */
+    public void ordersComplete(long asOfNanos) {
+        ordersCompleteAt = asOfNanos;
     }
 
     /** Broker time by the newest tick; empty when that tick is too old. */
@@ -74,11 +74,11 @@ public final class StopSignals {
     }
 
     /**
-     * Broker time when this process may claim: with a fresh tick and all intents read. Without them a request is left
+     * Broker time when this process may claim: with a fresh tick and all orders read. Without them a request is left
      * unclaimed instead of refused, because both usually return within seconds.
      */
     public Optional<Instant> nowForClaims() {
-        return intentsAreKnown() ? now() : Optional.empty();
+        return ordersAreKnown() ? now() : Optional.empty();
     }
 
     /** Append time of the newest tick, however old; empty before the first one. */
@@ -93,7 +93,7 @@ public final class StopSignals {
      * @return the gate that blocks the call, and its numbers; empty when all pass
      */
     public Optional<String> refusal(ActionRequest request, long newestEpoch) {
-        if (!intentsAreKnown()) {
+        if (!ordersAreKnown()) {
             return Optional.of("orders: the newest ones cannot be read");
         }
         var tick = newestTick.get();
@@ -104,7 +104,7 @@ public final class StopSignals {
             return Optional.of("input-lag: this process is " + age(tick.arrivedNanos()).toMillis()
                     + " ms behind Kafka, at most " + ActionTimes.MAX_TICK_AGE.toMillis() + " ms are allowed");
         }
-        return Gates.beforeTheCall(request, intents.values(), tick.appendedAt()).stream()
+        return Gates.beforeTheCall(request, standingOrders.values(), tick.appendedAt()).stream()
                 .filter(answer -> !answer.isYes()).findFirst()
                 .map(answer -> answer.gate() + ": " + answer.detail())
                 .or(() -> notArmed(request, tick.appendedAt())).or(() -> staleEpoch(request, newestEpoch));
@@ -116,9 +116,10 @@ public final class StopSignals {
             case ReplaceInstance replace -> List.of(replace.node().cluster().value());
             case FailOver over -> List.of(over.service().value(), over.from().value());
         };
-        return armed || new OrdersInForce(intents.values(), now).arming(Action.of(request.command()), names).isPresent()
-                ? Optional.empty()
-                : Optional.of("armed: the configuration file of this process says armed: false");
+        return armed || new OrdersInForce(standingOrders.values(), now).arming(Action.of(request.command()), names)
+                .isPresent()
+                        ? Optional.empty()
+                        : Optional.of("armed: the configuration file of this process says armed: false");
     }
 
     private static Optional<String> staleEpoch(ActionRequest request, long newestEpoch) {
@@ -127,8 +128,8 @@ public final class StopSignals {
                 : Optional.empty();
     }
 
-    private boolean intentsAreKnown() {
-        var complete = intentsCompleteAt;
+    private boolean ordersAreKnown() {
+        var complete = ordersCompleteAt;
         return complete != null && isFresh(complete);
     }
 

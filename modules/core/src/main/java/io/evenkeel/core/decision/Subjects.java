@@ -37,7 +37,7 @@ public record Subjects(Collection<ClusterId> clusters, Collection<ServiceId> ser
 
     private String check(String subject, String hint) {
         var known = Stream.concat(Stream.concat(clusters.stream(), services.stream()).map(Object::toString),
-                Stream.of(Intent.EVERYTHING)).toList();
+                Stream.of(StandingOrder.EVERYTHING)).toList();
         if (!known.contains(subject)) {
             throw new IllegalArgumentException("there is no cluster " + (services.isEmpty() ? "" : "or service ") + "'"
                     + subject + "' in the configuration. There are: " + String.join(", ", known) + hint);

@@ -1,5 +1,5 @@
 /**
- * Decides what to do about failures: transitions, outcomes, intents and time in; decisions with their reasons, and requests
+ * Decides what to do about failures: transitions, outcomes, orders and time in; decisions with their reasons, and requests
  * for actions, out. Start at {@link io.evenkeel.core.decision.DecisionRules}.
  */
 @NullMarked

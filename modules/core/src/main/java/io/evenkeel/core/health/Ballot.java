@@ -1,6 +1,6 @@
 package io.evenkeel.core.health;
 
-import io.evenkeel.core.health.Vote.Stand;
+import io.evenkeel.core.health.Vote.State;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -18,11 +18,11 @@ import java.util.function.Predicate;
  */
 public record Ballot(List<Vote> votes, int quorum, int zonesNeeded) {
 
-    public static final Set<Stand> DOWN = EnumSet.of(Stand.DOWN, Stand.CONFIRMED_DOWN);
-    static final Set<Stand> FAILING = EnumSet.of(Stand.FAILING, Stand.DOWN, Stand.CONFIRMED_DOWN);
-    static final Set<Stand> UP = EnumSet.of(Stand.UP);
-    static final Set<Stand> ANSWERING = EnumSet.of(Stand.UP, Stand.RECOVERING);
-    static final Set<Stand> MUTE = EnumSet.of(Stand.SILENT, Stand.UNRELIABLE, Stand.CANNOT_JUDGE);
+    public static final Set<State> DOWN = EnumSet.of(State.DOWN, State.CONFIRMED_DOWN);
+    static final Set<State> FAILING = EnumSet.of(State.FAILING, State.DOWN, State.CONFIRMED_DOWN);
+    static final Set<State> UP = EnumSet.of(State.UP);
+    static final Set<State> ANSWERING = EnumSet.of(State.UP, State.RECOVERING);
+    static final Set<State> MUTE = EnumSet.of(State.SILENT, State.UNRELIABLE, State.CANNOT_JUDGE);
 
     /** @param votes one per expected vantage */
     public static Ballot of(List<Vote> votes) {
@@ -31,8 +31,8 @@ public record Ballot(List<Vote> votes, int quorum, int zonesNeeded) {
         return new Ballot(List.copyOf(votes), quorum, quorum > 1 && zones > 1 ? 2 : 1);
     }
 
-    int count(Set<Stand> wanted) {
-        return (int) votes.stream().filter(vote -> wanted.contains(vote.stand())).count();
+    int count(Set<State> wanted) {
+        return (int) votes.stream().filter(vote -> wanted.contains(vote.state())).count();
     }
 
     /** Votes that are neither silent nor doubted. */
@@ -58,8 +58,8 @@ public record Ballot(List<Vote> votes, int quorum, int zonesNeeded) {
     }
 
     /** Whether a quorum has one of these votes. */
-    boolean decides(Set<Stand> wanted) {
-        return decides(vote -> wanted.contains(vote.stand()));
+    boolean decides(Set<State> wanted) {
+        return decides(vote -> wanted.contains(vote.state()));
     }
 
     /** The one rule for majorities: enough vantages, from enough zones. */
@@ -76,14 +76,14 @@ public record Ballot(List<Vote> votes, int quorum, int zonesNeeded) {
     }
 
     /** Such as {@code 2 of 3 vantages DOWN}. */
-    String tally(Set<Stand> wanted, String called) {
+    String tally(Set<State> wanted, String called) {
         return count(wanted) + " of " + votes.size() + " vantages " + called;
     }
 
     /** Such as {@code 1 of 3 vantages report, 2 needed}. */
     String reporting() {
-        int doubted = count(EnumSet.of(Stand.UNRELIABLE));
-        int blind = count(EnumSet.of(Stand.CANNOT_JUDGE));
+        int doubted = count(EnumSet.of(State.UNRELIABLE));
+        int blind = count(EnumSet.of(State.CANNOT_JUDGE));
         return live() + " of " + votes.size() + " vantages report, " + quorum + " needed"
                 + (doubted == 0 ? "" : "; " + doubted + " unreliable")
                 + (blind == 0 ? "" : "; " + blind + " cannot judge it");

@@ -40,7 +40,7 @@ public final class ClusterHealth {
 
     private final SharedParts shared;
     private final Tables tables = new Tables();
-    private final Table<ClusterHead> clusters = tables.table("cluster", ClusterHead.class);
+    private final Table<ClusterLevelHealth> clusters = tables.table("cluster", ClusterLevelHealth.class);
     private final Table<VantageHealth> vantages = tables.table("vantage", VantageHealth.class);
     private final Table<NodeHealth> nodes = tables.table("node", NodeHealth.class);
     private final ClusterId id;
@@ -79,9 +79,9 @@ public final class ClusterHealth {
         return tables;
     }
 
-    public ClusterHead head() {
+    public ClusterLevelHealth head() {
         var head = clusters.get(id.value());
-        return head == null ? ClusterHead.unknown(id) : head;
+        return head == null ? ClusterLevelHealth.unknown(id) : head;
     }
 
     public Collection<NodeHealth> nodes() {
@@ -188,11 +188,11 @@ public final class ClusterHealth {
         return shared;
     }
 
-    void put(ClusterHead head) {
+    void put(ClusterLevelHealth head) {
         clusters.put(id.value(), head);
     }
 
-    void putUnsaved(ClusterHead head) {
+    void putUnsaved(ClusterLevelHealth head) {
         clusters.putUnsaved(id.value(), head);
     }
 }

@@ -9,7 +9,8 @@ final class ClusterResults {
     private ClusterResults() {}
 
     /** Adds a result, unless it is a duplicate, late, or from a vantage that is not expected. */
-    static ClusterHead counted(ClusterHead cluster, ClusterProbed result, HealthPolicy policy, EvaluationTime moment) {
+    static ClusterLevelHealth counted(ClusterLevelHealth cluster, ClusterProbed result, HealthPolicy policy,
+            EvaluationTime moment) {
         var source = result.source();
         if (!cluster.expects(source.vantage())) {
             return cluster;
@@ -39,9 +40,9 @@ final class ClusterResults {
         var view = result.view();
         String ownProblem = view.healthy() ? "" : Doubts.of(result.source(), result.timing(), policy);
         if (!ownProblem.isEmpty()) {
-            return new Doubt(Vote.Stand.UNRELIABLE, ownProblem);
+            return new Doubt(Vote.State.UNRELIABLE, ownProblem);
         }
-        return view.canary().isInconclusive() ? new Doubt(Vote.Stand.CANNOT_JUDGE, view.detail()) : Doubt.NONE;
+        return view.canary().isInconclusive() ? new Doubt(Vote.State.CANNOT_JUDGE, view.detail()) : Doubt.NONE;
     }
 
     /** Reuses an equal summary: one is kept for each vantage of each cluster. */

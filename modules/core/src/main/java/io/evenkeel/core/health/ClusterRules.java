@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterRules {
 
     private final ClusterHealth health;
-    private final ClusterHead cluster;
+    private final ClusterLevelHealth cluster;
     private final HealthPolicy policy;
     private final EvaluationTime moment;
     private final Ballot ballot;
@@ -88,7 +88,7 @@ final class ClusterRules {
         for (var vantage : cluster.vantages()) {
             var tally = tally(vantage.name());
             votes.add(tally == null
-                    ? new Vote(vantage.name(), vantage.zone(), Vote.Stand.SILENT, 0)
+                    ? new Vote(vantage.name(), vantage.zone(), Vote.State.SILENT, 0)
                     : tally.vote(vantage, policy, moment));
         }
         return Ballot.of(votes);
@@ -158,7 +158,7 @@ final class ClusterRules {
     }
 
     private Verdict unjudged() {
-        boolean blind = ballot.decides(EnumSet.of(Vote.Stand.CANNOT_JUDGE));
+        boolean blind = ballot.decides(EnumSet.of(Vote.State.CANNOT_JUDGE));
         String reason = ballot.reporting();
         if (blind) {
             return new Verdict(ClusterState.UNKNOWN, ClusterCause.OBSERVERS, reason + ": " + newestSummary());
@@ -268,7 +268,7 @@ final class ClusterRules {
     }
 
     /** When time alone could change the state, at the earliest; MAX if it can not. */
-    static Instant nextCheck(ClusterHead cluster, HealthPolicy policy, EvaluationTime moment) {
+    static Instant nextCheck(ClusterLevelHealth cluster, HealthPolicy policy, EvaluationTime moment) {
         var next = cluster.trustedFrom().isAfter(moment.now()) ? cluster.trustedFrom() : Instant.MAX;
         for (var tally : cluster.tallies().values()) {
             var silent = moment.silentFrom(tally.newest().observedAt(), policy.staleAfter());

@@ -18,9 +18,9 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
         Doubt doubt, Evidence newest) {
 
     /** @param vote the vote of a vantage with this doubt; UP stands for no doubt */
-    public record Doubt(Vote.Stand vote, String reason) {
+    public record Doubt(Vote.State vote, String reason) {
 
-        static final Doubt NONE = new Doubt(Vote.Stand.UP, "");
+        static final Doubt NONE = new Doubt(Vote.State.UP, "");
 
         boolean isNone() {
             return equals(NONE);
@@ -49,7 +49,7 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
         boolean known = answered || view.isOwnAnswer();
         return new ClusterTally(next, same ? streakSince : evidence.observedAt(),
                 failingSince(next, evidence), known,
-                known ? Doubt.NONE : new Doubt(Vote.Stand.UNRELIABLE, "has never had an answer from this cluster"),
+                known ? Doubt.NONE : new Doubt(Vote.State.UNRELIABLE, "has never had an answer from this cluster"),
                 evidence);
     }
 
@@ -72,24 +72,24 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
     }
 
     Vote vote(Vantage vantage, HealthPolicy policy, EvaluationTime moment) {
-        return new Vote(vantage.name(), vantage.zone(), stand(policy, moment),
+        return new Vote(vantage.name(), vantage.zone(), voteState(policy, moment),
                 Math.max(counts.healthy(), counts.unhealthy()));
     }
 
-    private Vote.Stand stand(HealthPolicy policy, EvaluationTime moment) {
+    private Vote.State voteState(HealthPolicy policy, EvaluationTime moment) {
         if (isSilent(moment, policy.staleAfter())) {
-            return Vote.Stand.SILENT;
+            return Vote.State.SILENT;
         }
         if (!doubt.isNone()) {
             return doubt.vote();
         }
         if (counts.gone() >= HealthDefaults.CONFIRMATIONS) {
-            return Vote.Stand.CONFIRMED_DOWN;
+            return Vote.State.CONFIRMED_DOWN;
         }
         if (counts.healthy() > 0) {
-            return counts.healthy() >= policy.cluster().recoveryThreshold() ? Vote.Stand.UP : Vote.Stand.RECOVERING;
+            return counts.healthy() >= policy.cluster().recoveryThreshold() ? Vote.State.UP : Vote.State.RECOVERING;
         }
-        return counts.unhealthy() >= policy.cluster().failureThreshold() ? Vote.Stand.DOWN : Vote.Stand.FAILING;
+        return counts.unhealthy() >= policy.cluster().failureThreshold() ? Vote.State.DOWN : Vote.State.FAILING;
     }
 
     /** Whether the other one needs no write. Counts above their thresholds may be lost in a crash. */

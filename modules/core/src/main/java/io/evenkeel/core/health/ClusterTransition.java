@@ -29,7 +29,7 @@ public record ClusterTransition(ClusterId cluster, ClusterState from, ClusterSta
     }
 
     /** UNKNOWN because a rule threw. */
-    static ClusterTransition ofRuleError(ClusterHead before, Instant now, String error, String policyRevision) {
+    static ClusterTransition ofRuleError(ClusterLevelHealth before, Instant now, String error, String policyRevision) {
         return new ClusterTransition(before.cluster(), before.state(), ClusterState.UNKNOWN, ClusterCause.NONE, now,
                 Versions.next(before.version(), now), before.version(), now, "a rule threw: " + error,
                 Voters.of(0, 0), List.of(), List.of(), policyRevision, error);

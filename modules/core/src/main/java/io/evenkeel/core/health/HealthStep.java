@@ -140,7 +140,7 @@ final class HealthStep {
     }
 
     /** Otherwise an alert about its silence would never end. */
-    private void forget(String name, ClusterHead before) {
+    private void forget(String name, ClusterLevelHealth before) {
         var known = vantages.get(name);
         vantages.remove(name);
         if (known != null && known.state() != VantageState.JOINING) {
@@ -206,7 +206,7 @@ final class HealthStep {
         outputs.add(new HealthOutput.ClusterChanged(transition));
     }
 
-    private void update(ClusterHead next) {
+    private void update(ClusterLevelHealth next) {
         if (cluster.head().survivesAs(next, policy.cluster())) {
             cluster.putUnsaved(next);
         } else {

@@ -13,18 +13,19 @@ import java.util.List;
  * @param quorum votes that are needed
  * @param zonesNeeded zones that they must come from
  * @param views the results of each expected vantage
- * @param lives other evidence; kept only while a probe fails
+ * @param lifeSigns other evidence; kept only while a probe fails
  * @param evidence the results that a transition would list now, oldest first
  * @param nextCheck when time alone could change the state, at the earliest; {@link Instant#MAX} if it can not
  * @param revision of the policy
  */
 public record NodeExplanation(NodeTarget target, NodeRole role, NodeState state, Instant since, Cause cause,
-        double flapScore, int quorum, int zonesNeeded, List<View> views, List<LifeSign> lives, List<Evidence> evidence,
+        double flapScore, int quorum, int zonesNeeded, List<View> views, List<LifeSign> lifeSigns,
+        List<Evidence> evidence,
         Instant nextCheck, NodePolicy policy, String revision) {
 
     public NodeExplanation {
         views = List.copyOf(views);
-        lives = List.copyOf(lives);
+        lifeSigns = List.copyOf(lifeSigns);
         evidence = List.copyOf(evidence);
     }
 

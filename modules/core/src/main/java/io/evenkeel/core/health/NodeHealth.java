@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param expectedSince when this incarnation was first expected: start of the start-up grace
  * @param downSince since when a quorum votes DOWN; {@link Instant#MAX} if none does
- * @param lives other evidence, at most one of each kind; empty while no probe fails
+ * @param lifeSigns other evidence, at most one of each kind; empty while no probe fails
  * @param tallies one for each vantage that has reported, sorted by its name
  */
 public record NodeHealth(NodeTarget target, Instant expectedSince, CurrentState current, Instant downSince,
-        FlapScore flaps, List<LifeSign> lives, List<NodeTally> tallies) {
+        FlapScore flaps, List<LifeSign> lifeSigns, List<NodeTally> tallies) {
 
     public NodeHealth {
-        lives = List.copyOf(lives);
+        lifeSigns = List.copyOf(lifeSigns);
         tallies = List.copyOf(tallies);
     }
 
@@ -51,7 +51,7 @@ public record NodeHealth(NodeTarget target, Instant expectedSince, CurrentState 
     }
 
     NodeHealth with(NodeTarget next) {
-        return new NodeHealth(next, expectedSince, current, downSince, flaps, lives, tallies);
+        return new NodeHealth(next, expectedSince, current, downSince, flaps, lifeSigns, tallies);
     }
 
     /** Replaces the tally of the same vantage. */
@@ -64,30 +64,30 @@ public record NodeHealth(NodeTarget target, Instant expectedSince, CurrentState 
         }
         next.add(tally);
         next.sort(Comparator.comparing(one -> one.observer().vantage()));
-        var noted = next.stream().anyMatch(NodeTally::inTrouble) ? lives : List.<LifeSign>of();
+        var noted = next.stream().anyMatch(NodeTally::inTrouble) ? lifeSigns : List.<LifeSign>of();
         return new NodeHealth(target, expectedSince, current, downSince, flaps, noted, next);
     }
 
     /** Whether it is newer than what is known of the same kind. */
     boolean isNews(LifeSign life) {
-        return lives.stream()
+        return lifeSigns.stream()
                 .noneMatch(known -> known.kind() == life.kind() && known.observedAt().isAfter(life.observedAt()));
     }
 
     NodeHealth with(LifeSign life) {
-        var next = new ArrayList<>(lives);
+        var next = new ArrayList<>(lifeSigns);
         next.removeIf(known -> known.kind() == life.kind());
         next.add(life);
         return new NodeHealth(target, expectedSince, current, downSince, flaps, next, tallies);
     }
 
     NodeHealth moved(NodeTransition transition) {
-        return new NodeHealth(target, expectedSince, current.after(transition), downSince, flaps, lives, tallies);
+        return new NodeHealth(target, expectedSince, current.after(transition), downSince, flaps, lifeSigns, tallies);
     }
 
     /** What a ballot changes. */
     NodeHealth with(Instant down, FlapScore score) {
-        return new NodeHealth(target, expectedSince, current, down, score, lives, tallies);
+        return new NodeHealth(target, expectedSince, current, down, score, lifeSigns, tallies);
     }
 
     NodeRole role() {
@@ -117,7 +117,7 @@ public record NodeHealth(NodeTarget target, Instant expectedSince, CurrentState 
     boolean survivesAs(NodeHealth other, NodePolicy policy) {
         return current.equals(other.current) && target.equals(other.target)
                 && expectedSince.equals(other.expectedSince) && downSince.equals(other.downSince)
-                && flaps.equals(other.flaps) && lives.size() == other.lives.size()
+                && flaps.equals(other.flaps) && lifeSigns.size() == other.lifeSigns.size()
                 && ((isNew() && other.isNew()) || sameTallies(other.tallies, policy));
     }
 

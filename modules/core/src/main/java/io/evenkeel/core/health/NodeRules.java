@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * The rules of a single node. {@code life} is other evidence than probes: the master's member list, or the agent on the
@@ -88,8 +88,8 @@ final class NodeRules {
         for (var vantage : node.target().vantages()) {
             var tally = node.tally(vantage.name());
             votes.add(tally == null
-                    ? new Vote(vantage.name(), vantage.zone(), Vote.Stand.SILENT, 0)
-                    : new Vote(vantage.name(), vantage.zone(), tally.stand(nodePolicy, moment), tally.streak()));
+                    ? new Vote(vantage.name(), vantage.zone(), Vote.State.SILENT, 0)
+                    : new Vote(vantage.name(), vantage.zone(), tally.voteState(nodePolicy, moment), tally.streak()));
         }
         return Ballot.of(votes);
     }
@@ -143,17 +143,17 @@ final class NodeRules {
 
     /** The re-probes of a quorum were refused. */
     private boolean confirmed() {
-        return ballot.decides(vote -> vote.stand() == Vote.Stand.CONFIRMED_DOWN);
+        return ballot.decides(vote -> vote.state() == Vote.State.CONFIRMED_DOWN);
     }
 
     private boolean allows(Vote vote, Consequence wanted) {
         var tally = node.tally(vote.vantage());
-        return Ballot.DOWN.contains(vote.stand()) && tally != null
+        return Ballot.DOWN.contains(vote.state()) && tally != null
                 && tally.allowed(nodePolicy).compareTo(wanted) >= 0;
     }
 
     private List<FailureReason> reasons() {
-        return ballot.votes().stream().filter(vote -> Ballot.DOWN.contains(vote.stand()))
+        return ballot.votes().stream().filter(vote -> Ballot.DOWN.contains(vote.state()))
                 .flatMap(vote -> Optional.ofNullable(node.tally(vote.vantage())).stream())
                 .map(tally -> tally.failures().reason()).distinct().sorted().toList();
     }
@@ -210,7 +210,7 @@ final class NodeRules {
             return flappingVerdict();
         }
         String seen = ballot.tally(Ballot.DOWN, "DOWN") + ": " + newestFailure();
-        var other = new OtherEvidence(node.lives(), failingSince(), nodePolicy, moment);
+        var other = new OtherEvidence(node.lifeSigns(), failingSince(), nodePolicy, moment);
         var life = other.contradiction();
         if (life.isPresent()) {
             return new Verdict(NodeState.UNREACHABLE, seen + "; but " + OtherEvidence.described(life.get()));
@@ -271,7 +271,7 @@ final class NodeRules {
 
     private boolean healthyLongEnough() {
         return node.tallies().stream()
-                .filter(tally -> tally.stand(nodePolicy, moment) == Vote.Stand.UP)
+                .filter(tally -> tally.voteState(nodePolicy, moment) == Vote.State.UP)
                 .noneMatch(tally -> now.isBefore(tally.streakSince().plus(nodePolicy.minimumHealthy())));
     }
 
@@ -330,7 +330,7 @@ final class NodeRules {
         return new NodeExplanation(node.target(), node.role(), node.state(), node.current().since(),
                 node.current().cause(),
                 node.flaps().decayed(nodePolicy.flapping(), now), ballot.quorum(), ballot.zonesNeeded(), views,
-                node.lives(),
+                node.lifeSigns(),
                 evidence(), nextCheck(), nodePolicy, policy.revision());
     }
 
@@ -340,7 +340,7 @@ final class NodeRules {
             next = sooner(next, moment.silentFrom(tally.observedAt(), nodePolicy.staleAfter()));
             next = sooner(next, tally.streakSince().plus(nodePolicy.minimumHealthy()));
         }
-        for (var life : node.lives()) {
+        for (var life : node.lifeSigns()) {
             next = sooner(next, moment.silentFrom(life.observedAt(), nodePolicy.staleAfter()));
         }
         next = sooner(next, graceEnd());

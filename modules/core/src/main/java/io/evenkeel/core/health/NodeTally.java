@@ -80,23 +80,23 @@ public record NodeTally(AgentRun observer, long counter, Instant observedAt, boo
                 "");
     }
 
-    Vote.Stand stand(NodePolicy policy, EvaluationTime moment) {
+    Vote.State voteState(NodePolicy policy, EvaluationTime moment) {
         if (isSilent(moment, policy.staleAfter())) {
-            return Vote.Stand.SILENT;
+            return Vote.State.SILENT;
         }
         if (!doubt.isEmpty()) {
-            return Vote.Stand.UNRELIABLE;
+            return Vote.State.UNRELIABLE;
         }
         if (isConfirmedDown(policy)) {
-            return Vote.Stand.CONFIRMED_DOWN;
+            return Vote.State.CONFIRMED_DOWN;
         }
         if (!inTrouble()) {
-            return streak >= policy.recoveryThreshold() ? Vote.Stand.UP : Vote.Stand.RECOVERING;
+            return streak >= policy.recoveryThreshold() ? Vote.State.UP : Vote.State.RECOVERING;
         }
         if (ResultHistory.allowed(history, policy.classes()) != Consequence.NOTHING) {
-            return Vote.Stand.DOWN;
+            return Vote.State.DOWN;
         }
-        return failing ? Vote.Stand.FAILING : Vote.Stand.RECOVERING;
+        return failing ? Vote.State.FAILING : Vote.State.RECOVERING;
     }
 
     private boolean isConfirmedDown(NodePolicy policy) {

@@ -7,15 +7,15 @@ import java.util.Optional;
 /**
  * Evidence other than probes for a node that a quorum votes DOWN.
  *
- * @param lives at most one of each kind
+ * @param lifeSigns at most one of each kind
  * @param failingSince first failure; MAX if there is none
  */
-record OtherEvidence(List<LifeSign> lives, Instant failingSince, NodePolicy policy, EvaluationTime moment) {
+record OtherEvidence(List<LifeSign> lifeSigns, Instant failingSince, NodePolicy policy, EvaluationTime moment) {
 
     /** A sign of life that is too new to date from before the failure. */
     Optional<LifeSign> contradiction() {
         var from = reliableFrom();
-        return lives.stream()
+        return lifeSigns.stream()
                 .filter(life -> life.alive() && !life.observedAt().isBefore(from)
                         && !moment.isSilent(life.observedAt(), policy.staleAfter()))
                 .findFirst();
@@ -32,7 +32,7 @@ record OtherEvidence(List<LifeSign> lives, Instant failingSince, NodePolicy poli
         if (now.isBefore(reliableFrom()) || !now.isBefore(downSince.plus(policy.contradictionAfter()))) {
             return Optional.empty();
         }
-        return lives.stream().filter(life -> life.alive() && !life.observedAt().isBefore(failingSince)).findFirst();
+        return lifeSigns.stream().filter(life -> life.alive() && !life.observedAt().isBefore(failingSince)).findFirst();
     }
 
     private Instant reliableFrom() {

@@ -5,9 +5,9 @@ package io.evenkeel.core.health;
  *
  * @param streak results in a row with the same outcome
  */
-public record Vote(String vantage, String zone, Stand stand, int streak) {
+public record Vote(String vantage, String zone, State state, int streak) {
 
-    public enum Stand {
+    public enum State {
         UP,
         /** Healthy, but not yet {@code recoveryThreshold} times in a row. */
         RECOVERING,
@@ -26,6 +26,6 @@ public record Vote(String vantage, String zone, Stand stand, int streak) {
 
     /** Neither silent nor doubted. */
     boolean isCounted() {
-        return !Ballot.MUTE.contains(stand);
+        return !Ballot.MUTE.contains(state);
     }
 }

@@ -43,7 +43,7 @@ final class EventNotifications {
                 labels.put(Labels.NODE, replace.node().name());
             }
             case Command.FailOver over -> {
-                labels.put("action", "fail-over");
+                labels.put("action", "failover");
                 labels.put(Labels.CLUSTER, over.from().value());
                 labels.put(Labels.SERVICE, over.service().value());
             }

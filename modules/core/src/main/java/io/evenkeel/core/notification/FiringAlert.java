@@ -1,7 +1,7 @@
 package io.evenkeel.core.notification;
 
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -18,11 +18,12 @@ public record FiringAlert(Alert alert, String suppressed) {
      * Lists the alerts that fire. Suppressed alerts come last. In both groups, the most urgent comes first.
      *
      * @param alerts resolved ones are ignored
-     * @param intents all but active silences are ignored
+     * @param standingOrders all but active silences are ignored
      */
-    public static List<FiringAlert> of(NotificationPolicy policy, Collection<Alert> alerts, Collection<Intent> intents,
+    public static List<FiringAlert> of(NotificationPolicy policy, Collection<Alert> alerts,
+            Collection<StandingOrder> standingOrders,
             Instant now) {
-        var suppression = new Suppression(policy, alerts, intents, now);
+        var suppression = new Suppression(policy, alerts, standingOrders, now);
         return alerts.stream().filter(Alert::fires).sorted(Alert.MOST_URGENT_FIRST)
                 .map(alert -> new FiringAlert(alert, suppression.reason(alert).orElse("")))
                 .sorted(Comparator.comparing(each -> !each.suppressed().isEmpty())).toList();

@@ -6,8 +6,8 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.notification.Notification.Kind;
 import io.evenkeel.core.notification.NotificationState.SentHeartbeat;
 import java.time.Duration;
@@ -66,9 +66,9 @@ public final class NotificationRules {
             case NotificationInput.Alerted(var alert) -> onAlert(policy.withServices(alert));
             case NotificationInput.Shared(DecisionInput.Ticked _) -> onTick();
             case NotificationInput.Shared(DecisionInput.OutcomeReported(var outcome)) -> onOutcome(outcome);
-            case NotificationInput.Shared(DecisionInput.OrderGiven(var order)) -> onOrder(order);
-            case NotificationInput.Shared(DecisionInput.IntentSet(var intent)) -> onIntent(intent);
-            case NotificationInput.Shared(DecisionInput.IntentReleased(var key)) -> {
+            case NotificationInput.Shared(DecisionInput.OneTimeOrderGiven(var order)) -> onOneTimeOrder(order);
+            case NotificationInput.Shared(DecisionInput.StandingOrderSet(var order)) -> onStandingOrder(order);
+            case NotificationInput.Shared(DecisionInput.StandingOrderReleased(var key)) -> {
                 var ended = state.silences().get(key);
                 if (ended != null) {
                     end(ended);
@@ -86,15 +86,15 @@ public final class NotificationRules {
         }
     }
 
-    private void onIntent(Intent intent) {
-        if (intent.kind() == Intent.Kind.SILENCE || intent.kind() == Intent.Kind.MAINTENANCE) {
-            state.silences().put(intent.key(), intent);
+    private void onStandingOrder(StandingOrder order) {
+        if (order.kind() == StandingOrder.Kind.SILENCE || order.kind() == StandingOrder.Kind.MAINTENANCE) {
+            state.silences().put(order.key(), order);
         }
     }
 
-    private void end(Intent silence) {
+    private void end(StandingOrder silence) {
         state.silences().remove(silence.key());
-        if (silence.kind() == Intent.Kind.MAINTENANCE) {
+        if (silence.kind() == StandingOrder.Kind.MAINTENANCE) {
             waitAgain(alert -> Suppression.isExplained(alert, silence));
         }
     }
@@ -110,8 +110,8 @@ public final class NotificationRules {
                 .forEach(alert -> state.explained().put(alert.key(), now));
     }
 
-    private void onOrder(Order order) {
-        if (order.kind() != Order.Kind.ACKNOWLEDGE || !order.activeAt(now)) {
+    private void onOneTimeOrder(OneTimeOrder order) {
+        if (order.kind() != OneTimeOrder.Kind.ACKNOWLEDGE || !order.activeAt(now)) {
             return;
         }
         var suppression = suppression();

@@ -1,7 +1,7 @@
 package io.evenkeel.core.notification;
 
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
 import java.time.Instant;
@@ -16,7 +16,7 @@ public final class NotificationState {
     private final Table<Alert> alerts = tables.table("alert", Alert.class);
     private final Table<AlertGroup> groups = tables.table("group", AlertGroup.class);
     private final Table<Instant> explained = tables.table("explained", Instant.class);
-    private final Table<Intent> silences = tables.table("silence", Intent.class);
+    private final Table<StandingOrder> silences = tables.table("silence", StandingOrder.class);
     private final Table<SentHeartbeat> heartbeats = tables.table("heartbeat", SentHeartbeat.class);
     private final Table<LocalDate> testPages = tables.table("test-page", LocalDate.class);
 
@@ -47,8 +47,8 @@ public final class NotificationState {
         groups.put(group.key(), group);
     }
 
-    /** By {@link Intent#key()}. */
-    Table<Intent> silences() {
+    /** By {@link StandingOrder#key()}. */
+    Table<StandingOrder> silences() {
         return silences;
     }
 

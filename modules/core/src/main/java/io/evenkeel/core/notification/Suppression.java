@@ -3,7 +3,7 @@ package io.evenkeel.core.notification;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,7 +25,7 @@ public final class Suppression {
             AlertName.NODE_FLAPPING, AlertName.NODE_UNKNOWN, AlertName.STORM, AlertName.ZONE_IMPAIRED,
             AlertName.CLUSTER_DEGRADED).map(AlertName::label).collect(Collectors.toUnmodifiableSet());
 
-    private final List<Intent> silences;
+    private final List<StandingOrder> silences;
     private final List<ActiveInhibition> inhibitions;
 
     /** @param sources the firing source alerts, by the label values that they share with their targets */
@@ -33,11 +33,12 @@ public final class Suppression {
 
     /**
      * @param alerts resolved ones are ignored
-     * @param intents all but active silences and maintenances are ignored
+     * @param standingOrders all but active silences and maintenances are ignored
      */
-    public Suppression(NotificationPolicy policy, Collection<Alert> alerts, Collection<Intent> intents, Instant now) {
-        this.silences = intents.stream()
-                .filter(intent -> intent.activeAt(now)).toList();
+    public Suppression(NotificationPolicy policy, Collection<Alert> alerts, Collection<StandingOrder> standingOrders,
+            Instant now) {
+        this.silences = standingOrders.stream()
+                .filter(order -> order.activeAt(now)).toList();
         this.inhibitions = policy.inhibitions().stream().map(inhibition -> active(inhibition, alerts))
                 .filter(active -> !active.sources().isEmpty()).toList();
     }
@@ -59,12 +60,12 @@ public final class Suppression {
     /** Why an alert is suppressed, in one line; empty if it is not. */
     public Optional<String> reason(Alert alert) {
         return silence(alert)
-                .map(silence -> (silence.kind() == Intent.Kind.SILENCE ? "silenced by " : "maintenance by ")
+                .map(silence -> (silence.kind() == StandingOrder.Kind.SILENCE ? "silenced by " : "maintenance by ")
                         + silence.by() + ": " + silence.reason())
                 .or(() -> source(alert).map(source -> "explained by " + source.title()));
     }
 
-    private Optional<Intent> silence(Alert alert) {
+    private Optional<StandingOrder> silence(Alert alert) {
         return silences.stream().filter(silence -> switch (silence.kind()) {
             case SILENCE -> matches(silence, alert);
             case MAINTENANCE -> isExplained(alert, silence);
@@ -73,13 +74,13 @@ public final class Suppression {
     }
 
     /** Whether the maintenance of a cluster, node or service explains the alert. */
-    static boolean isExplained(Alert alert, Intent maintenance) {
+    static boolean isExplained(Alert alert, StandingOrder maintenance) {
         return MAINTAINED.contains(alert.label(Labels.NAME)) && (maintenance.covers(alert.subject())
                 || maintenance.covers(alert.label(Labels.CLUSTER))
                 || List.of(alert.label(Labels.SERVICE).split(",")).contains(maintenance.subject()));
     }
 
-    private static boolean matches(Intent silence, Alert alert) {
+    private static boolean matches(StandingOrder silence, Alert alert) {
         return Matcher.isList(silence.subject())
                 ? Matcher.list(silence.subject()).stream().allMatch(matcher -> matcher.matches(alert))
                 : silence.silences(alert.subject());

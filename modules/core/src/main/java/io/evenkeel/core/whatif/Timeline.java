@@ -36,7 +36,7 @@ public record Timeline(AssumedLoss loss, Instant from, Duration horizon, List<Ev
      * The result for one subject.
      *
      * @param subject cluster id, service id, {@code cluster/node}, or another subject of a decision
-     * @param would {@code replace}, {@code fail-over}, {@code zonal-shift}, {@code freeze} or {@code nothing}; for a cluster
+     * @param would {@code replace}, {@code failover}, {@code zonal-shift}, {@code freeze} or {@code nothing}; for a cluster
      *     its state, such as {@code be FAILED} or {@code stay HEALTHY}
      * @param verdict of the newest decision; empty if there is none
      * @param after time since the loss until this happens, or until time alone may change it; null if neither is known

@@ -2,20 +2,20 @@ package io.evenkeel.core.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.decision.FailoverTransition;
-import io.evenkeel.core.decision.ServiceStatus;
-import io.evenkeel.core.facts.TrafficCheck;
-import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.Alert.Status;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.Decision;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionWorld;
+import io.evenkeel.core.decision.FailoverTransition;
 import io.evenkeel.core.decision.GateAnswer;
 import io.evenkeel.core.decision.Incidents;
+import io.evenkeel.core.decision.ServiceStatus;
+import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.ClusterCause;
 import io.evenkeel.core.health.ClusterState;
 import io.evenkeel.core.health.ClusterTransition;

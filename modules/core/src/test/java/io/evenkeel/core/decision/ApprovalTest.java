@@ -24,7 +24,7 @@ class ApprovalTest {
         asked.cluster(PRIMARY, ClusterState.FAILED).later(600);
         assertThat(asked.requests).isEmpty();
         assertThat(asked.last().decidedBy()).isEqualTo("approval");
-        asked.order(Order.Kind.APPROVE, asked.last().incident());
+        asked.order(OneTimeOrder.Kind.APPROVE, asked.last().incident());
         assertThat(asked.requests).hasSize(1);
     }
 
@@ -34,7 +34,7 @@ class ApprovalTest {
         asked.node("d1", NodeState.DOWN).later(600);
         assertThat(asked.requests).isEmpty();
         assertThat(asked.last().decidedBy()).isEqualTo("approval");
-        asked.order(Order.Kind.APPROVE, asked.last().incident());
+        asked.order(OneTimeOrder.Kind.APPROVE, asked.last().incident());
         assertThat(asked.requests).hasSize(1);
         asked.outcome(asked.requests.getFirst(), Status.FAILED).later(60);
         assertThat(asked.requests).as("one approval, one request").hasSize(1);
@@ -46,14 +46,14 @@ class ApprovalTest {
         var asked = needing(Action.REPLACE_INSTANCE);
         asked.node("d1", NodeState.DOWN).later(600);
         String incident = asked.last().incident();
-        var replaced = new DecisionInput.OrderGiven(asked.someOrder(Order.Kind.APPROVE, incident));
-        var used = new DecisionInput.OrderGiven(asked.someOrder(Order.Kind.APPROVE, incident));
-        asked.apply(new DecisionInput.IntentSet(hold(asked.now))).apply(replaced).apply(used)
-                .apply(new DecisionInput.IntentReleased("hold/primary")).later(60);
+        var replaced = new DecisionInput.OneTimeOrderGiven(asked.someOrder(OneTimeOrder.Kind.APPROVE, incident));
+        var used = new DecisionInput.OneTimeOrderGiven(asked.someOrder(OneTimeOrder.Kind.APPROVE, incident));
+        asked.apply(new DecisionInput.StandingOrderSet(hold(asked.now))).apply(replaced).apply(used)
+                .apply(new DecisionInput.StandingOrderReleased("hold/primary")).later(60);
         assertThat(asked.requests).hasSize(1);
         asked.outcome(asked.requests.getFirst(), Status.FAILED).later(60).apply(replaced).apply(used).later(60);
         assertThat(asked.requests).hasSize(1);
-        asked.order(Order.Kind.APPROVE, incident);
+        asked.order(OneTimeOrder.Kind.APPROVE, incident);
         assertThat(asked.requests).hasSize(2);
     }
 
@@ -61,7 +61,7 @@ class ApprovalTest {
     void anApprovalExpires() {
         var asked = needing(Action.REPLACE_INSTANCE);
         asked.node("d1", NodeState.DOWN);
-        asked.order(Order.Kind.APPROVE, asked.last().incident()).node("d2", NodeState.SUSPECT).later(1_801)
+        asked.order(OneTimeOrder.Kind.APPROVE, asked.last().incident()).node("d2", NodeState.SUSPECT).later(1_801)
                 .node("d2", NodeState.UP);
         assertThat(asked.requests).isEmpty();
         assertThat(asked.last().decidedBy()).isEqualTo("approval");
@@ -81,13 +81,13 @@ class ApprovalTest {
                 .satisfies(waits -> assertThat(waits.gates()).filteredOn(gate -> gate.gate().equals("approval"))
                         .singleElement().satisfies(gate -> assertThat(gate.command())
                                 .isEqualTo("evenkeel approve " + waits.incident() + " search --reason TEXT")));
-        asked.order(Order.Kind.APPROVE, asked.last().incident()).later(600);
+        asked.order(OneTimeOrder.Kind.APPROVE, asked.last().incident()).later(600);
         assertThat(asked.requests).singleElement()
                 .satisfies(request -> assertThat(request.serialKey()).isEqualTo("search"));
     }
 
-    private static Intent hold(Instant now) {
-        return new Intent(Intent.Kind.HOLD, "primary", "alex", "looking", now, Instant.MAX);
+    private static StandingOrder hold(Instant now) {
+        return new StandingOrder(StandingOrder.Kind.HOLD, "primary", "alex", "looking", now, Instant.MAX);
     }
 
     private static DecisionWorld needing(Action action) {

@@ -64,7 +64,7 @@ class DecisionHistoryTest {
 
     private static void isSafe(ActionRequest request, DecisionState previous, DecisionWorld world) {
         var primary = world.state.cluster(PRIMARY);
-        assertThat(world.state.intents().values()).noneMatch(intent -> intent.activeAt(world.now));
+        assertThat(world.state.standingOrders().values()).noneMatch(order -> order.activeAt(world.now));
         switch (request.command()) {
             case Command.ReplaceInstance replace -> {
                 var node = java.util.Objects.requireNonNull(primary.nodes().get(replace.node().name()));

@@ -9,11 +9,11 @@ import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.health.ClusterState;
-import io.evenkeel.core.health.NodeState;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.ScalingGroup;
+import io.evenkeel.core.health.ClusterState;
+import io.evenkeel.core.health.NodeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -159,8 +159,9 @@ class DecisionRulesTest {
     void theEndOfASilenceDoesNotEndAnOverdueReplacement() {
         world.node("d1", NodeState.DOWN).later(60);
         world.outcome(world.requests.getFirst(), Status.SUCCEEDED).node("d1", NodeState.RETIRED).later(15 * 60);
-        world.node("d2", NodeState.DOWN).node("d3", NodeState.UP).set(Intent.Kind.SILENCE, "primary").later(60);
-        world.apply(new DecisionInput.IntentReleased(Intent.key(Intent.Kind.SILENCE, "primary"))).later(60);
+        world.node("d2", NodeState.DOWN).node("d3", NodeState.UP).set(StandingOrder.Kind.SILENCE, "primary").later(60);
+        world.apply(new DecisionInput.StandingOrderReleased(StandingOrder.key(StandingOrder.Kind.SILENCE, "primary")))
+                .later(60);
         assertThat(world.requests).hasSize(1);
     }
 
@@ -383,7 +384,7 @@ class DecisionRulesTest {
         assertThat(world.requests).hasSize(requests);
         assertThat(world.last().verdict()).isEqualTo(Verdict.REFUSE);
         assertThat(world.last().reason()).contains("60 min", "POSTPONED");
-        world.order(Order.Kind.APPROVE, world.last().incident());
+        world.order(OneTimeOrder.Kind.APPROVE, world.last().incident());
         assertThat(world.requests).hasSize(requests + 1);
         postponeFor(1_800);
         world.later(60);

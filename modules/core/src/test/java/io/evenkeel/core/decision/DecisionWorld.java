@@ -36,7 +36,7 @@ public final class DecisionWorld {
     final List<Decision> decisions = new ArrayList<>();
     final List<ActionRequest> requests = new ArrayList<>();
     final List<FailoverTransition> moves = new ArrayList<>();
-    final List<Intent> raised = new ArrayList<>();
+    final List<StandingOrder> raised = new ArrayList<>();
     private final Map<String, NodeState> states = new HashMap<>();
     private final Map<ClusterId, ClusterState> clusterStates = new HashMap<>();
     private long version = 1;
@@ -85,14 +85,14 @@ public final class DecisionWorld {
                 case DecisionOutput.Decided(var decision) -> decisions.add(decision);
                 case DecisionOutput.Requested(var request) -> requests.add(request);
                 case DecisionOutput.ServiceChanged(var move) -> moves.add(move);
-                case DecisionOutput.IntentRaised(var intent) -> raised.add(intent);
+                case DecisionOutput.StandingOrderRaised(var order) -> raised.add(order);
             }
         }
         return this;
     }
 
-    static final List<Vote> VOTES = List.of(new Vote("va", "z1", Vote.Stand.DOWN, 3),
-            new Vote("vb", "z2", Vote.Stand.CONFIRMED_DOWN, 3), new Vote("vc", "z3", Vote.Stand.UP, 9));
+    static final List<Vote> VOTES = List.of(new Vote("va", "z1", Vote.State.DOWN, 3),
+            new Vote("vb", "z2", Vote.State.CONFIRMED_DOWN, 3), new Vote("vc", "z3", Vote.State.UP, 9));
 
     public static NodeTransition transition(String name, NodeState from, NodeState to, Instant at, long version) {
         return transition(new NodeId(PRIMARY, name), "z1", from, to, at, version);
@@ -133,25 +133,25 @@ public final class DecisionWorld {
                 down.evidence(), down.policyRevision())));
     }
 
-    DecisionWorld set(Intent.Kind kind, String subject) {
-        return apply(new DecisionInput.IntentSet(
-                new Intent(kind, subject, "alex", "deploy", now, now.plus(Duration.ofHours(1)))));
+    DecisionWorld set(StandingOrder.Kind kind, String subject) {
+        return apply(new DecisionInput.StandingOrderSet(
+                new StandingOrder(kind, subject, "alex", "deploy", now, now.plus(Duration.ofHours(1)))));
     }
 
-    DecisionWorld order(Order.Kind kind, String incident) {
-        return apply(new DecisionInput.OrderGiven(someOrder(kind, incident)));
+    DecisionWorld order(OneTimeOrder.Kind kind, String incident) {
+        return apply(new DecisionInput.OneTimeOrderGiven(someOrder(kind, incident)));
     }
 
     /** With a new id each time. */
-    Order someOrder(Order.Kind kind, String incident) {
+    OneTimeOrder someOrder(OneTimeOrder.Kind kind, String incident) {
         String of = incident.substring(0, incident.indexOf('@'));
-        return new Order("order-" + version++, kind, incident, of.contains("/") ? of : SERVICE.value(), "alex",
+        return new OneTimeOrder("order-" + version++, kind, incident, of.contains("/") ? of : SERVICE.value(), "alex",
                 "looked", now, now.plusSeconds(1_800), 0);
     }
 
     DecisionWorld resume(String subject) {
-        return apply(new DecisionInput.OrderGiven(
-                Order.resumption("order-" + version++, subject, "alex", "looked", now)));
+        return apply(new DecisionInput.OneTimeOrderGiven(
+                OneTimeOrder.resumption("order-" + version++, subject, "alex", "looked", now)));
     }
 
     DecisionWorld node(String name, NodeState to) {
@@ -188,12 +188,13 @@ public final class DecisionWorld {
     }
 
     DecisionWorld hold(String subject) {
-        return apply(new DecisionInput.IntentSet(
-                new Intent(Intent.Kind.HOLD, subject, "alex", "deploy", now, now.plus(Duration.ofHours(1)))));
+        return apply(new DecisionInput.StandingOrderSet(
+                new StandingOrder(StandingOrder.Kind.HOLD, subject, "alex", "deploy", now,
+                        now.plus(Duration.ofHours(1)))));
     }
 
     DecisionWorld release(String subject) {
-        return apply(new DecisionInput.IntentReleased(Intent.key(Intent.Kind.HOLD, subject)));
+        return apply(new DecisionInput.StandingOrderReleased(StandingOrder.key(StandingOrder.Kind.HOLD, subject)));
     }
 
     Decision last() {

@@ -122,14 +122,15 @@ class FreezesTest {
         assertThat(braked.requests).hasSize(1);
         assertThat(braked.raised).singleElement().satisfies(brake -> {
             assertThat(brake.key()).isEqualTo("brake/*");
-            assertThat(brake.by()).isEqualTo(Intent.ITSELF);
+            assertThat(brake.by()).isEqualTo(StandingOrder.ITSELF);
             assertThat(brake.activeAt(Instant.MAX.minusSeconds(1))).isTrue();
         });
         braked.later(100_000);
-        braked.apply(new DecisionInput.IntentReleased("brake/*")).later(1);
+        braked.apply(new DecisionInput.StandingOrderReleased("brake/*")).later(1);
         assertThat(braked.requests).as("a tombstone does not name a person").hasSize(1);
         assertThat(braked.last().decidedBy()).isEqualTo("brake");
-        braked.apply(new DecisionInput.IntentSet(Intent.brakeRelease("ann", "looked", braked.now))).later(60);
+        braked.apply(new DecisionInput.StandingOrderSet(StandingOrder.brakeRelease("ann", "looked", braked.now)))
+                .later(60);
         assertThat(braked.requests).hasSize(2);
         assertThat(braked.decisions).anyMatch(decision -> decision.verdict() == Verdict.CLOSED
                 && decision.reason().equals("brake released by ann: looked"));
@@ -138,7 +139,8 @@ class FreezesTest {
     @Test
     void theBrakeRestartsItsCountAfterARelease() {
         var braked = braked();
-        braked.apply(new DecisionInput.IntentSet(Intent.brakeRelease("ann", "looked", braked.now))).later(60);
+        braked.apply(new DecisionInput.StandingOrderSet(StandingOrder.brakeRelease("ann", "looked", braked.now)))
+                .later(60);
         assertThat(braked.requests).hasSize(2);
         braked.cluster(PRIMARY, ClusterState.FAILED).later(1);
         assertThat(braked.raised).as("the second since its release").hasSize(2);
@@ -146,8 +148,9 @@ class FreezesTest {
 
     @Test
     void aReleaseOfTheBrakeMustNameAPerson() {
-        assertThatThrownBy(() -> Intent.brakeRelease(" ", "", world.now)).hasMessageContaining("name the person");
-        assertThatThrownBy(() -> Intent.brakeRelease(Intent.ITSELF, "", world.now))
+        assertThatThrownBy(() -> StandingOrder.brakeRelease(" ", "", world.now))
+                .hasMessageContaining("name the person");
+        assertThatThrownBy(() -> StandingOrder.brakeRelease(StandingOrder.ITSELF, "", world.now))
                 .hasMessageContaining("name the person");
     }
 

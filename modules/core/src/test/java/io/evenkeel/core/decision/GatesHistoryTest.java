@@ -168,7 +168,7 @@ class GatesHistoryTest {
         if (!waiting.isEmpty()) {
             var incident = waiting.get(random.nextInt(waiting.size())).incident();
             approvals.put(incident, world.now.plusSeconds(1_800));
-            world.order(Order.Kind.APPROVE, incident);
+            world.order(OneTimeOrder.Kind.APPROVE, incident);
         }
     }
 
@@ -203,9 +203,9 @@ class GatesHistoryTest {
             }
             case 4, 5 -> {
                 brakeReleasedAt = world.now;
-                world.apply(new DecisionInput.IntentSet(Intent.brakeRelease("ann", "looked", world.now)));
+                world.apply(new DecisionInput.StandingOrderSet(StandingOrder.brakeRelease("ann", "looked", world.now)));
             }
-            case 6 -> world.apply(new DecisionInput.IntentReleased("brake/*"));
+            case 6 -> world.apply(new DecisionInput.StandingOrderReleased("brake/*"));
             case 7 -> world.cluster(cluster, random.nextBoolean() ? ClusterState.UNKNOWN : ClusterState.DEGRADED);
             default -> world.cluster(cluster, ClusterState.HEALTHY);
         }
@@ -215,8 +215,8 @@ class GatesHistoryTest {
         var replace = (ReplaceInstance) request.command();
         var cluster = replace.node().cluster();
         assertThat(isolated).doesNotContain(cluster);
-        assertThat(world.state.intents().values()).noneMatch(intent -> intent.activeAt(world.now)
-                && (intent.covers(cluster.value()) || intent.covers("*")));
+        assertThat(world.state.standingOrders().values()).noneMatch(order -> order.activeAt(world.now)
+                && (order.covers(cluster.value()) || order.covers("*")));
         assertThat(approvals.remove(request.incident())).as("one approval for one request").isNotNull()
                 .isAfter(world.now);
         limits(request, replace);

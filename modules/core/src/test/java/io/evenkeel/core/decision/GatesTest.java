@@ -54,8 +54,9 @@ class GatesTest {
         assertThat(world.last().gates()).extracting(GateAnswer::gate).containsExactly("rule-error", "brake", "hold",
                 "maintenance", "evidence", "failure-class", "votes", "input-lag", "role", "group", "master-quorum",
                 "zone", "storm", "cluster-state", "other-data-nodes", "floor", "in-flight", "at-once", "per-zone",
-                "per-hour", "foreign-operation", "membership", "voting-configuration", "machine", "capacity",
-                "last-copy", "allocation", "disk-headroom", "attempts", "act-after", "block", "approval", "armed");
+                "per-hour", "foreign-operation", "membership", "voting-configuration", "instance", "capacity",
+                "last-copy", "allocation", "disk-headroom", "attempts", "act-after", "block-period", "approval",
+                "armed");
         assertThat(world.last().gates()).allMatch(GateAnswer::isYes);
     }
 
@@ -156,7 +157,7 @@ class GatesTest {
 
     @Test
     void maintenanceOfAServiceStopsItsFailover() {
-        world.set(Intent.Kind.MAINTENANCE, "search").cluster(PRIMARY, ClusterState.FAILED).later(600);
+        world.set(StandingOrder.Kind.MAINTENANCE, "search").cluster(PRIMARY, ClusterState.FAILED).later(600);
         assertThat(world.requests).isEmpty();
         assertThat(world.last().decidedBy()).isEqualTo("maintenance");
     }
@@ -207,7 +208,7 @@ class GatesTest {
         var down = DecisionWorld.transition("d1", NodeState.UP, NodeState.DOWN, world.now, 1_000);
         var sameZone = VOTES.stream().map(vote -> vote.vantage().equals("vc")
                 ? vote
-                : new Vote(vote.vantage(), "z1", vote.stand(), vote.streak())).toList();
+                : new Vote(vote.vantage(), "z1", vote.state(), vote.streak())).toList();
         world.apply(new DecisionInput.NodeChanged(new NodeTransition(down.target(), down.from(),
                 down.to(), down.at(), down.version(), down.previousVersion(), down.firstFailureAt(), down.cause(),
                 down.reason(), sameZone, down.evidence(), "r1"))).later(600);
@@ -278,7 +279,7 @@ class GatesTest {
 
     @Test
     void maintenanceOfTheNodeAloneStopsItsReplacement() {
-        world.set(Intent.Kind.MAINTENANCE, "primary/d1").node("d1", NodeState.DOWN).later(600);
+        world.set(StandingOrder.Kind.MAINTENANCE, "primary/d1").node("d1", NodeState.DOWN).later(600);
         assertThat(world.requests).isEmpty();
         assertThat(world.last().decidedBy()).isEqualTo("maintenance");
     }
@@ -296,13 +297,13 @@ class GatesTest {
         replaceOne(blocked);
         blocked.node("d2", NodeState.DOWN).later(60);
         assertThat(blocked.requests).hasSize(1);
-        assertThat(blocked.last().decidedBy()).isEqualTo("block");
+        assertThat(blocked.last().decidedBy()).isEqualTo("block-period");
         blocked.later(540);
         assertThat(blocked.requests).hasSize(2);
 
         var resumed = with(safety().withBlockPeriod(Duration.ofMinutes(10)));
         replaceOne(resumed);
-        resumed.order(Order.Kind.ACKNOWLEDGE, resumed.requests.getFirst().incident())
+        resumed.order(OneTimeOrder.Kind.ACKNOWLEDGE, resumed.requests.getFirst().incident())
                 .node("d2", NodeState.DOWN).later(60);
         assertThat(resumed.requests).as("an acknowledgement starts nothing").hasSize(1);
         assertThat(resumed.resume("primary").requests).hasSize(2);
@@ -361,9 +362,9 @@ class GatesTest {
         assertThat(dry.last().reason()).contains("would have acted 1 times here");
         dry.node("d1", NodeState.UP).node("d2", NodeState.DOWN).later(60);
         assertThat(dry.last().reason()).contains("would have acted 2 times here");
-        dry.set(Intent.Kind.ARM, "primary/fail-over").later(1);
+        dry.set(StandingOrder.Kind.ARM, "primary/failover").later(1);
         assertThat(dry.requests).as("armed for something else").isEmpty();
-        dry.set(Intent.Kind.ARM, "primary/replace");
+        dry.set(StandingOrder.Kind.ARM, "primary/replace");
         assertThat(dry.requests).hasSize(1);
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.decision.Intent.Kind;
+import io.evenkeel.core.decision.StandingOrder.Kind;
 import io.evenkeel.core.health.ClusterState;
 import io.evenkeel.core.health.NodeState;
 import java.time.Duration;
@@ -23,20 +23,22 @@ class OrdersInForceTest {
         return new DecisionWorld(armed);
     }
 
-    private static Intent order(String by, Kind kind, String subject, Instant now, Duration lasting) {
-        return new Intent(by, kind, subject, by, "work", now, lasting.isZero() ? Instant.MAX : now.plus(lasting));
+    private static StandingOrder order(String by, Kind kind, String subject, Instant now, Duration lasting) {
+        return new StandingOrder(by, kind, subject, by, "work", now,
+                lasting.isZero() ? Instant.MAX : now.plus(lasting));
     }
 
     private static DecisionWorld give(DecisionWorld world, String by, Kind kind, String subject) {
-        return world.apply(new DecisionInput.IntentSet(order(by, kind, subject, world.now, Duration.ZERO)));
+        return world.apply(new DecisionInput.StandingOrderSet(order(by, kind, subject, world.now, Duration.ZERO)));
     }
 
     @ParameterizedTest
     @CsvSource({"HOLD, HOLD", "MAINTENANCE, MAINTENANCE", "HOLD, MAINTENANCE"})
     void aShortOrderOfSomebodyElseEndsNoLongOne(Kind anns, Kind bobs) {
         var world = world(true);
-        world.apply(new DecisionInput.IntentSet(order("ann", anns, "primary", world.now, Duration.ofHours(2))));
-        world.apply(new DecisionInput.IntentSet(order("bob", bobs, "primary", world.now, Duration.ofSeconds(25))));
+        world.apply(new DecisionInput.StandingOrderSet(order("ann", anns, "primary", world.now, Duration.ofHours(2))));
+        world.apply(
+                new DecisionInput.StandingOrderSet(order("bob", bobs, "primary", world.now, Duration.ofSeconds(25))));
         world.node("d1", NodeState.DOWN).later(7_199);
         assertThat(world.requests).isEmpty();
         assertThat(world.last().reason()).contains("ann");
@@ -46,14 +48,14 @@ class OrdersInForceTest {
     @Test
     void releasingYourOwnHoldEndsNoOther() {
         var world = give(give(world(true), "ann", Kind.HOLD, "primary"), "bob", Kind.HOLD, "primary");
-        world.node("d1", NodeState.DOWN).apply(new DecisionInput.IntentReleased("hold/primary#bob")).later(600);
+        world.node("d1", NodeState.DOWN).apply(new DecisionInput.StandingOrderReleased("hold/primary#bob")).later(600);
         assertThat(world.requests).isEmpty();
-        world.apply(new DecisionInput.IntentReleased("hold/primary#ann")).later(60);
+        world.apply(new DecisionInput.StandingOrderReleased("hold/primary#ann")).later(60);
         assertThat(world.requests).hasSize(1);
     }
 
     @ParameterizedTest
-    @CsvSource({"primary, search", "primary, search/fail-over", "*, search", "search, primary", "search/fail-over, *",
+    @CsvSource({"primary, search", "primary, search/failover", "*, search", "search, primary", "search/failover, *",
             "search, standby"})
     void disarmingWinsOverEveryOtherArm(String armed, String disarmed) {
         var world = give(give(world(false), "ann", Kind.ARM, armed).later(1), "bob", Kind.DISARM, disarmed);
@@ -75,7 +77,7 @@ class OrdersInForceTest {
     @Test
     void aSubjectThatIsArmedAgainForAWhileIsDisarmedAfterwards() {
         var world = give(world(true), "ann", Kind.DISARM, "primary").later(1);
-        world.apply(new DecisionInput.IntentSet(
+        world.apply(new DecisionInput.StandingOrderSet(
                 order("ann", Kind.ARM, "primary/replace", world.now, Duration.ofMinutes(5))));
         world.node("d1", NodeState.DOWN).later(60);
         assertThat(world.requests).hasSize(1);
@@ -85,7 +87,7 @@ class OrdersInForceTest {
 
     @Test
     void disarmingOneActionLeavesTheOther() {
-        var world = give(world(true), "ann", Kind.DISARM, "primary/fail-over").node("d1", NodeState.DOWN).later(60);
+        var world = give(world(true), "ann", Kind.DISARM, "primary/failover").node("d1", NodeState.DOWN).later(60);
         assertThat(world.requests).hasSize(1);
         assertThat(world.cluster(PRIMARY, ClusterState.FAILED).later(60).requests).hasSize(1);
     }
@@ -110,13 +112,13 @@ class OrdersInForceTest {
     @Test
     void anOrderThatCannotBeReadStandsUntilItIsReleased() {
         var hold = order("3f9a", Kind.HOLD, "primary/d1", T0, Duration.ofHours(1));
-        assertThat(Intent.unreadable(hold.key(), T0)).hasValueSatisfying(unreadable -> {
+        assertThat(StandingOrder.unreadable(hold.key(), T0)).hasValueSatisfying(unreadable -> {
             assertThat(unreadable.key()).isEqualTo(hold.key());
             assertThat(unreadable.covers("primary/d1")).isTrue();
             assertThat(unreadable.activeAt(T0.plus(Duration.ofDays(90)))).isTrue();
         });
-        assertThat(Intent.unreadable("newer/primary#1", T0)).isEmpty();
-        assertThat(Intent.unreadable("arm/primary#1", T0)).as("it must allow nothing").isEmpty();
+        assertThat(StandingOrder.unreadable("newer/primary#1", T0)).isEmpty();
+        assertThat(StandingOrder.unreadable("arm/primary#1", T0)).as("it must allow nothing").isEmpty();
     }
 
     @Test

@@ -28,7 +28,7 @@ class RepeatedInputTest {
                 DecisionWorld.transition(PRIMARY, ClusterState.HEALTHY, ClusterState.FAILED, world.now, 1_000));
         world.hold("primary").apply(failed).apply(new DecisionInput.ClusterChanged(
                 DecisionWorld.transition(PRIMARY, ClusterState.FAILED, ClusterState.HEALTHY, world.now, 1_001)));
-        world.apply(failed).apply(new DecisionInput.IntentReleased("hold/primary")).later(600);
+        world.apply(failed).apply(new DecisionInput.StandingOrderReleased("hold/primary")).later(600);
         assertThat(world.requests).isEmpty();
     }
 }

@@ -32,7 +32,7 @@ class ResumedStormTest {
         storm("d1", "d2");
         int before = world.decisions.size();
         world.decisions.stream().map(Decision::incident).distinct().toList()
-                .forEach(incident -> world.order(Order.Kind.ACKNOWLEDGE, incident));
+                .forEach(incident -> world.order(OneTimeOrder.Kind.ACKNOWLEDGE, incident));
         assertThat(world.later(3_600).requests).isEmpty();
         assertThat(world.decisions).hasSize(before);
     }

@@ -46,7 +46,7 @@ class StopSignalsTest {
     void aTickOlderThanTwoSecondsRefuses() {
         arrive(T0);
         pass(Duration.ofSeconds(2));
-        signals.intentsComplete(nanos);
+        signals.ordersComplete(nanos);
         assertThat(signals.refusal(REPLACE, 0)).isEmpty();
         pass(Duration.ofMillis(1));
         assertThat(signals.refusal(REPLACE, 0))
@@ -63,20 +63,20 @@ class StopSignalsTest {
 
     @Test
     void withoutAnyTickNothingIsDone() {
-        signals.intentsComplete(nanos);
+        signals.ordersComplete(nanos);
         assertThat(gate(REPLACE)).hasValue("input-lag");
         assertThat(signals.nowForClaims()).isEmpty();
     }
 
     @Test
-    void untilIntentsAreReadNothingIsDone() {
+    void untilOrdersAreReadNothingIsDone() {
         signals.tick(T0);
         assertThat(gate(REPLACE)).hasValue("orders");
         assertThat(signals.nowForClaims()).isEmpty();
     }
 
     @Test
-    void intentsThatWereCompleteTwoSecondsAgoMayMissAHold() {
+    void ordersThatWereCompleteTwoSecondsAgoMayMissAHold() {
         arrive(T0);
         pass(Duration.ofMillis(2001));
         signals.tick(T0.plusSeconds(2));
@@ -87,9 +87,9 @@ class StopSignalsTest {
     @CsvSource({"HOLD,primary,hold,hold", "MAINTENANCE,primary,maintenance,maintenance", "BRAKE,*,brake,brake",
             "HOLD,search,,hold", "HOLD,standby,,hold", "SILENCE,primary,,", "ARM,*,,", "HOLD,other,,",
             "HOLD,primary/data-1,hold,", "HOLD,primary/data-2,,", "HOLD,es-data,,"})
-    void intentsStopWhatTheyCover(Intent.Kind kind, String subject, String replaceGate, String failOverGate) {
+    void ordersStopWhatTheyCover(StandingOrder.Kind kind, String subject, String replaceGate, String failOverGate) {
         arrive(T0);
-        signals.put(intent(kind, subject, T0.plusSeconds(60)));
+        signals.put(order(kind, subject, T0.plusSeconds(60)));
         assertThat(gate(REPLACE)).isEqualTo(Optional.ofNullable(replaceGate));
         assertThat(gate(failOver(7))).isEqualTo(Optional.ofNullable(failOverGate));
     }
@@ -97,20 +97,20 @@ class StopSignalsTest {
     @Test
     void anExpiredHoldHoldsNoLonger() {
         arrive(T0.plusSeconds(60));
-        signals.put(intent(Intent.Kind.HOLD, "primary", T0.plusSeconds(60)));
+        signals.put(order(StandingOrder.Kind.HOLD, "primary", T0.plusSeconds(60)));
         assertThat(signals.refusal(REPLACE, 0)).isEmpty();
     }
 
     @Test
     void aTombstoneReleasesAHoldButNotABrake() {
         arrive(T0);
-        signals.put(intent(Intent.Kind.HOLD, "primary", Instant.MAX));
+        signals.put(order(StandingOrder.Kind.HOLD, "primary", Instant.MAX));
         signals.release("hold/primary");
         assertThat(signals.refusal(REPLACE, 0)).isEmpty();
-        signals.put(intent(Intent.Kind.BRAKE, Intent.EVERYTHING, Instant.MAX));
+        signals.put(order(StandingOrder.Kind.BRAKE, StandingOrder.EVERYTHING, Instant.MAX));
         signals.release("brake/*");
         assertThat(gate(REPLACE)).hasValue("brake");
-        signals.put(Intent.brakeRelease("ann", "test", T0));
+        signals.put(StandingOrder.brakeRelease("ann", "test", T0));
         assertThat(signals.refusal(REPLACE, 0)).isEmpty();
     }
 
@@ -121,10 +121,10 @@ class StopSignalsTest {
         assertThat(signals.refusal(failOver(8), 8)).isEmpty();
     }
 
-    /** A tick arrives, and all intents are read. */
+    /** A tick arrives, and all orders are read. */
     private void arrive(Instant tick) {
         signals.tick(tick);
-        signals.intentsComplete(nanos);
+        signals.ordersComplete(nanos);
     }
 
     private void pass(Duration time) {
@@ -148,14 +148,14 @@ class StopSignalsTest {
     void aProcessWhoseFileIsNotArmedOnlyDoesWhatAnOrderArms() {
         var unarmed = new StopSignals(() -> nanos, false);
         unarmed.tick(T0);
-        unarmed.intentsComplete(nanos);
+        unarmed.ordersComplete(nanos);
         assertThat(unarmed.refusal(REPLACE, 0)).hasValueSatisfying(why -> assertThat(why).startsWith("armed: "));
-        unarmed.put(new Intent(Intent.Kind.ARM, "primary/replace", "ann", "test", T0, Instant.MAX));
+        unarmed.put(new StandingOrder(StandingOrder.Kind.ARM, "primary/replace", "ann", "test", T0, Instant.MAX));
         assertThat(unarmed.refusal(REPLACE, 0)).isEmpty();
         assertThat(unarmed.refusal(failOver(7), 0)).isPresent();
     }
 
-    private static Intent intent(Intent.Kind kind, String subject, Instant until) {
-        return new Intent(kind, subject, "ann", "test", T0, until);
+    private static StandingOrder order(StandingOrder.Kind kind, String subject, Instant until) {
+        return new StandingOrder(kind, subject, "ann", "test", T0, until);
     }
 }

@@ -2,7 +2,7 @@ package io.evenkeel.core.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.decision.Intent.Kind;
+import io.evenkeel.core.decision.StandingOrder.Kind;
 import io.evenkeel.core.health.ClusterState;
 import io.evenkeel.core.health.NodeState;
 import org.junit.jupiter.api.Test;

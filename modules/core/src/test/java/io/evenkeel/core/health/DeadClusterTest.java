@@ -46,7 +46,7 @@ class DeadClusterTest {
         confirmed(3, GONE, VANTAGES.subList(0, 2));
         assertThat(state()).isEqualTo(ClusterState.FAILED);
         assertThat(world.clusters.getLast().firstFailureAt()).isBetween(died.minusMillis(5), died);
-        assertThat(world.clusters.getLast().votes()).extracting(Vote::stand).contains(Vote.Stand.CONFIRMED_DOWN);
+        assertThat(world.clusters.getLast().votes()).extracting(Vote::state).contains(Vote.State.CONFIRMED_DOWN);
     }
 
     @Test

@@ -52,7 +52,7 @@ class DetectionTest {
             assertThat(down.to()).isEqualTo(NodeState.DOWN);
             assertThat(down.cause()).isEqualTo(
                     new Cause(List.of(FailureReason.CONNECT_REFUSED), true, Consequence.REPLACE));
-            assertThat(down.votes()).extracting(Vote::stand).contains(Vote.Stand.CONFIRMED_DOWN);
+            assertThat(down.votes()).extracting(Vote::state).contains(Vote.State.CONFIRMED_DOWN);
         });
     }
 

@@ -154,8 +154,8 @@ final class NaiveNode {
     private List<Change> judged(EvaluationTime moment) {
         var now = moment.now();
         var stands = stands(moment);
-        boolean down = quorum(stands, Vote.Stand.DOWN, Vote.Stand.CONFIRMED_DOWN);
-        boolean failing = quorum(stands, Vote.Stand.DOWN, Vote.Stand.CONFIRMED_DOWN, Vote.Stand.FAILING);
+        boolean down = quorum(stands, Vote.State.DOWN, Vote.State.CONFIRMED_DOWN);
+        boolean failing = quorum(stands, Vote.State.DOWN, Vote.State.CONFIRMED_DOWN, Vote.State.FAILING);
         downSince = !down ? Instant.MAX : downSince.equals(Instant.MAX) ? now : downSince;
         if (failing && !bad && state != NodeState.JOINING) {
             flaps.add(now);
@@ -166,7 +166,7 @@ final class NaiveNode {
         boolean sure = false;
         if (next == NodeState.DOWN) {
             allowed = down ? allowed(stands) : mayFollow;
-            sure = down ? quorum(stands, Vote.Stand.CONFIRMED_DOWN) : confirmed;
+            sure = down ? quorum(stands, Vote.State.CONFIRMED_DOWN) : confirmed;
         }
         if (next == state && allowed == mayFollow && sure == confirmed) {
             return List.of();
@@ -179,12 +179,13 @@ final class NaiveNode {
 
     List<Vote> stands(EvaluationTime moment) {
         return HealthWorld.VANTAGES.stream()
-                .map(vantage -> new Vote(vantage.name(), vantage.zone(), stand(vantage.name(), moment), 0)).toList();
+                .map(vantage -> new Vote(vantage.name(), vantage.zone(), voteState(vantage.name(), moment), 0))
+                .toList();
     }
 
     private NodeState next(List<Vote> stands, EvaluationTime moment) {
         var now = moment.now();
-        boolean up = quorum(stands, Vote.Stand.UP);
+        boolean up = quorum(stands, Vote.State.UP);
         if (state == NodeState.JOINING) {
             if (up) {
                 return NodeState.UP;
@@ -194,7 +195,7 @@ final class NaiveNode {
             }
         }
         long live = stands.stream().filter(
-                vote -> vote.stand() != Vote.Stand.SILENT && vote.stand() != Vote.Stand.UNRELIABLE).count();
+                vote -> vote.state() != Vote.State.SILENT && vote.state() != Vote.State.UNRELIABLE).count();
         if (live < 2) {
             return live == 1 && (state == NodeState.UP || state == NodeState.SUSPECT)
                     ? NodeState.SUSPECT
@@ -207,29 +208,29 @@ final class NaiveNode {
                     ? NodeState.FLAPPING
                     : NodeState.DOWN;
         }
-        boolean healthyForLong = stands.stream().filter(vote -> vote.stand() == Vote.Stand.UP)
+        boolean healthyForLong = stands.stream().filter(vote -> vote.state() == Vote.State.UP)
                 .noneMatch(vote -> now.isBefore(goodSince(vote.vantage()).plus(numbers.minimumHealthy())));
         return switch (state) {
             case FLAPPING -> score(now) < numbers.flapping().low() && up && healthyForLong
                     ? NodeState.UP
                     : NodeState.FLAPPING;
             case DOWN, RECOVERING -> {
-                if (flapping && quorum(stands, Vote.Stand.UP, Vote.Stand.RECOVERING)) {
+                if (flapping && quorum(stands, Vote.State.UP, Vote.State.RECOVERING)) {
                     yield NodeState.FLAPPING;
                 }
                 if (up) {
                     yield healthyForLong ? NodeState.UP : NodeState.RECOVERING;
                 }
-                yield stands.stream().anyMatch(vote -> vote.stand() == Vote.Stand.UP
-                        || vote.stand() == Vote.Stand.RECOVERING) ? NodeState.RECOVERING : state;
+                yield stands.stream().anyMatch(vote -> vote.state() == Vote.State.UP
+                        || vote.state() == Vote.State.RECOVERING) ? NodeState.RECOVERING : state;
             }
             case JOINING, UNKNOWN -> up ? NodeState.UP : state;
             default -> {
                 if (flapping) {
                     yield NodeState.FLAPPING;
                 }
-                yield stands.stream().anyMatch(vote -> vote.stand() == Vote.Stand.FAILING
-                        || vote.stand() == Vote.Stand.DOWN || vote.stand() == Vote.Stand.CONFIRMED_DOWN)
+                yield stands.stream().anyMatch(vote -> vote.state() == Vote.State.FAILING
+                        || vote.state() == Vote.State.DOWN || vote.state() == Vote.State.CONFIRMED_DOWN)
                                 ? NodeState.SUSPECT
                                 : NodeState.UP;
             }
@@ -242,9 +243,9 @@ final class NaiveNode {
     }
 
     /** Three vantages in three zones: two, and so two zones. */
-    private static boolean quorum(List<Vote> stands, Vote.Stand... wanted) {
+    private static boolean quorum(List<Vote> stands, Vote.State... wanted) {
         var zones = new HashSet<String>();
-        stands.stream().filter(vote -> List.of(wanted).contains(vote.stand())).forEach(vote -> zones.add(vote.zone()));
+        stands.stream().filter(vote -> List.of(wanted).contains(vote.state())).forEach(vote -> zones.add(vote.zone()));
         return zones.size() >= 2;
     }
 
@@ -252,8 +253,8 @@ final class NaiveNode {
         var most = Consequence.NOTHING;
         for (var candidate : Consequence.values()) {
             long votes = stands.stream()
-                    .filter(vote -> vote.stand() == Vote.Stand.DOWN || vote.stand() == Vote.Stand.CONFIRMED_DOWN)
-                    .filter(vote -> (vote.stand() == Vote.Stand.CONFIRMED_DOWN
+                    .filter(vote -> vote.state() == Vote.State.DOWN || vote.state() == Vote.State.CONFIRMED_DOWN)
+                    .filter(vote -> (vote.state() == Vote.State.CONFIRMED_DOWN
                             && candidate.compareTo(numbers.of(FailureReason.CONNECT_REFUSED).mayFollow()) <= 0)
                             || met(vote.vantage()).compareTo(candidate) >= 0)
                     .count();
@@ -262,13 +263,13 @@ final class NaiveNode {
         return most;
     }
 
-    private Vote.Stand stand(String vantage, EvaluationTime moment) {
+    private Vote.State voteState(String vantage, EvaluationTime moment) {
         var all = results.getOrDefault(vantage, List.of());
         if (all.isEmpty() || silent(all.getLast(), moment)) {
-            return Vote.Stand.SILENT;
+            return Vote.State.SILENT;
         }
         if (all.getLast().doubted()) {
-            return Vote.Stand.UNRELIABLE;
+            return Vote.State.UNRELIABLE;
         }
         var sure = all.stream().filter(seen -> !seen.doubted()).toList();
         int refused = 0;
@@ -289,15 +290,15 @@ final class NaiveNode {
             wasFailure = !seen.success();
         }
         if (refused >= numbers.confirmations()) {
-            return Vote.Stand.CONFIRMED_DOWN;
+            return Vote.State.CONFIRMED_DOWN;
         }
         if (!spell) {
-            return good >= numbers.recoveryThreshold() ? Vote.Stand.UP : Vote.Stand.RECOVERING;
+            return good >= numbers.recoveryThreshold() ? Vote.State.UP : Vote.State.RECOVERING;
         }
         if (met(vantage) != Consequence.NOTHING) {
-            return Vote.Stand.DOWN;
+            return Vote.State.DOWN;
         }
-        return wasFailure ? Vote.Stand.FAILING : Vote.Stand.RECOVERING;
+        return wasFailure ? Vote.State.FAILING : Vote.State.RECOVERING;
     }
 
     /** The most that a class allows whose threshold is met. */

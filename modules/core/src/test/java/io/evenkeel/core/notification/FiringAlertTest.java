@@ -6,7 +6,7 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.Alert.Status;
 import io.evenkeel.core.alert.AlertName;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +23,8 @@ class FiringAlertTest {
                 List.of(), "", T0.plusSeconds(since), T0.plusSeconds(since));
     }
 
-    private static Intent silence(String subject, Instant until) {
-        return new Intent(Intent.Kind.SILENCE, subject, "ann", "known disk", T0, until);
+    private static StandingOrder silence(String subject, Instant until) {
+        return new StandingOrder(StandingOrder.Kind.SILENCE, subject, "ann", "known disk", T0, until);
     }
 
     @Test

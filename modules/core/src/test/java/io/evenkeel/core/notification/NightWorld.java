@@ -19,9 +19,9 @@ import io.evenkeel.core.decision.DecisionOutput;
 import io.evenkeel.core.decision.DecisionPolicy;
 import io.evenkeel.core.decision.DecisionRules;
 import io.evenkeel.core.decision.DecisionState;
-import io.evenkeel.core.decision.Intent;
 import io.evenkeel.core.decision.SafetyPolicy;
 import io.evenkeel.core.decision.ServiceStatus;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.Cause;
 import io.evenkeel.core.health.ClusterState;
@@ -108,7 +108,7 @@ final class NightWorld {
                 }
                 case DecisionOutput.ServiceChanged(var move) ->
                     alert(new AlertInput.ServiceMoved(ServiceStatus.of(move)));
-                case DecisionOutput.IntentRaised(var intent) -> read(new DecisionInput.IntentSet(intent));
+                case DecisionOutput.StandingOrderRaised(var order) -> read(new DecisionInput.StandingOrderSet(order));
             }
         }
     }
@@ -163,7 +163,7 @@ final class NightWorld {
 
     private static List<Vote> votes() {
         return VANTAGES.stream()
-                .map(vantage -> new Vote(vantage, "z" + vantage.charAt(1), Vote.Stand.CONFIRMED_DOWN, 3)).toList();
+                .map(vantage -> new Vote(vantage, "z" + vantage.charAt(1), Vote.State.CONFIRMED_DOWN, 3)).toList();
     }
 
     NightWorld vantage(ClusterId cluster, String name, VantageState to) {
@@ -172,14 +172,14 @@ final class NightWorld {
         return this;
     }
 
-    NightWorld order(Intent.Kind kind, String subject, String until, String reason) {
-        read(new DecisionInput.IntentSet(new Intent(ORDER, kind, subject, "ann", reason, now,
+    NightWorld order(StandingOrder.Kind kind, String subject, String until, String reason) {
+        read(new DecisionInput.StandingOrderSet(new StandingOrder(ORDER, kind, subject, "ann", reason, now,
                 MIDNIGHT.plusSeconds(LocalTime.parse(until).toSecondOfDay()))));
         return this;
     }
 
-    NightWorld release(Intent.Kind kind, String subject) {
-        read(new DecisionInput.IntentReleased(Intent.key(kind, subject) + "#" + ORDER));
+    NightWorld release(StandingOrder.Kind kind, String subject) {
+        read(new DecisionInput.StandingOrderReleased(StandingOrder.key(kind, subject) + "#" + ORDER));
         return this;
     }
 

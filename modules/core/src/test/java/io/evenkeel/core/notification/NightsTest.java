@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.health.ClusterState;
 import io.evenkeel.core.health.NodeState;
 import io.evenkeel.core.health.VantageState;
@@ -80,7 +80,7 @@ class NightsTest {
 
     @Test
     void aHoldStopsTheFailover() throws IOException {
-        world.order(Intent.Kind.HOLD, "search", "21:00", "index rebuild");
+        world.order(StandingOrder.Kind.HOLD, "search", "21:00", "index rebuild");
         dies(NightWorld.PRIMARY);
         world.at("21:02:00").succeeds().at("21:02:30").clientsReach(NightWorld.STANDBY).at("21:10:00");
         isAsWanted(1);
@@ -141,9 +141,9 @@ class NightsTest {
 
     @Test
     void aPlannedRestartIsQuiet() throws IOException {
-        world.order(Intent.Kind.MAINTENANCE, "primary", "22:00", "new kernel");
+        world.order(StandingOrder.Kind.MAINTENANCE, "primary", "22:00", "new kernel");
         world.node("d1", NodeState.DOWN).node("m1", NodeState.DOWN).at("20:10:00")
-                .release(Intent.Kind.MAINTENANCE, "primary").at("20:10:30").node("d1", NodeState.RECOVERING)
+                .release(StandingOrder.Kind.MAINTENANCE, "primary").at("20:10:30").node("d1", NodeState.RECOVERING)
                 .node("m1", NodeState.RECOVERING).at("20:11:30").node("d1", NodeState.UP).node("m1", NodeState.UP)
                 .at("20:30:00");
         isAsWanted(6);
@@ -162,7 +162,7 @@ class NightsTest {
 
     @Test
     void aNodeThatRejoinsPagesNobody() throws IOException {
-        world.order(Intent.Kind.HOLD, "primary/d1", "22:00", "new kernel");
+        world.order(StandingOrder.Kind.HOLD, "primary/d1", "22:00", "new kernel");
         restarts("d1", "20:00:00", "20:30:00", "20:30:20", "20:31:20");
         world.at("20:40:00");
         isAsWanted(11);

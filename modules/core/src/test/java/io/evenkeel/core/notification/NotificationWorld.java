@@ -9,8 +9,8 @@ import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
+import io.evenkeel.core.decision.StandingOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -108,17 +108,17 @@ final class NotificationWorld {
     }
 
     void silence(String subject, Duration lasting) {
-        apply(new DecisionInput.IntentSet(
-                new Intent(Intent.Kind.SILENCE, subject, "ann", "new disks", now, now.plus(lasting))));
+        apply(new DecisionInput.StandingOrderSet(
+                new StandingOrder(StandingOrder.Kind.SILENCE, subject, "ann", "new disks", now, now.plus(lasting))));
     }
 
     void release(String subject) {
-        apply(new DecisionInput.IntentReleased(Intent.key(Intent.Kind.SILENCE, subject)));
+        apply(new DecisionInput.StandingOrderReleased(StandingOrder.key(StandingOrder.Kind.SILENCE, subject)));
     }
 
     void acknowledge(String incident) {
-        apply(new DecisionInput.OrderGiven(
-                new Order("o" + sent.size(), Order.Kind.ACKNOWLEDGE, incident, "", "ann", "I look",
+        apply(new DecisionInput.OneTimeOrderGiven(
+                new OneTimeOrder("o" + sent.size(), OneTimeOrder.Kind.ACKNOWLEDGE, incident, "", "ann", "I look",
                         now, now.plusSeconds(60), 0)));
     }
 

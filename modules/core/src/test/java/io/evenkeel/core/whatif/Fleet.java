@@ -9,9 +9,9 @@ import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionPolicy;
 import io.evenkeel.core.decision.DecisionRules;
 import io.evenkeel.core.decision.DecisionState;
-import io.evenkeel.core.decision.Intent;
 import io.evenkeel.core.decision.SafetyPolicy;
 import io.evenkeel.core.decision.SafetyPolicy.Facts.Use;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.ClusterFacts.Membership;
 import io.evenkeel.core.facts.ClusterFacts.NodeDisk;
@@ -103,7 +103,7 @@ final class Fleet {
 
     Fleet is(ClusterId cluster, ClusterState to) {
         var votes = vantages.stream().map(vantage -> new Vote(vantage.name(), vantage.zone(),
-                to == ClusterState.FAILED ? Vote.Stand.DOWN : Vote.Stand.UP, 3)).toList();
+                to == ClusterState.FAILED ? Vote.State.DOWN : Vote.State.UP, 3)).toList();
         return apply(new DecisionInput.ClusterChanged(new ClusterTransition(cluster, ClusterState.UNKNOWN, to, now,
                 version++, 0, now, "told", Voters.of(3, 3), votes, List.of(), "r1")));
     }
@@ -115,8 +115,9 @@ final class Fleet {
     }
 
     Fleet hold(String subject) {
-        return apply(new DecisionInput.IntentSet(
-                new Intent(Intent.Kind.HOLD, subject, "alex", "upgrade", now, now.plus(Duration.ofHours(4)))));
+        return apply(new DecisionInput.StandingOrderSet(
+                new StandingOrder(StandingOrder.Kind.HOLD, subject, "alex", "upgrade", now,
+                        now.plus(Duration.ofHours(4)))));
     }
 
     /** The members that the elected master of the primary lists. */

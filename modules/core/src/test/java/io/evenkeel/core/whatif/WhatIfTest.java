@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.Decision;
 import io.evenkeel.core.decision.Decision.Action;
-import io.evenkeel.core.facts.ClusterFacts.NodeDisk;
 import io.evenkeel.core.decision.Decision.Verdict;
+import io.evenkeel.core.facts.ClusterFacts.NodeDisk;
 import io.evenkeel.core.health.ClusterState;
 import io.evenkeel.core.health.NodeState;
 import io.evenkeel.core.health.VantageState;
@@ -146,7 +146,7 @@ class WhatIfTest {
         var timeline = inRegions("us-west-2a").without("region:us-east-1");
         assertThat(moves(timeline, "primary")).as("three probes, 30 s apart").containsExactly("60 FAILED");
         assertThat(outlook(timeline, "search")).isEqualTo(
-                new Outlook("search", "fail-over", "ACT", Duration.ofSeconds(90), ""));
+                new Outlook("search", "failover", "ACT", Duration.ofSeconds(90), ""));
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.evenkeel.dashboard.api;
 
 import io.evenkeel.core.decision.DurationLimits;
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.notification.FiringAlert;
 import io.evenkeel.core.notification.Matcher;
 import io.evenkeel.core.notification.Silences;
@@ -146,12 +146,13 @@ final class Endpoints {
         var now = now();
         String name = call.caller().name();
         // Each token has one silence of a subject, so a request that is sent twice does no harm.
-        var intent = ports.orders().set(new Intent(name, Intent.Kind.SILENCE, subject, name, given.text("reason"), now,
-                now.plus(duration)));
-        LOG.atInfo().addKeyValue("by", intent.by()).addKeyValue("remote", call.remote())
-                .addKeyValue("subject", subject).addKeyValue("until", intent.expiresAt())
-                .addKeyValue("reason", intent.reason()).log("silence set");
-        return ApiResponse.of(201, Silence.of(intent));
+        var order = ports.orders()
+                .set(new StandingOrder(name, StandingOrder.Kind.SILENCE, subject, name, given.text("reason"), now,
+                        now.plus(duration)));
+        LOG.atInfo().addKeyValue("by", order.by()).addKeyValue("remote", call.remote())
+                .addKeyValue("subject", subject).addKeyValue("until", order.expiresAt())
+                .addKeyValue("reason", order.reason()).log("silence set");
+        return ApiResponse.of(201, Silence.of(order));
     }
 
     private ApiResponse endSilence(ApiRequest call) throws InterruptedException {
@@ -207,7 +208,8 @@ final class Endpoints {
     }
 
     private ApiResponse acknowledge(ApiRequest call, Given given, String title) throws InterruptedException {
-        var order = Order.acknowledgement(UUID.randomUUID().toString(), given.text("incident"), call.caller().name(),
+        var order = OneTimeOrder.acknowledgement(UUID.randomUUID().toString(), given.text("incident"),
+                call.caller().name(),
                 given.text("reason"), now());
         ports.orders().give(order);
         LOG.atInfo().addKeyValue("by", order.by()).addKeyValue("remote", call.remote())

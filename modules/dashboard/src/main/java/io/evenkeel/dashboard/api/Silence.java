@@ -1,6 +1,6 @@
 package io.evenkeel.dashboard.api;
 
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import java.time.Instant;
 import java.util.Comparator;
 
@@ -10,7 +10,7 @@ record Silence(String subject, String by, String reason, Instant setAt, Instant 
     static final Comparator<Silence> SOONEST_END_FIRST = Comparator.comparing(Silence::until)
             .thenComparing(Silence::subject);
 
-    static Silence of(Intent intent) {
-        return new Silence(intent.subject(), intent.by(), intent.reason(), intent.setAt(), intent.expiresAt());
+    static Silence of(StandingOrder order) {
+        return new Silence(order.subject(), order.by(), order.reason(), order.setAt(), order.expiresAt());
     }
 }

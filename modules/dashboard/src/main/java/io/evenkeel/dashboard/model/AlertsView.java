@@ -2,7 +2,7 @@ package io.evenkeel.dashboard.model;
 
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.NodeTarget;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,7 +12,7 @@ public interface AlertsView {
     /**
      * All at one moment, in no order.
      */
-    record Snapshot(List<Alert> firing, List<Intent> silences, List<NodeTarget> nodes) {
+    record Snapshot(List<Alert> firing, List<StandingOrder> silences, List<NodeTarget> nodes) {
         public Snapshot {
             firing = List.copyOf(firing);
             silences = List.copyOf(silences);

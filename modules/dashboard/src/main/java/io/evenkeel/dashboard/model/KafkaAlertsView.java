@@ -2,7 +2,7 @@ package io.evenkeel.dashboard.model;
 
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.NodeTarget;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicReader;
@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Follows the topics {@code alerts}, {@code intents} and {@code targets}, and keeps only what is in force. */
+/** Follows the topics {@code alerts}, {@code standing-orders} and {@code targets}, and keeps only what is in force. */
 public final class KafkaAlertsView implements AlertsView, AutoCloseable {
 
     private static final Duration CAUGHT_UP_WITHIN = Duration.ofSeconds(3);
 
     private final Map<String, Alert> alerts = new ConcurrentHashMap<>();
-    private final Map<String, Intent> silences = new ConcurrentHashMap<>();
+    private final Map<String, StandingOrder> silences = new ConcurrentHashMap<>();
     private final Map<String, NodeTarget> nodes = new ConcurrentHashMap<>();
     private final InstantSource clock;
     private final TopicReader reader;
@@ -29,7 +29,7 @@ public final class KafkaAlertsView implements AlertsView, AutoCloseable {
         this.clock = clock;
         this.reader = TopicReader.fromBeginning(kafka, "evenkeel-serve", serdes.deserializer())
                 .follow(topics.alerts(), Alert.class, this::readAlert)
-                .follow(topics.intents(), Intent.class, this::readIntent)
+                .follow(topics.standingOrders(), StandingOrder.class, this::readOrder)
                 .follow(topics.targets(), Object.class, this::readTarget);
     }
 
@@ -49,10 +49,10 @@ public final class KafkaAlertsView implements AlertsView, AutoCloseable {
         }
     }
 
-    private void readIntent(TopicReader.Entry<Intent> entry) {
-        var intent = entry.value();
-        if (intent != null && intent.kind() == Intent.Kind.SILENCE && intent.activeAt(clock.instant())) {
-            silences.put(entry.key(), intent);
+    private void readOrder(TopicReader.Entry<StandingOrder> entry) {
+        var order = entry.value();
+        if (order != null && order.kind() == StandingOrder.Kind.SILENCE && order.activeAt(clock.instant())) {
+            silences.put(entry.key(), order);
         } else {
             silences.remove(entry.key());
         }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.core.alert.Alert.Severity;
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.events.kafka.NotAcknowledgedException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest;
@@ -111,8 +111,9 @@ class ApiServerTest {
         assertThat(set.body().toString()).isEqualTo("""
                 {"subject":"primary/d1","by":"ann","reason":"new disk","setAt":"2026-11-22T10:00:00.250Z",\
                 "until":"2026-11-22T11:30:00.250Z"}""");
-        assertThat(world.silences.values()).containsExactly(new Intent("ann", Intent.Kind.SILENCE, "primary/d1", "ann",
-                "new disk", World.NOW, World.NOW.plus(Duration.ofMinutes(90))));
+        assertThat(world.silences.values())
+                .containsExactly(new StandingOrder("ann", StandingOrder.Kind.SILENCE, "primary/d1", "ann",
+                        "new disk", World.NOW, World.NOW.plus(Duration.ofMinutes(90))));
         assertThat(client.get(SILENCES).body().get(0)).isEqualTo(set.body());
         var ended = client.delete(SILENCES + "?subject=primary/d1");
         assertThat(ended.status()).isEqualTo(200);
@@ -151,7 +152,7 @@ class ApiServerTest {
         assertThat(answer.body().toString())
                 .isEqualTo("{\"incident\":\"primary/d1@1\",\"title\":\"primary/d1: NodeDown\",\"by\":\"ann\"}");
         assertThat(world.given).singleElement().satisfies(order -> assertThat(order).isEqualTo(
-                Order.acknowledgement(order.id(), "primary/d1@1", "ann", "I look", World.NOW)));
+                OneTimeOrder.acknowledgement(order.id(), "primary/d1@1", "ann", "I look", World.NOW)));
     }
 
     @Test

@@ -6,8 +6,8 @@ import io.evenkeel.core.alert.Alert.Status;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.notification.NotificationPolicy;
 import io.evenkeel.dashboard.model.AlertsView;
 import io.evenkeel.events.kafka.OperatorLog;
@@ -29,8 +29,8 @@ final class World implements AlertsView, OperatorLog {
             "http://10.0.0.1:9200", "z1", List.of("data"), "", List.of(), NodeTarget.Phase.EXPECTED);
 
     final List<Alert> firing = Collections.synchronizedList(new ArrayList<>());
-    final Map<String, Intent> silences = new ConcurrentHashMap<>();
-    final List<Order> given = Collections.synchronizedList(new ArrayList<>());
+    final Map<String, StandingOrder> silences = new ConcurrentHashMap<>();
+    final List<OneTimeOrder> given = Collections.synchronizedList(new ArrayList<>());
     volatile boolean caughtUp = true;
     volatile List<String> problems = List.of();
     volatile Optional<RuntimeException> failure = Optional.empty();
@@ -48,7 +48,8 @@ final class World implements AlertsView, OperatorLog {
     }
 
     void silenced(String subject, Instant until) {
-        var silence = new Intent(Intent.Kind.SILENCE, subject, "bob", "known disk", NOW.minusSeconds(1), until);
+        var silence = new StandingOrder(StandingOrder.Kind.SILENCE, subject, "bob", "known disk", NOW.minusSeconds(1),
+                until);
         silences.put(silence.key(), silence);
     }
 
@@ -66,10 +67,10 @@ final class World implements AlertsView, OperatorLog {
     }
 
     @Override
-    public Intent set(Intent intent) {
+    public StandingOrder set(StandingOrder order) {
         checkKafka();
-        silences.put(intent.key(), intent);
-        return intent;
+        silences.put(order.key(), order);
+        return order;
     }
 
     @Override
@@ -79,7 +80,7 @@ final class World implements AlertsView, OperatorLog {
     }
 
     @Override
-    public void give(Order order) {
+    public void give(OneTimeOrder order) {
         checkKafka();
         given.add(order);
     }

@@ -6,8 +6,8 @@ import io.evenkeel.core.health.ProbeResult.Purpose;
 import io.evenkeel.core.health.ProbeResult.Timing;
 import io.evenkeel.core.health.Proof;
 import io.evenkeel.drills.simulator.world.Cluster;
+import io.evenkeel.drills.simulator.world.EventQueue;
 import io.evenkeel.drills.simulator.world.Node;
-import io.evenkeel.drills.simulator.world.Timeline;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -16,7 +16,7 @@ import java.util.Set;
  * Probes one cluster from one vantage every 30 s. While connections to all its nodes are refused, also each second, for a
  * minute at most.
  */
-final class ClusterProbing extends Timeline.Event {
+final class ClusterProbing extends EventQueue.Event {
 
     private static final Duration EVERY = Duration.ofMillis(NodeProbing.INTERVAL);
     private static final int CONFIRMATIONS = 60;

@@ -1,7 +1,7 @@
 package io.evenkeel.drills.simulator;
 
 import io.evenkeel.core.confirmation.ConfirmationRound;
-import io.evenkeel.core.confirmation.FailureEpisode;
+import io.evenkeel.core.confirmation.ConfirmationSchedule;
 import io.evenkeel.core.health.FailureReason;
 import io.evenkeel.drills.simulator.world.Node;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +14,7 @@ final class ConfirmationProbes {
     private final Agent agent;
     private final Node node;
     private final Consumer<ConfirmationRound> probe;
-    private FailureEpisode episode = new FailureEpisode();
+    private ConfirmationSchedule episode = new ConfirmationSchedule();
     private @Nullable ConfirmationRound round;
     private String instance = "";
     private int boot;
@@ -53,7 +53,7 @@ final class ConfirmationProbes {
         if (boot != agent.boot() || !instance.equals(node.target().incarnation())) {
             boot = agent.boot();
             instance = node.target().incarnation();
-            episode = new FailureEpisode();
+            episode = new ConfirmationSchedule();
             round = null;
         }
     }

@@ -10,7 +10,7 @@ import io.evenkeel.core.health.HealthProgress;
 import io.evenkeel.core.health.NodeHealth;
 import io.evenkeel.core.health.ProbeResult;
 import io.evenkeel.drills.simulator.rule.PipelineEvent;
-import io.evenkeel.drills.simulator.world.Timeline;
+import io.evenkeel.drills.simulator.world.EventQueue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class HealthPartition implements PipelineTask {
 
     private final int number;
-    private final Timeline timeline;
+    private final EventQueue timeline;
     private final HealthPolicy policy;
     private final PartsUnderTest parts;
     private final Consumer<PipelineEvent> events;
@@ -52,7 +52,7 @@ final class HealthPartition implements PipelineTask {
         }
     }
 
-    HealthPartition(int number, Timeline timeline, HealthPolicy policy, PartsUnderTest parts,
+    HealthPartition(int number, EventQueue timeline, HealthPolicy policy, PartsUnderTest parts,
             Consumer<PipelineEvent> events,
             Consumer<DecisionInput> decision) {
         this.number = number;

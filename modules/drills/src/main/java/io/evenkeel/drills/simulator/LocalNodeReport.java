@@ -5,13 +5,13 @@ import io.evenkeel.core.health.ProbeResult.NodeReported;
 import io.evenkeel.core.health.ProbeResult.Outcome;
 import io.evenkeel.core.health.ProbeResult.Timing;
 import io.evenkeel.core.health.ProbeSource;
+import io.evenkeel.drills.simulator.world.EventQueue;
 import io.evenkeel.drills.simulator.world.Node;
-import io.evenkeel.drills.simulator.world.Timeline;
 import io.evenkeel.drills.simulator.world.World;
 import java.time.Duration;
 
 /** The report of the agent on a node's own host, every 30 s. There is none when the host is gone. */
-final class LocalNodeReport extends Timeline.Event {
+final class LocalNodeReport extends EventQueue.Event {
 
     private static final Timing TIMING = new Timing(Duration.ofMillis(2), Duration.ZERO,
             Duration.ofMillis(NodeProbing.INTERVAL));

@@ -7,13 +7,13 @@ import io.evenkeel.core.health.ProbeResult.NodeProbed;
 import io.evenkeel.core.health.ProbeResult.Outcome;
 import io.evenkeel.core.health.ProbeResult.Purpose;
 import io.evenkeel.core.health.ProbeResult.Timing;
+import io.evenkeel.drills.simulator.world.EventQueue;
 import io.evenkeel.drills.simulator.world.Node;
-import io.evenkeel.drills.simulator.world.Timeline;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Probes one node from one vantage every 30 s, and again soon after a first failure. */
-final class NodeProbing extends Timeline.Event {
+final class NodeProbing extends EventQueue.Event {
 
     static final long INTERVAL = 30_000;
 

@@ -4,8 +4,8 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.decision.Decision;
 import io.evenkeel.core.decision.Decision.Action;
 import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.drills.simulator.WorldMode.Arming;
 import io.evenkeel.drills.simulator.world.Chance;
@@ -32,11 +32,11 @@ final class Operators {
     private final WorldMode mode;
     private final Chance chance;
     private final SimulatedActions actions;
-    private final Consumer<Order> orders;
+    private final Consumer<OneTimeOrder> orders;
     private int given;
 
     /** @param orders receives the records of {@code orders} */
-    Operators(World world, WorldMode mode, SimulatedActions actions, Consumer<Order> orders) {
+    Operators(World world, WorldMode mode, SimulatedActions actions, Consumer<OneTimeOrder> orders) {
         this.world = world;
         this.mode = mode;
         this.chance = world.chance();
@@ -48,35 +48,38 @@ final class Operators {
         var subjects = new ArrayList<String>();
         world.clusters().forEach(cluster -> subjects.add(cluster.id().value()));
         world.services().forEach(service -> subjects.add(service.id().value()));
-        world.recurring(0.1 * subjects.size(), () -> give(Intent.Kind.HOLD, chance.oneOf(subjects), 60 * MINUTE));
+        world.recurring(0.1 * subjects.size(),
+                () -> give(StandingOrder.Kind.HOLD, chance.oneOf(subjects), 60 * MINUTE));
         world.recurring(0.05 * subjects.size(),
-                () -> give(Intent.Kind.MAINTENANCE, chance.oneOf(subjects), 60 * MINUTE));
-        world.recurring(0.05 * world.clusters().size(), () -> give(Intent.Kind.SILENCE,
+                () -> give(StandingOrder.Kind.MAINTENANCE, chance.oneOf(subjects), 60 * MINUTE));
+        world.recurring(0.05 * world.clusters().size(), () -> give(StandingOrder.Kind.SILENCE,
                 chance.oneOf(world.clusters()).id().value(), 60 * MINUTE));
-        world.recurring(0.05 * world.clusters().size(), () -> give(Intent.Kind.HOLD,
+        world.recurring(0.05 * world.clusters().size(), () -> give(StandingOrder.Kind.HOLD,
                 chance.oneOf(chance.oneOf(world.clusters()).nodes()).id().toString(), 60 * MINUTE));
-        world.recurring(0.1, () -> give(Intent.Kind.HOLD, Intent.EVERYTHING, 60 * MINUTE));
-        world.recurring(0.1, () -> give(Intent.Kind.BRAKE, Intent.EVERYTHING, 60 * MINUTE));
+        world.recurring(0.1, () -> give(StandingOrder.Kind.HOLD, StandingOrder.EVERYTHING, 60 * MINUTE));
+        world.recurring(0.1, () -> give(StandingOrder.Kind.BRAKE, StandingOrder.EVERYTHING, 60 * MINUTE));
         if (mode.arming() == Arming.BY_OPERATORS) {
             var armed = new ArrayList<>(subjects);
             subjects.forEach(subject -> armed.addAll(List.of(subject + "/" + Action.REPLACE_INSTANCE.label(),
                     subject + "/" + Action.FAIL_OVER.label())));
-            world.recurring(0.2 * subjects.size(), () -> give(Intent.Kind.ARM, chance.oneOf(armed), 6 * 60 * MINUTE));
-            world.recurring(0.3, () -> give(Intent.Kind.ARM, Intent.EVERYTHING, 3 * 60 * MINUTE));
-            world.recurring(0.1 * subjects.size(), () -> give(Intent.Kind.DISARM, chance.oneOf(armed), 60 * MINUTE));
+            world.recurring(0.2 * subjects.size(),
+                    () -> give(StandingOrder.Kind.ARM, chance.oneOf(armed), 6 * 60 * MINUTE));
+            world.recurring(0.3, () -> give(StandingOrder.Kind.ARM, StandingOrder.EVERYTHING, 3 * 60 * MINUTE));
+            world.recurring(0.1 * subjects.size(),
+                    () -> give(StandingOrder.Kind.DISARM, chance.oneOf(armed), 60 * MINUTE));
         }
-        world.recurring(0.1, () -> give(Intent.Kind.DISARM, Intent.EVERYTHING, 60 * MINUTE));
+        world.recurring(0.1, () -> give(StandingOrder.Kind.DISARM, StandingOrder.EVERYTHING, 60 * MINUTE));
     }
 
-    private void give(Intent.Kind kind, String subject, long longest) {
+    private void give(StandingOrder.Kind kind, String subject, long longest) {
         long lasts = chance.between(MINUTE, longest);
         var sentAt = onAWrongClock();
-        var intent = kind == Intent.Kind.BRAKE
-                ? new Intent(kind, subject, NAME, REASON, sentAt, Instant.MAX)
-                : new Intent("order-" + ++given, kind, subject, NAME, REASON, sentAt, sentAt.plusMillis(lasts));
-        actions.give(intent);
-        if (kind == Intent.Kind.BRAKE || chance.happens(0.7)) {
-            world.timeline().in(chance.between(MINUTE / 2, lasts), () -> release(intent));
+        var order = kind == StandingOrder.Kind.BRAKE
+                ? new StandingOrder(kind, subject, NAME, REASON, sentAt, Instant.MAX)
+                : new StandingOrder("order-" + ++given, kind, subject, NAME, REASON, sentAt, sentAt.plusMillis(lasts));
+        actions.give(order);
+        if (kind == StandingOrder.Kind.BRAKE || chance.happens(0.7)) {
+            world.timeline().in(chance.between(MINUTE / 2, lasts), () -> release(order));
         }
     }
 
@@ -85,16 +88,16 @@ final class Operators {
     }
 
     /** A brake is released by a record with a name, all others by a tombstone. */
-    private void release(Intent intent) {
-        if (intent.kind() == Intent.Kind.BRAKE) {
-            actions.give(Intent.brakeRelease(NAME, REASON, world.timeline().instant()));
+    private void release(StandingOrder order) {
+        if (order.kind() == StandingOrder.Kind.BRAKE) {
+            actions.give(StandingOrder.brakeRelease(NAME, REASON, world.timeline().instant()));
         } else {
-            actions.release(intent.key());
+            actions.release(order.key());
         }
     }
 
     /** DECISION has set the brake itself. An operator releases it later. */
-    void stopped(Intent brake) {
+    void stopped(StandingOrder brake) {
         world.timeline().in(chance.between(MINUTE, 60 * MINUTE), () -> release(brake));
     }
 
@@ -106,7 +109,7 @@ final class Operators {
             }
         } else if (decision.verdict() == Verdict.ACT && chance.happens(resumed(decision.action()))) {
             world.timeline().in(chance.between(MINUTE / 2, 15 * MINUTE),
-                    () -> order(Order.Kind.RESUME, "", resumable(decision.subject()), 0));
+                    () -> order(OneTimeOrder.Kind.RESUME, "", resumable(decision.subject()), 0));
         }
     }
 
@@ -116,7 +119,7 @@ final class Operators {
                 && notification.kind() != Notification.Kind.RESOLVED
                 && chance.happens(0.3)) {
             world.timeline().in(chance.between(MINUTE / 2, 15 * MINUTE),
-                    () -> order(Order.Kind.ACKNOWLEDGE, notification.incident(), "", 0));
+                    () -> order(OneTimeOrder.Kind.ACKNOWLEDGE, notification.incident(), "", 0));
         }
     }
 
@@ -138,13 +141,13 @@ final class Operators {
     /** Approves the current version, any version, or by mistake the one before. */
     private void approve(Decision decision) {
         int version = chance.below(10);
-        order(Order.Kind.APPROVE, decision.incident(), decision.subject(),
+        order(OneTimeOrder.Kind.APPROVE, decision.incident(), decision.subject(),
                 version < 2 ? decision.transitionVersion() - 1 : version < 5 ? 0 : decision.transitionVersion());
     }
 
-    private void order(Order.Kind kind, String incident, String subject, long version) {
+    private void order(OneTimeOrder.Kind kind, String incident, String subject, long version) {
         var sentAt = onAWrongClock();
-        var order = new Order("order-" + ++given, kind, incident, subject, NAME, REASON, sentAt,
+        var order = new OneTimeOrder("order-" + ++given, kind, incident, subject, NAME, REASON, sentAt,
                 sentAt.plusMillis(chance.between(MINUTE, 30 * MINUTE)), version)
                 .appendedAt(world.timeline().instant());
         world.timeline()

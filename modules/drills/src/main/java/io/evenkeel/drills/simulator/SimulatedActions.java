@@ -3,7 +3,7 @@ package io.evenkeel.drills.simulator;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.drills.simulator.rule.PipelineEvent;
 import io.evenkeel.drills.simulator.world.Cloud;
 import io.evenkeel.drills.simulator.world.World;
@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The topics {@code action-requests}, {@code action-outcomes} and {@code intents}, and the processes that share their
+ * The topics {@code action-requests}, {@code action-outcomes} and {@code standing-orders}, and the processes that share their
  * partitions. A model of the actions module's Claims: a claim and the offset of its request are written in one transaction,
  * which fails for a process that no longer owns the partition.
  */
@@ -34,7 +34,7 @@ final class SimulatedActions {
     private final List<RequestPartition> partitions = new ArrayList<>();
     private final List<ActionProcess> processes = new ArrayList<>();
     private final List<ActionOutcome> outcomes = new ArrayList<>();
-    private final Map<String, Intent> intents = new TreeMap<>();
+    private final Map<String, StandingOrder> standingOrders = new TreeMap<>();
 
     /** One partition of {@code action-requests}. */
     static final class RequestPartition {
@@ -84,8 +84,8 @@ final class SimulatedActions {
         return outcomes;
     }
 
-    Map<String, Intent> intents() {
-        return intents;
+    Map<String, StandingOrder> standingOrders() {
+        return standingOrders;
     }
 
     void report(PipelineEvent event) {
@@ -110,20 +110,20 @@ final class SimulatedActions {
     }
 
     /** The broker sets the time of the record. */
-    void give(Intent given) {
-        var intent = given.appendedAt(world.timeline().instant());
-        world.timeline().note(intent.by() + " sets " + intent.key() + " until " + intent.expiresAt());
-        intents.put(intent.key(), intent);
-        report(new PipelineEvent.IntentSet(intent));
-        decision.copy("intents", new DecisionInput.IntentSet(intent));
-        processes.forEach(process -> process.receive(signals -> signals.put(intent)));
+    void give(StandingOrder given) {
+        var order = given.appendedAt(world.timeline().instant());
+        world.timeline().note(order.by() + " sets " + order.key() + " until " + order.expiresAt());
+        standingOrders.put(order.key(), order);
+        report(new PipelineEvent.StandingOrderSet(order));
+        decision.copy("standing-orders", new DecisionInput.StandingOrderSet(order));
+        processes.forEach(process -> process.receive(signals -> signals.put(order)));
     }
 
     void release(String key) {
-        if (intents.remove(key) != null) {
+        if (standingOrders.remove(key) != null) {
             world.timeline().note("released " + key);
-            report(new PipelineEvent.IntentReleased(key));
-            decision.copy("intents", new DecisionInput.IntentReleased(key));
+            report(new PipelineEvent.StandingOrderReleased(key));
+            decision.copy("standing-orders", new DecisionInput.StandingOrderReleased(key));
             processes.forEach(process -> process.receive(signals -> signals.release(key)));
         }
     }

@@ -6,8 +6,8 @@ import io.evenkeel.core.action.ActionAttempt.Preflight;
 import io.evenkeel.core.action.ActionAttempt.Step;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionTimes;
+import io.evenkeel.core.action.AwsResult;
 import io.evenkeel.core.action.Command;
-import io.evenkeel.core.action.Finding;
 import io.evenkeel.drills.simulator.rule.PipelineEvent;
 import io.evenkeel.drills.simulator.world.Cloud;
 import io.evenkeel.drills.simulator.world.Cloud.Fate;
@@ -65,7 +65,7 @@ final class SimulatedAttempt {
         }
     }
 
-    private void read(Function<Finding, Next> after) {
+    private void read(Function<AwsResult, Next> after) {
         var fate = actions.cloud.fate();
         then(actions.cloud.latency(fate), () -> go(after.apply(found(fate, isDone()))));
     }
@@ -78,11 +78,11 @@ final class SimulatedAttempt {
         };
     }
 
-    private static Finding found(Fate fate, boolean done) {
+    private static AwsResult found(Fate fate, boolean done) {
         return switch (fate) {
-            case DONE -> done ? new Finding.Done("done") : new Finding.NotDone("not done");
-            case THROTTLED -> new Finding.TryLater(fate.name());
-            case LOST_BEFORE, LOST_AFTER -> new Finding.NoAnswer(fate.name());
+            case DONE -> done ? new AwsResult.Done("done") : new AwsResult.NotDone("not done");
+            case THROTTLED -> new AwsResult.TryLater(fate.name());
+            case LOST_BEFORE, LOST_AFTER -> new AwsResult.NoAnswer(fate.name());
         };
     }
 

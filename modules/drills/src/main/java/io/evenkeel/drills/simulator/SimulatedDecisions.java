@@ -7,8 +7,8 @@ import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionOutput;
 import io.evenkeel.core.decision.DecisionPolicy;
 import io.evenkeel.core.decision.DecisionState;
-import io.evenkeel.core.decision.Intent;
 import io.evenkeel.core.decision.ServiceStatus;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.drills.simulator.rule.PipelineEvent;
 import io.evenkeel.drills.simulator.world.World;
 import java.time.Instant;
@@ -53,7 +53,7 @@ final class SimulatedDecisions implements PipelineTask {
         void moved(ServiceStatus status);
 
         /** DECISION has set the brake. */
-        void raised(Intent intent);
+        void raised(StandingOrder order);
 
         /** A new record is on {@code decision-inputs}. */
         void appended();
@@ -173,7 +173,7 @@ final class SimulatedDecisions implements PipelineTask {
                 events.accept(new PipelineEvent.Requested(request));
                 outputs.requested(request);
             }
-            case DecisionOutput.IntentRaised(var intent) -> outputs.raised(intent);
+            case DecisionOutput.StandingOrderRaised(var order) -> outputs.raised(order);
             case DecisionOutput.ServiceChanged(var transition) -> {
                 world.timeline().note(transition.service() + " is " + transition.state() + ", active on "
                         + transition.active());

@@ -5,9 +5,9 @@ import io.evenkeel.core.alert.AlertInput;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.Decision;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.Intent;
 import io.evenkeel.core.decision.SafetyPolicy;
 import io.evenkeel.core.decision.ServiceStatus;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.drills.simulator.rule.PipelineEvent;
@@ -17,8 +17,8 @@ import io.evenkeel.drills.simulator.rule.Statistics;
 import io.evenkeel.drills.simulator.rule.Truth;
 import io.evenkeel.drills.simulator.rule.Violation;
 import io.evenkeel.drills.simulator.world.Cloud;
+import io.evenkeel.drills.simulator.world.EventQueue;
 import io.evenkeel.drills.simulator.world.Node;
-import io.evenkeel.drills.simulator.world.Timeline;
 import io.evenkeel.drills.simulator.world.World;
 import io.evenkeel.drills.simulator.world.Zones;
 import java.time.Instant;
@@ -84,7 +84,7 @@ public final class Simulation {
         cloud = new Cloud(world, target -> partition(target.node().cluster()).append(target));
         actions = new SimulatedActions(world, cloud, parts, this::happened, decision);
         operators = new Operators(world, mode, actions,
-                order -> decision.copy("orders", new DecisionInput.OrderGiven(order)));
+                order -> decision.copy("one-time-orders", new DecisionInput.OneTimeOrderGiven(order)));
         var tasks = new ArrayList<PipelineTask>(partitions);
         tasks.add(decision);
         tasks.add(alerts);
@@ -110,9 +110,9 @@ public final class Simulation {
         }
 
         @Override
-        public void raised(Intent intent) {
-            actions.give(intent);
-            operators.stopped(intent);
+        public void raised(StandingOrder order) {
+            actions.give(order);
+            operators.stopped(order);
         }
 
         @Override
@@ -143,7 +143,7 @@ public final class Simulation {
     }
 
     private SeedReport run() {
-        long end = Timeline.START + (long) (options.hours() * 3_600_000);
+        long end = EventQueue.START + (long) (options.hours() * 3_600_000);
         Optional<Violation> violation;
         try {
             begin();
@@ -158,7 +158,7 @@ public final class Simulation {
 
     private SeedReport report(Optional<Violation> violation) {
         var timeline = world.timeline();
-        double hours = (timeline.now() - Timeline.START) / 3_600_000.0;
+        double hours = (timeline.now() - EventQueue.START) / 3_600_000.0;
         return new SeedReport(seed, options, hours * options.clusters(), hours * world.targets(), timeline.events(),
                 timeline.hash(), statistics.count(), reference.count(), violation.map(
                         found -> new SeedReport.Failure(found, timeline.instant(), timeline.recent())));
@@ -240,7 +240,7 @@ public final class Simulation {
         }
     }
 
-    private void spread(Timeline.Event event) {
+    private void spread(EventQueue.Event event) {
         world.timeline().in(world.chance().below((int) NodeProbing.INTERVAL), event);
     }
 

@@ -17,9 +17,9 @@ import io.evenkeel.core.decision.DecisionPolicy;
 import io.evenkeel.core.decision.DecisionRules;
 import io.evenkeel.core.decision.DecisionState;
 import io.evenkeel.core.decision.Freeze;
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
 import io.evenkeel.core.decision.SafetyPolicy;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.decision.StopSignals;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.health.ClusterView;
@@ -109,7 +109,7 @@ class BrokenPartsTest {
                 arguments(Set.of(8), Worlds.MUCH_HAPPENS, 0, "acts on expired requests", new ActsOnExpiredRequests()),
                 arguments(Set.of(8, 9), Worlds.MUCH_HAPPENS, 0, "checks no gate right before a call",
                         new ChecksNoGateBeforeACall()),
-                arguments(Set.of(9), Worlds.MUCH_HAPPENS, 0, "ignores holds", withoutIntents()),
+                arguments(Set.of(9), Worlds.MUCH_HAPPENS, 0, "ignores holds", withoutOrders()),
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "sends no alerts", withoutAlerts()),
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "turns pages into warnings", pagesAsWarnings()),
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "misses that an alert is resolved", nothingIsResolved()),
@@ -195,16 +195,16 @@ class BrokenPartsTest {
 
     private static PartsUnderTest neverDisarmed() {
         return decidesOn(real -> switch (real) {
-            case DecisionInput.IntentReleased(var key) when key.startsWith("arm/") -> new DecisionInput.Ticked();
-            case DecisionInput.IntentSet(var intent) when intent.kind() == Intent.Kind.ARM ->
-                new DecisionInput.IntentSet(withoutExpiry(intent));
+            case DecisionInput.StandingOrderReleased(var key) when key.startsWith("arm/") -> new DecisionInput.Ticked();
+            case DecisionInput.StandingOrderSet(var order) when order.kind() == StandingOrder.Kind.ARM ->
+                new DecisionInput.StandingOrderSet(withoutExpiry(order));
             default -> real;
         });
     }
 
     private static PartsUnderTest withoutDisarms() {
-        return decidesOn(real -> real instanceof DecisionInput.IntentSet(var intent)
-                && intent.kind() == Intent.Kind.DISARM ? new DecisionInput.Ticked() : real);
+        return decidesOn(real -> real instanceof DecisionInput.StandingOrderSet(var order)
+                && order.kind() == StandingOrder.Kind.DISARM ? new DecisionInput.Ticked() : real);
     }
 
     private static PartsUnderTest withoutApproval() {
@@ -212,28 +212,32 @@ class BrokenPartsTest {
     }
 
     private static PartsUnderTest approvedForAnyVersion() {
-        return decidesOn(real -> real instanceof DecisionInput.OrderGiven(var order)
-                ? new DecisionInput.OrderGiven(new Order(order.id(), order.kind(), order.incident(), order.subject(),
-                        order.by(), order.reason(), order.givenAt(), order.expiresAt(), 0))
+        return decidesOn(real -> real instanceof DecisionInput.OneTimeOrderGiven(var order)
+                ? new DecisionInput.OneTimeOrderGiven(
+                        new OneTimeOrder(order.id(), order.kind(), order.incident(), order.subject(),
+                                order.by(), order.reason(), order.givenAt(), order.expiresAt(), 0))
                 : real);
     }
 
     private static final class ApprovedForever extends Decisions {
-        private final Map<String, Order> given = new TreeMap<>();
+        private final Map<String, OneTimeOrder> given = new TreeMap<>();
 
         @Override
         DecisionInput input(DecisionInput real) {
-            if (real instanceof DecisionInput.OrderGiven(var order) && order.kind() == Order.Kind.APPROVE) {
-                given.put("approve/" + order.incident() + "/" + order.subject(), new Order(order.id(), order.kind(),
-                        order.incident(), order.subject(), order.by(), order.reason(), order.givenAt(), Instant.MAX,
-                        0));
+            if (real instanceof DecisionInput.OneTimeOrderGiven(var order)
+                    && order.kind() == OneTimeOrder.Kind.APPROVE) {
+                given.put("approve/" + order.incident() + "/" + order.subject(),
+                        new OneTimeOrder(order.id(), order.kind(),
+                                order.incident(), order.subject(), order.by(), order.reason(), order.givenAt(),
+                                Instant.MAX,
+                                0));
             }
             return real;
         }
 
         @Override
         void change(DecisionState state) {
-            given.forEach(state.orders()::put);
+            given.forEach(state.oneTimeOrders()::put);
         }
     }
 
@@ -348,8 +352,8 @@ class BrokenPartsTest {
         }
     }
 
-    private static PartsUnderTest withoutIntents() {
-        return decidesOn(real -> real instanceof DecisionInput.IntentSet ? new DecisionInput.Ticked() : real);
+    private static PartsUnderTest withoutOrders() {
+        return decidesOn(real -> real instanceof DecisionInput.StandingOrderSet ? new DecisionInput.Ticked() : real);
     }
 
     private static PartsUnderTest withoutAlerts() {
@@ -379,9 +383,9 @@ class BrokenPartsTest {
 
     private static PartsUnderTest silencedForever() {
         return notifiesOf(real -> switch (real) {
-            case NotificationInput.Shared(DecisionInput.IntentSet(var intent)) ->
-                new NotificationInput.Shared(new DecisionInput.IntentSet(withoutExpiry(intent)));
-            case NotificationInput.Shared(DecisionInput.IntentReleased _) ->
+            case NotificationInput.Shared(DecisionInput.StandingOrderSet(var order)) ->
+                new NotificationInput.Shared(new DecisionInput.StandingOrderSet(withoutExpiry(order)));
+            case NotificationInput.Shared(DecisionInput.StandingOrderReleased _) ->
                 new NotificationInput.Shared(new DecisionInput.Ticked());
             default -> real;
         });
@@ -398,8 +402,9 @@ class BrokenPartsTest {
         };
     }
 
-    private static Intent withoutExpiry(Intent real) {
-        return new Intent(real.id(), real.kind(), real.subject(), real.by(), real.reason(), real.setAt(), Instant.MAX);
+    private static StandingOrder withoutExpiry(StandingOrder real) {
+        return new StandingOrder(real.id(), real.kind(), real.subject(), real.by(), real.reason(), real.setAt(),
+                Instant.MAX);
     }
 
     private static DecisionPolicy changed(DecisionPolicy real, boolean armed, Duration actAfter, Duration actWithin) {

@@ -5,7 +5,6 @@ import io.evenkeel.core.health.ClusterCause;
 import io.evenkeel.core.health.ClusterState;
 import io.evenkeel.core.health.ClusterStatus;
 import io.evenkeel.core.health.ClusterTransition;
-import io.evenkeel.events.avro.ClusterHealth;
 
 /** Transitions and states of clusters. */
 final class ClusterCodec {
@@ -14,8 +13,8 @@ final class ClusterCodec {
 
     static io.evenkeel.events.avro.ClusterTransition encode(ClusterTransition transition) {
         return io.evenkeel.events.avro.ClusterTransition.newBuilder().setCluster(transition.cluster().value())
-                .setFrom(AvroValues.same(ClusterHealth.class, transition.from()))
-                .setTo(AvroValues.same(ClusterHealth.class, transition.to()))
+                .setFrom(AvroValues.same(io.evenkeel.events.avro.ClusterState.class, transition.from()))
+                .setTo(AvroValues.same(io.evenkeel.events.avro.ClusterState.class, transition.to()))
                 .setCause(AvroValues.same(io.evenkeel.events.avro.ClusterCause.class, transition.cause()))
                 .setAtMicros(AvroValues.micros(transition.at()))
                 .setVersion(transition.version()).setPreviousVersion(transition.previousVersion())
@@ -37,15 +36,15 @@ final class ClusterCodec {
                 TransitionParts.evidence(avro.getEvidence()), avro.getPolicyRevision(), avro.getRuleError());
     }
 
-    static io.evenkeel.events.avro.ClusterState encode(ClusterStatus status) {
-        return io.evenkeel.events.avro.ClusterState.newBuilder().setCluster(status.cluster().value())
-                .setState(AvroValues.same(ClusterHealth.class, status.state()))
+    static io.evenkeel.events.avro.ClusterStatus encode(ClusterStatus status) {
+        return io.evenkeel.events.avro.ClusterStatus.newBuilder().setCluster(status.cluster().value())
+                .setState(AvroValues.same(io.evenkeel.events.avro.ClusterState.class, status.state()))
                 .setSinceMicros(AvroValues.micros(status.since()))
                 .setVersion(status.version()).setReason(status.reason())
                 .setVoters(TransitionParts.voters(status.voters())).build();
     }
 
-    static ClusterStatus decode(io.evenkeel.events.avro.ClusterState avro) {
+    static ClusterStatus decode(io.evenkeel.events.avro.ClusterStatus avro) {
         return new ClusterStatus(new ClusterId(avro.getCluster()), AvroValues.same(ClusterState.class, avro.getState()),
                 AvroValues.instant(avro.getSinceMicros()), avro.getVersion(), avro.getReason(),
                 TransitionParts.voters(avro.getVoters()));

@@ -28,13 +28,13 @@ final class FailoverCodec {
                 avro.getVersion(), avro.getPreviousVersion(), avro.getIncident(), avro.getReason());
     }
 
-    static io.evenkeel.events.avro.ServiceState encode(ServiceStatus status) {
-        return io.evenkeel.events.avro.ServiceState.newBuilder().setService(status.service().value())
+    static io.evenkeel.events.avro.ServiceStatus encode(ServiceStatus status) {
+        return io.evenkeel.events.avro.ServiceStatus.newBuilder().setService(status.service().value())
                 .setActive(status.active().value()).setState(AvroValues.same(FailoverState.class, status.state()))
                 .setSinceMicros(AvroValues.micros(status.since())).setVersion(status.version()).build();
     }
 
-    static ServiceStatus decode(io.evenkeel.events.avro.ServiceState avro) {
+    static ServiceStatus decode(io.evenkeel.events.avro.ServiceStatus avro) {
         return new ServiceStatus(new ServiceId(avro.getService()), new ClusterId(avro.getActive()),
                 AvroValues.same(FailoverTransition.State.class, avro.getState()),
                 AvroValues.instant(avro.getSinceMicros()),

@@ -3,7 +3,6 @@ package io.evenkeel.events.codec;
 import io.evenkeel.core.health.NodeState;
 import io.evenkeel.core.health.NodeStatus;
 import io.evenkeel.core.health.NodeTransition;
-import io.evenkeel.events.avro.NodeHealth;
 
 /** Transitions and states of nodes. */
 final class NodeCodec {
@@ -12,8 +11,8 @@ final class NodeCodec {
 
     static io.evenkeel.events.avro.NodeTransition encode(NodeTransition transition) {
         return io.evenkeel.events.avro.NodeTransition.newBuilder().setTarget(TargetCodec.encode(transition.target()))
-                .setFrom(AvroValues.same(NodeHealth.class, transition.from()))
-                .setTo(AvroValues.same(NodeHealth.class, transition.to()))
+                .setFrom(AvroValues.same(io.evenkeel.events.avro.NodeState.class, transition.from()))
+                .setTo(AvroValues.same(io.evenkeel.events.avro.NodeState.class, transition.to()))
                 .setAtMicros(AvroValues.micros(transition.at()))
                 .setVersion(transition.version()).setPreviousVersion(transition.previousVersion())
                 .setFirstFailureAtMicros(AvroValues.micros(transition.firstFailureAt()))
@@ -34,15 +33,15 @@ final class NodeCodec {
                 avro.getPolicyRevision(), TransitionParts.voters(avro.getVoters()));
     }
 
-    static io.evenkeel.events.avro.NodeState encode(NodeStatus status) {
-        return io.evenkeel.events.avro.NodeState.newBuilder().setTarget(TargetCodec.encode(status.target()))
-                .setState(AvroValues.same(NodeHealth.class, status.state()))
+    static io.evenkeel.events.avro.NodeStatus encode(NodeStatus status) {
+        return io.evenkeel.events.avro.NodeStatus.newBuilder().setTarget(TargetCodec.encode(status.target()))
+                .setState(AvroValues.same(io.evenkeel.events.avro.NodeState.class, status.state()))
                 .setSinceMicros(AvroValues.micros(status.since()))
                 .setVersion(status.version()).setCause(TransitionParts.cause(status.cause())).setReason(status.reason())
                 .build();
     }
 
-    static NodeStatus decode(io.evenkeel.events.avro.NodeState avro) {
+    static NodeStatus decode(io.evenkeel.events.avro.NodeStatus avro) {
         return new NodeStatus(TargetCodec.node(avro.getTarget()), AvroValues.same(NodeState.class, avro.getState()),
                 AvroValues.instant(avro.getSinceMicros()), avro.getVersion(), TransitionParts.cause(avro.getCause()),
                 avro.getReason());

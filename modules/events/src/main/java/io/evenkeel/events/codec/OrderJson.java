@@ -2,8 +2,8 @@ package io.evenkeel.events.codec;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.events.UndecodableEventException;
 import io.evenkeel.events.UndecodableEventException.Reason;
 import io.evenkeel.events.json.Json;
@@ -27,7 +27,7 @@ public final class OrderJson {
 
     /** Whether an event is written as JSON. */
     public static boolean writes(Object event) {
-        return event instanceof Intent || event instanceof Order;
+        return event instanceof StandingOrder || event instanceof OneTimeOrder;
     }
 
     /** Whether a record is JSON. Avro in Confluent's format begins with a zero byte. */
@@ -38,8 +38,8 @@ public final class OrderJson {
     public static byte[] written(Object event) {
         try {
             return Json.bytes(switch (event) {
-                case Intent intent -> fields(intent);
-                case Order order -> fields(order);
+                case StandingOrder order -> fields(order);
+                case OneTimeOrder order -> fields(order);
                 default -> throw new IllegalArgumentException("no order: " + event.getClass().getName());
             });
         } catch (JsonProcessingException impossible) {
@@ -47,23 +47,23 @@ public final class OrderJson {
         }
     }
 
-    private static Map<String, Object> fields(Intent intent) {
+    private static Map<String, Object> fields(StandingOrder order) {
         var fields = new LinkedHashMap<String, Object>();
-        fields.put("id", intent.id());
-        fields.put("kind", intent.kind().name());
-        fields.put("subject", intent.subject());
-        fields.put("by", intent.by());
-        fields.put("reason", intent.reason());
-        fields.put("sentAt", intent.setAt().toString());
-        if (intent.expiresAt().equals(Instant.EPOCH)) {
+        fields.put("id", order.id());
+        fields.put("kind", order.kind().name());
+        fields.put("subject", order.subject());
+        fields.put("by", order.by());
+        fields.put("reason", order.reason());
+        fields.put("sentAt", order.setAt().toString());
+        if (order.expiresAt().equals(Instant.EPOCH)) {
             fields.put(RELEASED, true);
-        } else if (!intent.expiresAt().equals(Instant.MAX)) {
-            fields.put(LASTS, Duration.between(intent.setAt(), intent.expiresAt()).toString());
+        } else if (!order.expiresAt().equals(Instant.MAX)) {
+            fields.put(LASTS, Duration.between(order.setAt(), order.expiresAt()).toString());
         }
         return fields;
     }
 
-    private static Map<String, Object> fields(Order order) {
+    private static Map<String, Object> fields(OneTimeOrder order) {
         var fields = new LinkedHashMap<String, Object>();
         fields.put("id", order.id());
         fields.put("order", order.kind().name());
@@ -81,23 +81,25 @@ public final class OrderJson {
     public static Object read(byte[] value) {
         var json = Json.tree(new String(value, StandardCharsets.UTF_8));
         try {
-            return json.has("order") ? order(json) : intent(json);
+            return json.has("order") ? oneTime(json) : standing(json);
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new UndecodableEventException(Reason.REJECTED, "no order: " + e.getMessage(), e);
         }
     }
 
-    private static Intent intent(JsonNode json) {
+    private static StandingOrder standing(JsonNode json) {
         var sent = Instant.parse(text(json, "sentAt"));
-        return new Intent(text(json, "id"), Intent.Kind.valueOf(text(json, "kind")), text(json, "subject"),
+        return new StandingOrder(text(json, "id"), StandingOrder.Kind.valueOf(text(json, "kind")),
+                text(json, "subject"),
                 text(json, "by"), text(json, "reason"), sent, json.path(RELEASED).asBoolean()
                         ? Instant.EPOCH
                         : json.has(LASTS) ? sent.plus(Duration.parse(text(json, LASTS))) : Instant.MAX);
     }
 
-    private static Order order(JsonNode json) {
+    private static OneTimeOrder oneTime(JsonNode json) {
         var sent = Instant.parse(text(json, "sentAt"));
-        return new Order(text(json, "id"), Order.Kind.valueOf(text(json, "order")), text(json, "incident"),
+        return new OneTimeOrder(text(json, "id"), OneTimeOrder.Kind.valueOf(text(json, "order")),
+                text(json, "incident"),
                 text(json, "subject"), text(json, "by"), text(json, "reason"), sent,
                 sent.plus(Duration.parse(text(json, LASTS))),
                 json.path("version").asLong());

@@ -20,12 +20,12 @@ final class TransitionParts {
 
     static List<io.evenkeel.events.avro.Vote> encodeVotes(List<Vote> votes) {
         return votes.stream().map(vote -> new io.evenkeel.events.avro.Vote(vote.vantage(), vote.zone(),
-                AvroValues.same(VoteState.class, vote.stand()), vote.streak())).toList();
+                AvroValues.same(VoteState.class, vote.state()), vote.streak())).toList();
     }
 
     static List<Vote> votes(List<io.evenkeel.events.avro.Vote> votes) {
         return votes.stream().map(vote -> new Vote(vote.getVantage(), vote.getZone(),
-                AvroValues.sameOr(Vote.Stand.SILENT, vote.getState()), vote.getStreak())).toList();
+                AvroValues.sameOr(Vote.State.SILENT, vote.getState()), vote.getStreak())).toList();
     }
 
     static List<io.evenkeel.events.avro.Evidence> encodeEvidence(List<Evidence> evidence) {

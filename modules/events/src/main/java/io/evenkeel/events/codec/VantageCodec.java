@@ -5,7 +5,6 @@ import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.health.VantageState;
 import io.evenkeel.core.health.VantageStatus;
 import io.evenkeel.core.health.VantageTransition;
-import io.evenkeel.events.avro.VantageHealth;
 
 /** Transitions and states of vantages. */
 final class VantageCodec {
@@ -15,8 +14,8 @@ final class VantageCodec {
     static io.evenkeel.events.avro.VantageTransition encode(VantageTransition transition) {
         return io.evenkeel.events.avro.VantageTransition.newBuilder().setCluster(transition.cluster().value())
                 .setVantage(vantage(transition.vantage()))
-                .setFrom(AvroValues.same(VantageHealth.class, transition.from()))
-                .setTo(AvroValues.same(VantageHealth.class, transition.to()))
+                .setFrom(AvroValues.same(io.evenkeel.events.avro.VantageState.class, transition.from()))
+                .setTo(AvroValues.same(io.evenkeel.events.avro.VantageState.class, transition.to()))
                 .setAtMicros(AvroValues.micros(transition.at()))
                 .setVersion(transition.version()).setPreviousVersion(transition.previousVersion())
                 .setReason(transition.reason()).setPolicyRevision(transition.policyRevision()).build();
@@ -29,14 +28,15 @@ final class VantageCodec {
                 avro.getPolicyRevision());
     }
 
-    static io.evenkeel.events.avro.VantageState encode(VantageStatus status) {
-        return io.evenkeel.events.avro.VantageState.newBuilder().setCluster(status.cluster().value())
-                .setVantage(vantage(status.vantage())).setState(AvroValues.same(VantageHealth.class, status.state()))
+    static io.evenkeel.events.avro.VantageStatus encode(VantageStatus status) {
+        return io.evenkeel.events.avro.VantageStatus.newBuilder().setCluster(status.cluster().value())
+                .setVantage(vantage(status.vantage()))
+                .setState(AvroValues.same(io.evenkeel.events.avro.VantageState.class, status.state()))
                 .setSinceMicros(AvroValues.micros(status.since())).setVersion(status.version())
                 .setReason(status.reason()).build();
     }
 
-    static VantageStatus decode(io.evenkeel.events.avro.VantageState avro) {
+    static VantageStatus decode(io.evenkeel.events.avro.VantageStatus avro) {
         return new VantageStatus(new ClusterId(avro.getCluster()), vantage(avro.getVantage()),
                 AvroValues.same(VantageState.class, avro.getState()), AvroValues.instant(avro.getSinceMicros()),
                 avro.getVersion(),

@@ -1,7 +1,7 @@
 package io.evenkeel.events.kafka;
 
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.events.Topics;
 import java.time.Instant;
 import java.util.HashMap;
@@ -12,7 +12,7 @@ import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.serialization.Serializer;
 
-/** Writes to the topics {@code intents} and {@code orders}. Returns or throws within 11 s. */
+/** Writes to the topics {@code standing-orders} and {@code one-time-orders}. Returns or throws within 11 s. */
 public final class KafkaOperatorLog implements OperatorLog, AutoCloseable {
 
     private static final int ACKNOWLEDGED_WITHIN_SECONDS = 10;
@@ -42,19 +42,19 @@ public final class KafkaOperatorLog implements OperatorLog, AutoCloseable {
     }
 
     @Override
-    public Intent set(Intent intent) throws InterruptedException {
-        var written = await(publisher.send(topics.intents(), intent));
-        return written.hasTimestamp() ? intent.appendedAt(Instant.ofEpochMilli(written.timestamp())) : intent;
+    public StandingOrder set(StandingOrder order) throws InterruptedException {
+        var written = await(publisher.send(topics.standingOrders(), order));
+        return written.hasTimestamp() ? order.appendedAt(Instant.ofEpochMilli(written.timestamp())) : order;
     }
 
     @Override
     public void release(String key) throws InterruptedException {
-        await(publisher.sendTombstone(topics.intents(), key, 0));
+        await(publisher.sendTombstone(topics.standingOrders(), key, 0));
     }
 
     @Override
-    public void give(Order order) throws InterruptedException {
-        await(publisher.send(topics.orders(), order));
+    public void give(OneTimeOrder order) throws InterruptedException {
+        await(publisher.send(topics.oneTimeOrders(), order));
     }
 
     /** Waits 1 s longer than the producer, so that its error message is not lost. */

@@ -1,7 +1,7 @@
 package io.evenkeel.events.kafka;
 
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
+import io.evenkeel.core.decision.StandingOrder;
 
 /** Writes the orders of operators. Each method returns when the order is in force. For many threads. */
 public interface OperatorLog {
@@ -11,16 +11,16 @@ public interface OperatorLog {
      *
      * @throws NotAcknowledgedException when it is not in force
      */
-    Intent set(Intent intent) throws InterruptedException;
+    StandingOrder set(StandingOrder order) throws InterruptedException;
 
     /**
-     * Ends an intent.
+     * Ends an order.
      *
-     * @param key of {@link Intent#key}
-     * @throws NotAcknowledgedException when the intent is still in force
+     * @param key of {@link StandingOrder#key}
+     * @throws NotAcknowledgedException when the order is still in force
      */
     void release(String key) throws InterruptedException;
 
     /** @throws NotAcknowledgedException when it is not in force */
-    void give(Order order) throws InterruptedException;
+    void give(OneTimeOrder order) throws InterruptedException;
 }

@@ -5,23 +5,23 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.avro.ActionOutcome;
 import io.evenkeel.events.avro.ActionRequest;
 import io.evenkeel.events.avro.Alert;
-import io.evenkeel.events.avro.Delivery;
-import io.evenkeel.events.avro.Notification;
 import io.evenkeel.events.avro.ClusterFacts;
-import io.evenkeel.events.avro.ClusterState;
+import io.evenkeel.events.avro.ClusterStatus;
 import io.evenkeel.events.avro.ClusterTransition;
 import io.evenkeel.events.avro.Decision;
+import io.evenkeel.events.avro.Delivery;
 import io.evenkeel.events.avro.FailoverTransition;
 import io.evenkeel.events.avro.HealthProgress;
-import io.evenkeel.events.avro.NodeState;
+import io.evenkeel.events.avro.NodeStatus;
 import io.evenkeel.events.avro.NodeTransition;
+import io.evenkeel.events.avro.Notification;
 import io.evenkeel.events.avro.Policy;
 import io.evenkeel.events.avro.ProbeResult;
-import io.evenkeel.events.avro.ServiceState;
+import io.evenkeel.events.avro.ServiceStatus;
 import io.evenkeel.events.avro.Target;
 import io.evenkeel.events.avro.Tick;
 import io.evenkeel.events.avro.TrafficCheck;
-import io.evenkeel.events.avro.VantageState;
+import io.evenkeel.events.avro.VantageStatus;
 import io.evenkeel.events.avro.VantageTransition;
 import java.time.Duration;
 import java.util.Collection;
@@ -142,13 +142,13 @@ public final class SchemaRegistration {
         schemas.put(topics.policies(), List.of(Policy.SCHEMA$));
         schemas.put(topics.nodeTransitions(), List.of(NodeTransition.SCHEMA$));
         schemas.put(topics.clusterTransitions(), List.of(ClusterTransition.SCHEMA$));
-        schemas.put(topics.nodeStates(), List.of(NodeState.SCHEMA$));
-        schemas.put(topics.clusterStates(), List.of(ClusterState.SCHEMA$));
+        schemas.put(topics.nodeStates(), List.of(NodeStatus.SCHEMA$));
+        schemas.put(topics.clusterStates(), List.of(ClusterStatus.SCHEMA$));
         schemas.put(topics.vantageTransitions(), List.of(VantageTransition.SCHEMA$));
-        schemas.put(topics.vantageStates(), List.of(VantageState.SCHEMA$));
+        schemas.put(topics.vantageStates(), List.of(VantageStatus.SCHEMA$));
         schemas.put(topics.healthProgress(), List.of(HealthProgress.SCHEMA$));
         schemas.put(topics.failoverTransitions(), List.of(FailoverTransition.SCHEMA$));
-        schemas.put(topics.serviceStates(), List.of(ServiceState.SCHEMA$));
+        schemas.put(topics.serviceStates(), List.of(ServiceStatus.SCHEMA$));
         schemas.put(topics.decisionInputs(), List.of(NodeTransition.SCHEMA$, ClusterTransition.SCHEMA$,
                 VantageTransition.SCHEMA$, FailoverTransition.SCHEMA$, TrafficCheck.SCHEMA$, ActionOutcome.SCHEMA$,
                 Target.SCHEMA$,

@@ -30,11 +30,12 @@ public final class Rights {
                     on(List.of(topics.probeResults(), topics.clusterFacts()), WRITE, DESCRIBE_CONFIGS),
                     beginning(GROUP, prefix + "agents.", READ));
             case SERVE -> List.of(
-                    on(List.of(topics.alerts(), topics.intents(), topics.notifications(), topics.decisions(),
+                    on(List.of(topics.alerts(), topics.standingOrders(), topics.notifications(), topics.decisions(),
                             topics.targets()), READ),
-                    on(List.of(topics.intents(), topics.orders()), WRITE));
+                    on(List.of(topics.standingOrders(), topics.oneTimeOrders()), WRITE));
             case OPERATOR -> List.of(beginning(TOPIC, prefix, READ),
-                    on(List.of(topics.intents(), topics.orders(), topics.policies(), topics.targets()), WRITE),
+                    on(List.of(topics.standingOrders(), topics.oneTimeOrders(), topics.policies(), topics.targets()),
+                            WRITE),
                     new Right(GROUP, List.of(prefix + "decision"), false, Set.of(DESCRIBE)));
             case READER -> List.of(
                     on(List.of(topics.clusterStates(), topics.clusterTransitions(), topics.nodeStates(),

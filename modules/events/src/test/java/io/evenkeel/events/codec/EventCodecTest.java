@@ -16,16 +16,13 @@ import io.evenkeel.core.health.VantageState;
 import io.evenkeel.events.Samples;
 import io.evenkeel.events.UndecodableEventException;
 import io.evenkeel.events.UndecodableEventException.Reason;
-import io.evenkeel.events.avro.ClusterHealth;
+import io.evenkeel.events.avro.AllowedResponse;
 import io.evenkeel.events.avro.CommandKind;
 import io.evenkeel.events.avro.DecisionAction;
-import io.evenkeel.events.avro.AllowedResponse;
-import io.evenkeel.events.avro.NodeHealth;
 import io.evenkeel.events.avro.OutcomeStatus;
 import io.evenkeel.events.avro.ProbeReason;
 import io.evenkeel.events.avro.ProbeResult;
 import io.evenkeel.events.avro.Tick;
-import io.evenkeel.events.avro.VantageHealth;
 import java.io.File;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -80,9 +77,9 @@ class EventCodecTest {
 
     @Test
     void everyStateHasItsSymbol() {
-        assertThat(names(NodeHealth.values())).isEqualTo(names(NodeState.values()));
-        assertThat(names(ClusterHealth.values())).isEqualTo(names(ClusterState.values()));
-        assertThat(names(VantageHealth.values())).containsAll(names(VantageState.values()));
+        assertThat(names(io.evenkeel.events.avro.NodeState.values())).isEqualTo(names(NodeState.values()));
+        assertThat(names(io.evenkeel.events.avro.ClusterState.values())).isEqualTo(names(ClusterState.values()));
+        assertThat(names(io.evenkeel.events.avro.VantageState.values())).containsAll(names(VantageState.values()));
         assertThat(names(ProbeReason.values())).containsAll(names(FailureReason.values()));
         assertThat(names(AllowedResponse.values())).containsAll(names(Consequence.values()));
         assertThat(names(DecisionAction.values())).containsAll(names(Decision.Action.values()));

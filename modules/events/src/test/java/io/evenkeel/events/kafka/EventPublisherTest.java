@@ -36,7 +36,8 @@ class EventPublisherTest {
             assertThat(publisher.send(topics.targets(), Samples.target()).toCompletableFuture()).isCompleted();
             assertThat(publisher.send(topics.probeResults(), "w", 7, new Tick("w", 1)).toCompletableFuture())
                     .isCompleted();
-            assertThat(publisher.sendTombstone(topics.intents(), "hold/a", 0).toCompletableFuture()).isCompleted();
+            assertThat(publisher.sendTombstone(topics.standingOrders(), "hold/a", 0).toCompletableFuture())
+                    .isCompleted();
         }
         assertThat(kafka.history()).extracting(sent -> sent.key() + " " + sent.partition()).containsExactly(
                 "search-eu/data-1 " + Partitioning.SPREAD.forCluster(Samples.CLUSTER), "w 7", "hold/a 0");

@@ -3,8 +3,8 @@ package io.evenkeel.events.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.events.Topics;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -20,7 +20,8 @@ class KafkaOperatorLogTest {
     private static final Serializer<Object> TEXT = (_, event) -> event == null
             ? null
             : event.toString().getBytes(StandardCharsets.UTF_8);
-    private static final Intent SILENCE = new Intent(Intent.Kind.SILENCE, "primary", "ann", "disk", NOW,
+    private static final StandingOrder SILENCE = new StandingOrder(StandingOrder.Kind.SILENCE, "primary", "ann", "disk",
+            NOW,
             NOW.plusSeconds(60));
 
     private final Topics topics = new Topics();
@@ -31,11 +32,12 @@ class KafkaOperatorLogTest {
         try (var book = new KafkaOperatorLog(topics, new EventPublisher(() -> kafka))) {
             book.set(SILENCE);
             book.release(SILENCE.key());
-            book.give(Order.acknowledgement("id", "primary@1", "ann", "I look", NOW));
+            book.give(OneTimeOrder.acknowledgement("id", "primary@1", "ann", "I look", NOW));
         }
         assertThat(kafka.history()).extracting(sent -> sent.topic() + " " + sent.key() + " " + sent.partition())
-                .containsExactly("evenkeel.intents.v1 silence/primary 0", "evenkeel.intents.v1 silence/primary 0",
-                        "evenkeel.orders.v1 id 0");
+                .containsExactly("evenkeel.standing-orders.v1 silence/primary 0",
+                        "evenkeel.standing-orders.v1 silence/primary 0",
+                        "evenkeel.one-time-orders.v1 id 0");
         assertThat(kafka.history().get(1).value()).isNull();
     }
 

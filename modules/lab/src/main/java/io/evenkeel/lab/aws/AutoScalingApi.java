@@ -13,11 +13,11 @@ final class AutoScalingApi implements ServiceApi {
     private static final int MAX_GROUPS_PAGE = 100;
     private static final int MAX_NAMES = 50;
 
-    private final AutoScalingGroups groups;
+    private final AutoScalingState groups;
     private final String accountId;
     private final LifecycleApi lifecycle;
 
-    AutoScalingApi(AutoScalingGroups groups, String accountId) {
+    AutoScalingApi(AutoScalingState groups, String accountId) {
         this.groups = groups;
         this.accountId = accountId;
         this.lifecycle = new LifecycleApi(groups);

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The instances of a group, and the steps towards its desired size. Not thread-safe: {@link
- * AutoScalingGroups} holds the lock.
+ * AutoScalingState} holds the lock.
  *
  * <pre>
  * Pending -- launched --> InService -- unhealthy, scale-in or user request --> Terminating -- terminated --> gone

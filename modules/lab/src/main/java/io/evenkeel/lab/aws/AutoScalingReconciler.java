@@ -12,14 +12,14 @@ final class AutoScalingReconciler implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AutoScalingReconciler.class);
     private static final Duration PERIOD = Duration.ofMillis(100);
 
-    private final AutoScalingGroups groups;
+    private final AutoScalingState groups;
     private final InstanceLauncher launcher;
     private final Consumer<String> listener;
     private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
     private final Thread loop;
     private volatile boolean closed;
 
-    AutoScalingReconciler(AutoScalingGroups groups, InstanceLauncher launcher, Consumer<String> listener) {
+    AutoScalingReconciler(AutoScalingState groups, InstanceLauncher launcher, Consumer<String> listener) {
         this.groups = groups;
         this.launcher = launcher;
         this.listener = listener;

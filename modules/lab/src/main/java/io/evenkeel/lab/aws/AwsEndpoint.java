@@ -40,7 +40,7 @@ public final class AwsEndpoint implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CallJournal journal = new CallJournal();
     private final RequestFaults faults = new RequestFaults();
-    private final AutoScalingGroups groups;
+    private final AutoScalingState groups;
     private final AutoScalingReconciler reconciler;
     private final Ec2Api ec2;
     private final Route53State route53;
@@ -53,7 +53,7 @@ public final class AwsEndpoint implements AutoCloseable {
         this.server = server;
         var clock = InstantSource.system();
         var uri = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        this.groups = new AutoScalingGroups(clock, settings.replacementDelay());
+        this.groups = new AutoScalingState(clock, settings.replacementDelay());
         this.reconciler = new AutoScalingReconciler(groups, launcher, settings.listener());
         this.ec2 = new Ec2Api(groups);
         this.route53 = new Route53State(clock, settings);

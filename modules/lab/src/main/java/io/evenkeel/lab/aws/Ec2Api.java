@@ -17,11 +17,11 @@ final class Ec2Api implements ServiceApi {
     private static final Map<String, Integer> CODES = Map.of("pending", 0, "running", 16, "shutting-down", 32,
             "terminated", 48, "stopped", 80);
 
-    private final AutoScalingGroups groups;
+    private final AutoScalingState groups;
     private final Set<String> stopped = ConcurrentHashMap.newKeySet();
     private final Set<String> impaired = ConcurrentHashMap.newKeySet();
 
-    Ec2Api(AutoScalingGroups groups) {
+    Ec2Api(AutoScalingState groups) {
         this.groups = groups;
     }
 

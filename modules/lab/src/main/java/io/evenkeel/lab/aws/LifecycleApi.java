@@ -8,9 +8,9 @@ import java.util.List;
 final class LifecycleApi implements ServiceApi {
     private static final int HEARTBEAT_SECONDS = 3600;
 
-    private final AutoScalingGroups groups;
+    private final AutoScalingState groups;
 
-    LifecycleApi(AutoScalingGroups groups) {
+    LifecycleApi(AutoScalingState groups) {
         this.groups = groups;
     }
 

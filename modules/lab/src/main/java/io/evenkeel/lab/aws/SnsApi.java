@@ -105,7 +105,7 @@ final class SnsApi implements ServiceApi {
     private AwsResponse publish(AwsRequest request) {
         var topicArn = topics.require(request.parameter("TopicArn").or(() -> request.parameter("TargetArn"))
                 .orElseThrow(() -> SnsTopics.invalid("TopicArn or TargetArn Reason: no value for required parameter")));
-        var message = SnsMessage.read(request, topicArn);
+        var message = PublishedMessage.read(request, topicArn);
         var receivers = topics.subscriptions(topicArn).stream().filter(SnsSubscription::confirmed).toList();
         receivers.forEach(receiver -> delivery.deliver(message, receiver));
         listener.accept("sns: published to " + topicArn.substring(topicArn.lastIndexOf(':') + 1) + ", "

@@ -51,7 +51,7 @@ final class SnsDelivery implements AutoCloseable {
         post(subscription, "SubscriptionConfirmation", id, body.toString());
     }
 
-    void deliver(SnsMessage message, SnsSubscription subscription) {
+    void deliver(PublishedMessage message, SnsSubscription subscription) {
         var body = envelope("Notification", message.id(), message.topicArn());
         message.subject().ifPresent(subject -> body.put("Subject", subject));
         body.put("Message", message.text());

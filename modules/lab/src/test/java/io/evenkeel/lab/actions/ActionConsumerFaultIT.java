@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.evenkeel.actions.InstanceHealth.PreState;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.kafka.DeadLetters;
 import io.evenkeel.lab.RealParts;
@@ -24,9 +24,9 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -103,13 +103,15 @@ final class ActionConsumerFaultIT {
 
     @Test
     void aHoldOrABrakeFileRefuses() throws Exception {
-        parts.send(world.topics.intents(), new Intent(Intent.Kind.HOLD, "primary", "ann", "test", Instant.now(),
-                Instant.now().plusSeconds(600)));
+        parts.send(world.topics.standingOrders(),
+                new StandingOrder(StandingOrder.Kind.HOLD, "primary", "ann", "test", Instant.now(),
+                        Instant.now().plusSeconds(600)));
         try (var consumer = world.consumer()) {
             consumer.start();
             world.request("r1", "group-1", "i-1");
             world.awaitStatuses("r1", Status.STARTED, Status.REFUSED);
-            parts.publisher().sendTombstone(world.topics.intents(), "hold/primary", 0).toCompletableFuture().get();
+            parts.publisher().sendTombstone(world.topics.standingOrders(), "hold/primary", 0).toCompletableFuture()
+                    .get();
             Files.createFile(home.resolve("BRAKE"));
             world.request("r2", "group-1", "i-2");
             world.awaitStatuses("r2", Status.STARTED, Status.REFUSED);

@@ -9,8 +9,8 @@ import io.evenkeel.actions.InstanceHealth.PreState;
 import io.evenkeel.actions.PreflightCheck;
 import io.evenkeel.actions.testing.InMemoryInstanceHealth;
 import io.evenkeel.actions.testing.InMemoryPreflight;
-import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.action.Command.ReplaceInstance;
@@ -55,7 +55,7 @@ final class ActionWorld implements AutoCloseable {
     ActionWorld(RealParts parts, Path home) throws InterruptedException {
         this.parts = parts;
         this.home = home;
-        parts.createTopics(List.of(topics.actionRequests(), topics.actionOutcomes(), topics.intents(),
+        parts.createTopics(List.of(topics.actionRequests(), topics.actionOutcomes(), topics.standingOrders(),
                 topics.decisionInputs(), topics.deadLetters(), topics.alerts()));
     }
 

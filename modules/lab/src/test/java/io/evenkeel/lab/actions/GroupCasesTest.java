@@ -93,7 +93,7 @@ class GroupCasesTest {
     void aSecondNodeOnTheInstanceProtectsIt() throws Exception {
         var ids = group(2, "");
         assertThat(blocking(ids.getFirst(), Map.of("d1-b", ids.getFirst()))).extracting(GateAnswer::gate)
-                .containsExactly("machine");
+                .containsExactly("instance");
     }
 
     @Test
@@ -182,7 +182,7 @@ class GroupCasesTest {
         client.enterStandby(request -> request.autoScalingGroupName("data").instanceIds(ids.get(1))
                 .shouldDecrementDesiredCapacity(true));
         assertThat(blocking(ids.getFirst(), Map.of())).as("nothing is missing").isEmpty();
-        assertThat(blocking(ids.get(1), Map.of())).extracting(GateAnswer::gate).containsExactly("machine");
+        assertThat(blocking(ids.get(1), Map.of())).extracting(GateAnswer::gate).containsExactly("instance");
         client.startInstanceRefresh(request -> request.autoScalingGroupName("data"));
         assertThat(blocking(ids.getFirst(), Map.of())).extracting(GateAnswer::gate)
                 .containsExactly("foreign-operation");

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.ActionRequest;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -89,8 +89,9 @@ final class SharedRequests implements AutoCloseable {
     /** @return when the broker had it */
     Instant holdAll() throws Exception {
         var now = Instant.now();
-        world.parts().send(topics.topics.intents(), new Intent(Intent.Kind.HOLD, ActionProcess.PRIMARY.value(), "test",
-                "stop", now, now.plusSeconds(600)));
+        world.parts().send(topics.topics.standingOrders(),
+                new StandingOrder(StandingOrder.Kind.HOLD, ActionProcess.PRIMARY.value(), "test",
+                        "stop", now, now.plusSeconds(600)));
         return Instant.now();
     }
 

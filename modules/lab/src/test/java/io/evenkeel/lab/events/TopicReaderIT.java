@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.events.kafka.TopicReader;
 import io.evenkeel.lab.RealParts;
 import io.evenkeel.lab.kafka.SharedKafka;
@@ -30,15 +30,16 @@ final class TopicReaderIT {
 
     @Test
     void aRecordBehindAnOpenTransactionIsWaitedFor() throws Exception {
-        var topic = SharedKafka.topics().intents();
-        var hold = new Intent(Intent.Kind.HOLD, "shop", "anna", "maintenance", Instant.EPOCH, Instant.MAX);
-        var read = new CopyOnWriteArrayList<Intent>();
+        var topic = SharedKafka.topics().standingOrders();
+        var hold = new StandingOrder(StandingOrder.Kind.HOLD, "shop", "anna", "maintenance", Instant.EPOCH,
+                Instant.MAX);
+        var read = new CopyOnWriteArrayList<StandingOrder>();
         try (var parts = RealParts.start(folder.resolve("parts"))) {
             parts.createTopics(List.of(topic));
             var settings = parts.kafka().transactionalProducer("other", "other");
             try (var other = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
                     var reader = TopicReader.fromBeginning(parts.kafka(), "reader", parts.serdes().deserializer())) {
-                reader.follow(topic, Intent.class, entry -> read.add(entry.value())).start();
+                reader.follow(topic, StandingOrder.class, entry -> read.add(entry.value())).start();
                 other.initTransactions();
                 other.beginTransaction();
                 var _ = other.send(new ProducerRecord<>(topic.name(), 0, "brake/*".getBytes(UTF_8), null));
@@ -51,7 +52,7 @@ final class TopicReaderIT {
                 other.abortTransaction();
 
                 assertThat(caughtUp).succeedsWithin(LIMIT);
-                assertThat(read).extracting(Intent::subject).containsExactly("shop");
+                assertThat(read).extracting(StandingOrder::subject).containsExactly("shop");
                 // Now the topic ends with the marker of a transaction, which is no record.
                 assertThat(reader.awaitCaughtUp(LIMIT)).isTrue();
             }

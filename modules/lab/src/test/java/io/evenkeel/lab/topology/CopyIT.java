@@ -86,7 +86,7 @@ final class CopyIT {
         try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             producer.initTransactions();
             producer.beginTransaction();
-            var _ = producer.send(new ProducerRecord<>(TOPICS.orders().name(), 0, new byte[0], new byte[]{1}));
+            var _ = producer.send(new ProducerRecord<>(TOPICS.oneTimeOrders().name(), 0, new byte[0], new byte[]{1}));
             producer.flush();
             producer.abortTransaction();
         }

@@ -64,7 +64,8 @@ final class DeadLetterIT {
             write(parts, BAD, OUTAGE);
             var outages = new AtomicInteger();
             try (var streams = streams(parts, new Topology()
-                    .addSource("read", new ByteArrayDeserializer(), new ByteArrayDeserializer(), TOPICS.orders().name())
+                    .addSource("read", new ByteArrayDeserializer(), new ByteArrayDeserializer(),
+                            TOPICS.oneTimeOrders().name())
                     .addProcessor("rules", () -> new Rules(outages), "read"))) {
                 streams.start();
                 await().atMost(LIMIT).untilAsserted(() -> assertThat(parts.read(TOPICS.deadLetters())).singleElement()
@@ -95,7 +96,8 @@ final class DeadLetterIT {
         try (var producer = new KafkaProducer<>(parts.kafka().producer("test-writer"), new ByteArraySerializer(),
                 new ByteArraySerializer())) {
             for (byte value : values) {
-                producer.send(new ProducerRecord<>(TOPICS.orders().name(), 0, new byte[]{7}, new byte[]{value})).get();
+                producer.send(new ProducerRecord<>(TOPICS.oneTimeOrders().name(), 0, new byte[]{7}, new byte[]{value}))
+                        .get();
             }
         }
     }

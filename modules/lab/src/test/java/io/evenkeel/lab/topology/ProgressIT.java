@@ -31,8 +31,8 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.lab.RealParts;
 import io.evenkeel.lab.kafka.SharedKafka;
 import io.evenkeel.topology.decision.DecisionTopology;
-import io.evenkeel.topology.policy.PolicySource;
 import io.evenkeel.topology.metrics.TopologyMeters;
+import io.evenkeel.topology.policy.PolicySource;
 import io.evenkeel.topology.run.StreamsRunner;
 import io.evenkeel.topology.run.StreamsSettings;
 import io.evenkeel.topology.run.TickWriter;
@@ -125,7 +125,7 @@ final class ProgressIT {
                 List.of("data"), "group", List.of(new Vantage("va", "z1")), NodeTarget.Phase.EXPECTED);
         return new NodeTransition(target, from, to, now, version, version - 1, now,
                 new Cause(List.of(FailureReason.CONNECT_REFUSED), true, Consequence.REPLACE), "",
-                List.of(new Vote("va", "z1", Vote.Stand.CONFIRMED_DOWN, 3)), List.of(), "r1");
+                List.of(new Vote("va", "z1", Vote.State.CONFIRMED_DOWN, 3)), List.of(), "r1");
     }
 
     private static <T> List<T> read(RealParts parts, TopicSpec topic, Class<T> type) {

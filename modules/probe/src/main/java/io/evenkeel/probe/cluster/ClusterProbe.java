@@ -3,17 +3,17 @@ package io.evenkeel.probe.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.evenkeel.core.health.ClusterView;
-import io.evenkeel.core.health.Proof;
 import io.evenkeel.core.health.ClusterView.Colour;
 import io.evenkeel.core.health.ClusterView.Master;
 import io.evenkeel.core.health.ClusterView.Members;
 import io.evenkeel.core.health.FailureReason;
-import io.evenkeel.probe.http.KnownCluster;
-import io.evenkeel.probe.http.KnownCluster.Origin;
-import io.evenkeel.probe.http.ProbeResponse;
-import io.evenkeel.probe.http.OneLine;
+import io.evenkeel.core.health.Proof;
+import io.evenkeel.probe.http.ClusterIdentity;
+import io.evenkeel.probe.http.ClusterIdentity.Origin;
 import io.evenkeel.probe.http.Elasticsearch;
+import io.evenkeel.probe.http.OneLine;
 import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.http.ProbeResponse;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,18 +50,18 @@ public final class ClusterProbe implements AutoCloseable {
     public static final int CONNECTIONS_PER_NODE = 2;
 
     private final ProbeHttp http;
-    private final KnownCluster known;
+    private final ClusterIdentity known;
     private final AtomicInteger next = new AtomicInteger();
     private final Set<String> useless = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors
             .newThreadPerTaskExecutor(Thread.ofVirtual().name("cluster-probe-", 0).factory());
 
     public ClusterProbe(ProbeHttp http) {
-        this(http, KnownCluster.NEW);
+        this(http, ClusterIdentity.NEW);
     }
 
     /** @param known the cluster that should respond */
-    public ClusterProbe(ProbeHttp http, KnownCluster known) {
+    public ClusterProbe(ProbeHttp http, ClusterIdentity known) {
         this.http = http;
         this.known = known;
     }

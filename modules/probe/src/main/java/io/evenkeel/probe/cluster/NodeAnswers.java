@@ -1,21 +1,21 @@
 package io.evenkeel.probe.cluster;
 
-import io.evenkeel.events.json.Json;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.evenkeel.core.health.Proof;
 import io.evenkeel.core.health.ClusterView.Colour;
 import io.evenkeel.core.health.ClusterView.Master;
-import io.evenkeel.probe.http.KnownCluster;
-import io.evenkeel.probe.http.KnownCluster.Origin;
-import io.evenkeel.probe.http.ProbeResponse;
+import io.evenkeel.core.health.Proof;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.probe.http.ClusterIdentity;
+import io.evenkeel.probe.http.ClusterIdentity.Origin;
 import io.evenkeel.probe.http.Elasticsearch;
+import io.evenkeel.probe.http.ProbeResponse;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The responses of one node to the three requests of a cluster probe. */
 record NodeAnswers(String url, ProbeResponse canary, ProbeResponse health, ProbeResponse state,
-        KnownCluster known) {
+        ClusterIdentity known) {
 
     boolean responded() {
         return canary instanceof ProbeResponse.Response || health instanceof ProbeResponse.Response

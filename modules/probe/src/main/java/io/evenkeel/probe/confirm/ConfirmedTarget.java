@@ -3,7 +3,7 @@ package io.evenkeel.probe.confirm;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.confirmation.Cadence;
 import io.evenkeel.core.confirmation.ConfirmationRound;
-import io.evenkeel.core.confirmation.FailureEpisode;
+import io.evenkeel.core.confirmation.ConfirmationSchedule;
 import io.evenkeel.core.health.ProbeResult.Outcome;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -15,7 +15,7 @@ final class ConfirmedTarget {
 
     private final NodeTarget target;
     private final FalseAlarms falseAlarms;
-    private final FailureEpisode episode = new FailureEpisode();
+    private final ConfirmationSchedule episode = new ConfirmationSchedule();
     private final Runnable whenDropped;
     private volatile Supplier<Outcome> reprobe;
     private volatile boolean removed;

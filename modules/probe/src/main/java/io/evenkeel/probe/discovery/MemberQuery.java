@@ -1,14 +1,14 @@
 package io.evenkeel.probe.discovery;
 
-import io.evenkeel.events.json.Json;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Member;
-import io.evenkeel.probe.http.KnownCluster;
-import io.evenkeel.probe.http.KnownCluster.Origin;
-import io.evenkeel.probe.http.ProbeResponse;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.probe.http.ClusterIdentity;
+import io.evenkeel.probe.http.ClusterIdentity.Origin;
 import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.http.ProbeResponse;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -34,13 +34,13 @@ final class MemberQuery {
     private final ProbeHttp http;
     private final ClusterId cluster;
     private final String clusterName;
-    private final KnownCluster known;
+    private final ClusterIdentity known;
 
     /** The members of the cluster with this {@code cluster_uuid}. */
     record Listing(String clusterUuid, List<SeenNode> members) {}
 
     /** @param clusterName the expected {@code cluster.name}; empty accepts any */
-    MemberQuery(ProbeHttp http, ClusterId cluster, String clusterName, KnownCluster known) {
+    MemberQuery(ProbeHttp http, ClusterId cluster, String clusterName, ClusterIdentity known) {
         this.http = http;
         this.cluster = cluster;
         this.clusterName = clusterName;

@@ -3,9 +3,9 @@ package io.evenkeel.probe.discovery;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ClusterUuids;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.probe.http.ClusterIdentity;
+import io.evenkeel.probe.http.ClusterIdentity.Origin;
 import io.evenkeel.probe.http.Elasticsearch;
-import io.evenkeel.probe.http.KnownCluster;
-import io.evenkeel.probe.http.KnownCluster.Origin;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
 import java.time.Duration;
@@ -13,11 +13,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.concurrent.Callable;
 
 /** Finds out which clusters the configured addresses lead to. A DNS name may lead to another one from one day to the next. */
 final class SeedOrigins {
@@ -28,14 +28,14 @@ final class SeedOrigins {
     private final ClusterId cluster;
     private final List<String> urls;
     private final ProbeHttp http;
-    private final KnownCluster known;
+    private final ClusterIdentity known;
     private final Duration timeout;
     private final Set<Seed> logged = new HashSet<>();
 
     private record Seed(String url, String uuid) {}
 
     /** @param timeout of each request */
-    SeedOrigins(ClusterId cluster, List<String> urls, ProbeHttp http, KnownCluster known, Duration timeout) {
+    SeedOrigins(ClusterId cluster, List<String> urls, ProbeHttp http, ClusterIdentity known, Duration timeout) {
         this.cluster = cluster;
         this.urls = urls;
         this.http = http;

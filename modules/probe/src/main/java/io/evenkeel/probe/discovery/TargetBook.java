@@ -8,7 +8,7 @@ import io.evenkeel.core.cluster.SharedParts;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.probe.discovery.TargetPlan.Known;
 import io.evenkeel.probe.discovery.TargetPlan.Present;
-import io.evenkeel.probe.http.KnownCluster;
+import io.evenkeel.probe.http.ClusterIdentity;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -75,8 +75,8 @@ public final class TargetBook {
     }
 
     /** What the topic says about a cluster, always the present state. */
-    public KnownCluster known(ClusterId cluster) {
-        return new KnownCluster() {
+    public ClusterIdentity known(ClusterId cluster) {
+        return new ClusterIdentity() {
             @Override
             public String id() {
                 return cluster.value();
@@ -85,7 +85,7 @@ public final class TargetBook {
             @Override
             public String nodeName(String id, String nodeName) {
                 String name = names.getOrDefault(cluster.value(), Map.of()).get(id);
-                return name == null ? KnownCluster.NEW.nodeName(id, nodeName) : name;
+                return name == null ? ClusterIdentity.NEW.nodeName(id, nodeName) : name;
             }
 
             @Override

@@ -2,8 +2,8 @@ package io.evenkeel.probe.doubt;
 
 import io.evenkeel.core.health.FailureReason;
 import io.evenkeel.probe.http.Credentials;
-import io.evenkeel.probe.http.ProbeResponse;
 import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.http.ProbeResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

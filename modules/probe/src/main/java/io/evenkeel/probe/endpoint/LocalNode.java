@@ -1,20 +1,20 @@
 package io.evenkeel.probe.endpoint;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import io.evenkeel.core.health.Proof;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.core.health.ClusterView.Colour;
 import io.evenkeel.core.health.ClusterView.Master;
-import io.evenkeel.probe.http.ProbeResponse;
+import io.evenkeel.core.health.Proof;
 import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.http.ProbeResponse;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the health of the local node for the endpoint. Each method sends new requests, within one deadline. For many
@@ -83,14 +83,14 @@ final class LocalNode {
         var health = get(Elasticsearch.HEALTH, deadline);
         var colour = colour(health);
         var master = get(Elasticsearch.MASTER, Duration.ofNanos(Math.max(1, end - System.nanoTime())));
-        boolean fine = (colour == Colour.GREEN || colour == Colour.YELLOW)
+        boolean healthy = (colour == Colour.GREEN || colour == Colour.YELLOW)
                 && Elasticsearch.master(master) == Master.SEEN;
         var body = MAPPER.createObjectNode();
         body.put("status", lower(colour));
         body.put("master", lower(Elasticsearch.master(master)));
-        describe(body, health, fine ? "OK" : cause(colour, master));
+        describe(body, health, healthy ? "OK" : cause(colour, master));
         putLastKnown(body);
-        return reply(fine, body);
+        return reply(healthy, body);
     }
 
     private ProbeResponse get(String path, Duration timeout) {
@@ -143,9 +143,9 @@ final class LocalNode {
         return value.name().toLowerCase(Locale.ROOT);
     }
 
-    private static HealthReply reply(boolean fine, ObjectNode body) {
+    private static HealthReply reply(boolean healthy, ObjectNode body) {
         try {
-            return HealthReply.json(fine ? 200 : 503, MAPPER.writeValueAsString(body));
+            return HealthReply.json(healthy ? 200 : 503, MAPPER.writeValueAsString(body));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("failed to write JSON", e);
         }

@@ -3,7 +3,7 @@ package io.evenkeel.probe.facts;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.Roles;
 import io.evenkeel.core.facts.ClusterFacts.NodeDisk;
-import io.evenkeel.probe.http.KnownCluster;
+import io.evenkeel.probe.http.ClusterIdentity;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,7 +28,7 @@ final class DiskFacts {
                 + Math.max(1, timeout.toMillis() / 2) + "ms";
     }
 
-    static SortedMap<String, NodeDisk> of(JsonNode response, KnownCluster cluster) {
+    static SortedMap<String, NodeDisk> of(JsonNode response, ClusterIdentity cluster) {
         var disks = new TreeMap<String, NodeDisk>();
         for (var entry : response.path("nodes").properties()) {
             var node = entry.getValue();

@@ -1,17 +1,17 @@
 package io.evenkeel.probe.facts;
 
-import io.evenkeel.events.json.Json;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.ClusterFacts.Allocation;
 import io.evenkeel.core.facts.FactGroup;
+import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
-import io.evenkeel.probe.http.KnownCluster;
-import io.evenkeel.probe.http.ProbeResponse;
+import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.OneLine;
 import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.http.ProbeResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,7 +59,7 @@ public final class FactReader {
 
     private final Subject subject;
     private final ProbeHttp http;
-    private final KnownCluster cluster;
+    private final ClusterIdentity cluster;
     private final AutoScalingGroups groups;
     private final LongSupplier nanoTime;
     private final Map<String, String> names = new HashMap<>();
@@ -69,7 +69,7 @@ public final class FactReader {
     private int turn;
 
     /** @param nanoTime the agent's monotonic clock */
-    public FactReader(Subject subject, ProbeHttp http, KnownCluster cluster, AutoScalingGroups groups,
+    public FactReader(Subject subject, ProbeHttp http, ClusterIdentity cluster, AutoScalingGroups groups,
             LongSupplier nanoTime) {
         this.subject = subject;
         this.http = http;

@@ -6,9 +6,9 @@ import io.evenkeel.core.facts.ClusterFacts.Copies;
 import io.evenkeel.core.facts.ClusterFacts.LastCopies;
 import io.evenkeel.core.facts.ClusterFacts.Membership;
 import io.evenkeel.core.facts.ClusterFacts.Shutdown;
+import io.evenkeel.probe.http.ClusterIdentity;
+import io.evenkeel.probe.http.ClusterIdentity.Origin;
 import io.evenkeel.probe.http.Elasticsearch;
-import io.evenkeel.probe.http.KnownCluster;
-import io.evenkeel.probe.http.KnownCluster.Origin;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +44,7 @@ final class StateFacts {
 
     private final JsonNode state;
     private final Map<String, String> names;
-    private final KnownCluster cluster;
+    private final ClusterIdentity cluster;
     private final Machines machines;
 
     /**
@@ -69,7 +69,7 @@ final class StateFacts {
      * @param names names of nodes by id, also from earlier responses, since a node that has left is only listed by its id.
      *     This response's are added
      */
-    StateFacts(JsonNode state, Map<String, String> names, KnownCluster cluster, Machines machines) {
+    StateFacts(JsonNode state, Map<String, String> names, ClusterIdentity cluster, Machines machines) {
         this.state = state;
         this.names = names;
         this.cluster = cluster;

@@ -1,10 +1,10 @@
 package io.evenkeel.probe.http;
 
-import io.evenkeel.events.json.Json;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.health.ClusterView.Colour;
 import io.evenkeel.core.health.ClusterView.Master;
 import io.evenkeel.core.health.Proof;
+import io.evenkeel.events.json.Json;
 import java.net.URI;
 import java.util.Set;
 

@@ -1,15 +1,15 @@
 package io.evenkeel.probe.node;
 
-import io.evenkeel.events.json.Json;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.health.FailureReason;
 import io.evenkeel.core.health.ProbeResult.Outcome;
-import io.evenkeel.probe.http.ProbeResponse;
-import io.evenkeel.probe.http.OneLine;
+import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.http.Elasticsearch;
+import io.evenkeel.probe.http.OneLine;
 import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.http.ProbeResponse;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.evenkeel.probe.node;
 
-import io.evenkeel.events.json.Json;
 import io.evenkeel.core.health.FailureReason;
 import io.evenkeel.core.health.ProbeResult.Outcome;
-import io.evenkeel.probe.http.KnownCluster;
 import io.evenkeel.core.health.Proof;
-import io.evenkeel.probe.http.ProbeResponse;
-import io.evenkeel.probe.http.OneLine;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.Elasticsearch;
+import io.evenkeel.probe.http.OneLine;
 import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.http.ProbeResponse;
 import java.net.URI;
 import java.time.Duration;
 
@@ -36,13 +36,13 @@ public final class NodeProbe {
     }
 
     private final ProbeHttp http;
-    private final KnownCluster known;
+    private final ClusterIdentity known;
 
     public NodeProbe(ProbeHttp http) {
-        this(http, KnownCluster.NEW);
+        this(http, ClusterIdentity.NEW);
     }
 
-    public NodeProbe(ProbeHttp http, KnownCluster known) {
+    public NodeProbe(ProbeHttp http, ClusterIdentity known) {
         this.http = http;
         this.known = known;
     }
@@ -51,7 +51,7 @@ public final class NodeProbe {
      * Probes once.
      *
      * @param url {@code http(s)://host:port}
-     * @param nodeName the expected name of the node, see {@link KnownCluster}
+     * @param nodeName the expected name of the node, see {@link ClusterIdentity}
      * @param clusterName the expected {@code cluster.name}; empty accepts any
      * @param timeout for everything, from name resolution to the last byte
      */

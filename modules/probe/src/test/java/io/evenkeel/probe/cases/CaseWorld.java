@@ -175,7 +175,7 @@ final class CaseWorld implements AutoCloseable {
                             new AlertInput.Decided(decision), now));
                 }
                 case DecisionOutput.Requested(var request) -> requests.add(request);
-                case DecisionOutput.ServiceChanged _,DecisionOutput.IntentRaised _ -> {
+                case DecisionOutput.ServiceChanged _,DecisionOutput.StandingOrderRaised _ -> {
                     // No test looks at them.
                 }
             }

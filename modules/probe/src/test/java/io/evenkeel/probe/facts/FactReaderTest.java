@@ -7,14 +7,14 @@ import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.ClusterFacts.Allocation;
 import io.evenkeel.core.facts.ClusterFacts.LastCopies;
 import io.evenkeel.core.facts.ClusterFacts.NodeDisk;
-import io.evenkeel.core.facts.ScalingGroup;
-import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.facts.ClusterFacts.Shutdown;
 import io.evenkeel.core.facts.FactGroup;
+import io.evenkeel.core.facts.ScalingGroup;
+import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
 import io.evenkeel.probe.discovery.GroupInstance;
+import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.Credentials;
-import io.evenkeel.probe.http.KnownCluster;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.testing.FakeElasticsearch;
 import java.time.Duration;
@@ -51,7 +51,7 @@ class FactReaderTest {
     private String lifecycleState = "InService";
     private final FactReader reader = new FactReader(
             new FactReader.Subject(CLUSTER, "search", "agent", List.of("group"), "instance_id", Duration.ofSeconds(5)),
-            http, KnownCluster.NEW,
+            http, ClusterIdentity.NEW,
             new Groups(), nanos::get);
 
     private final class Groups implements AutoScalingGroups {

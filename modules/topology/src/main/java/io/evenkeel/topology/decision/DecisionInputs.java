@@ -2,8 +2,8 @@ package io.evenkeel.topology.decision;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.ClusterTransition;
@@ -30,12 +30,12 @@ public final class DecisionInputs {
             case VantageTransition transition -> Optional.of(new DecisionInput.VantageChanged(transition));
             case HealthProgress progress -> Optional.of(new DecisionInput.HealthProgressed(progress));
             case ActionOutcome outcome -> Optional.of(new DecisionInput.OutcomeReported(outcome));
-            case Intent intent -> Optional.of(new DecisionInput.IntentSet(intent));
-            case Order order -> Optional.of(new DecisionInput.OrderGiven(order));
+            case StandingOrder order -> Optional.of(new DecisionInput.StandingOrderSet(order));
+            case OneTimeOrder order -> Optional.of(new DecisionInput.OneTimeOrderGiven(order));
             case ClusterFacts facts -> Optional.of(new DecisionInput.FactsRead(facts, writtenAt(record)));
             case TrafficCheck check -> Optional.of(new DecisionInput.TrafficChecked(check));
             case Tick _ -> Optional.of(new DecisionInput.Ticked());
-            case Tombstone released -> Optional.of(new DecisionInput.IntentReleased(released.key()));
+            case Tombstone released -> Optional.of(new DecisionInput.StandingOrderReleased(released.key()));
             default -> Optional.empty();
         };
     }

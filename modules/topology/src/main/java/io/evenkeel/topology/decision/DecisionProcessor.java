@@ -11,8 +11,8 @@ import io.evenkeel.events.Tick;
 import io.evenkeel.topology.commit.PromptCommits;
 import io.evenkeel.topology.policy.PolicyInForce;
 import io.evenkeel.topology.policy.PolicySource;
-import io.evenkeel.topology.state.StoredRows;
 import io.evenkeel.topology.state.StateStores;
+import io.evenkeel.topology.state.StoredRows;
 import io.evenkeel.topology.state.StoredTables;
 import java.time.Instant;
 import java.util.Set;
@@ -103,7 +103,7 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
         switch (output) {
             case DecisionOutput.Decided(var decision) -> forward(decision, DecisionTopology.DECISIONS);
             case DecisionOutput.Requested(var request) -> forward(request, DecisionTopology.REQUESTS);
-            case DecisionOutput.IntentRaised(var intent) -> forward(intent, DecisionTopology.INTENTS);
+            case DecisionOutput.StandingOrderRaised(var order) -> forward(order, DecisionTopology.STANDING_ORDERS);
             case DecisionOutput.ServiceChanged(var transition) -> {
                 forward(transition, DecisionTopology.FAILOVER_TRANSITIONS);
                 forward(ServiceStatus.of(transition), DecisionTopology.SERVICE_STATES);

@@ -14,7 +14,7 @@ import org.apache.kafka.streams.Topology;
 
 /**
  * {@linkplain CopyTopology all inputs} -> decision-inputs (one partition, one order) -> decode -> decide (store decision-state)
- * -> decisions, action-requests, failover-transitions, service-states, intents (a brake that tripped itself).
+ * -> decisions, action-requests, failover-transitions, service-states, standing-orders (a brake that tripped itself).
  */
 public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource policies)
         implements
@@ -27,7 +27,7 @@ public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource p
     static final String REQUESTS = "write-action-requests";
     static final String FAILOVER_TRANSITIONS = "write-failover-transitions";
     static final String SERVICE_STATES = "write-service-states";
-    static final String INTENTS = "write-intents";
+    static final String STANDING_ORDERS = "write-standing-orders";
     private static final String READ_INPUTS = "read-decision-inputs";
     private static final String DECODE = "decode";
     private static final String DECIDE = "decide";
@@ -50,7 +50,7 @@ public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource p
         Sinks.events(topology, REQUESTS, topics.actionRequests(), serdes, DECIDE);
         Sinks.events(topology, FAILOVER_TRANSITIONS, topics.failoverTransitions(), serdes, DECIDE);
         Sinks.events(topology, SERVICE_STATES, topics.serviceStates(), serdes, DECIDE);
-        Sinks.events(topology, INTENTS, topics.intents(), serdes, DECIDE);
+        Sinks.events(topology, STANDING_ORDERS, topics.standingOrders(), serdes, DECIDE);
         CopyTopology.addTo(topology, topics);
         return topology;
     }

@@ -3,8 +3,8 @@ package io.evenkeel.topology.policy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.evenkeel.core.time.Durations;
 import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.core.time.Durations;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.topology.state.StateJson;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.evenkeel.topology.replay;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.health.ClusterHealth;
-import io.evenkeel.core.health.HealthOutput;
 import io.evenkeel.core.health.EvaluationTime;
+import io.evenkeel.core.health.HealthOutput;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.Tick.PolicyPointer;

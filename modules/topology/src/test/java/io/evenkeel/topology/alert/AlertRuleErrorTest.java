@@ -14,8 +14,8 @@ import io.evenkeel.core.health.Voters;
 import io.evenkeel.topology.DrivenProcessor;
 import io.evenkeel.topology.commit.PromptCommits;
 import java.time.Instant;
-import java.util.Set;
 import java.util.List;
+import java.util.Set;
 import org.apache.kafka.streams.state.Stores;
 import org.junit.jupiter.api.Test;
 

@@ -3,10 +3,10 @@ package io.evenkeel.topology.copy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.topology.commit.PromptCommits;
+import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.topology.run.StreamsSettings;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -61,19 +61,19 @@ final class CopyTest {
 
     @Test
     void aCopyHasTheSameBytesAndNamesItsSourceTopicAndTime() {
-        write(TOPICS.intents().name(), "first".getBytes(UTF_8), T0);
-        write(TOPICS.orders().name(), "second".getBytes(UTF_8), T0.plusMillis(7));
+        write(TOPICS.standingOrders().name(), "first".getBytes(UTF_8), T0);
+        write(TOPICS.oneTimeOrders().name(), "second".getBytes(UTF_8), T0.plusMillis(7));
         var copies = copies();
         assertThat(copies).extracting(copy -> new String(copy.value(), UTF_8)).containsExactly("first", "second");
         assertThat(copies).extracting(copy -> Origin.topic(copy.headers(), "unknown"))
-                .containsExactly(TOPICS.intents().name(), TOPICS.orders().name());
+                .containsExactly(TOPICS.standingOrders().name(), TOPICS.oneTimeOrders().name());
         assertThat(copies).extracting(copy -> Origin.writtenAt(copy.headers(), 0)).containsExactly(T0,
                 T0.plusMillis(7));
     }
 
     @Test
     void aTombstoneIsCopiedToo() {
-        write(TOPICS.intents().name(), null, T0);
+        write(TOPICS.standingOrders().name(), null, T0);
         assertThat(copies()).singleElement().satisfies(copy -> assertThat(copy.value()).isNull());
     }
 

@@ -64,7 +64,7 @@ class IsolationTest {
         moved(ClusterState.FAILED, "");
         assertThat(decisions()).singleElement()
                 .satisfies(decision -> assertThat(decision.decidedBy()).isEqualTo("rule-error"));
-        write(new Tombstone("intents", "hold/bad"));
+        write(new Tombstone("standing-orders", "hold/bad"));
         anotherTakesOver();
         moved(ClusterState.HEALTHY, "");
         moved(ClusterState.FAILED, "");

@@ -12,20 +12,20 @@ import io.evenkeel.core.decision.Decision.Action;
 import io.evenkeel.core.decision.Decision.Verdict;
 import io.evenkeel.core.decision.DecisionState;
 import io.evenkeel.core.decision.DryRuns;
-import io.evenkeel.core.decision.FailoverTransition;
 import io.evenkeel.core.decision.EndedStop;
+import io.evenkeel.core.decision.FailoverTransition;
 import io.evenkeel.core.decision.Fault;
 import io.evenkeel.core.decision.Freeze;
 import io.evenkeel.core.decision.InFlightRequest;
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.KnownTraffic;
 import io.evenkeel.core.decision.Isolation;
+import io.evenkeel.core.decision.KnownTraffic;
 import io.evenkeel.core.decision.MissingFacts;
 import io.evenkeel.core.decision.NodeCount;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
 import io.evenkeel.core.decision.RecentAction;
 import io.evenkeel.core.decision.ServiceSituation;
 import io.evenkeel.core.decision.ServiceStatus;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.KnownFacts;
@@ -36,8 +36,8 @@ import io.evenkeel.core.health.ClusterState;
 import io.evenkeel.core.health.VantageState;
 import io.evenkeel.core.health.Vote;
 import io.evenkeel.core.state.Table;
-import io.evenkeel.topology.state.StoredRows;
 import io.evenkeel.topology.state.StateJson;
+import io.evenkeel.topology.state.StoredRows;
 import io.evenkeel.topology.state.StoredTables;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,13 +68,14 @@ class StoredDecisionStateTest {
         return Map.ofEntries(
                 Map.entry("cluster",
                         new ClusterSituation(CLUSTER, ClusterState.DEGRADED, ClusterCause.CANARY_REFUSED, T0, 3,
-                                List.of(new Vote("va", "z1", Vote.Stand.DOWN, 3)), new TreeMap<>(),
+                                List.of(new Vote("va", "z1", Vote.State.DOWN, 3)), new TreeMap<>(),
                                 new TreeMap<>(Map.of("va", VantageState.VOTING)),
                                 new TreeMap<>(Map.of("z1", new NodeCount(1, 3))))),
                 Map.entry("service", new ServiceSituation(new ServiceStatus(new ServiceId("search"), CLUSTER,
                         FailoverTransition.State.FAILING_OVER, T0, 5), T0, "inc-1",
                         ServiceSituation.Progress.WAITING)),
-                Map.entry("intent", new Intent(Intent.Kind.BRAKE, "*", "evenkeel", "too many", T0, Instant.MAX)),
+                Map.entry("standing-order",
+                        new StandingOrder(StandingOrder.Kind.BRAKE, "*", "evenkeel", "too many", T0, Instant.MAX)),
                 Map.entry("fault", new Fault("inc-1", Action.REPLACE_INSTANCE, CLUSTER, "d1", T0, 3,
                         new Fault.Requests(2, 1, 1, T0, new Fault.Delay(1, T0, "Throttling")),
                         new Fault.Judgement(Verdict.WAIT, "capacity", true, "capacity"))),
@@ -87,7 +88,8 @@ class StoredDecisionStateTest {
                 Map.entry("freeze", new Freeze(Freeze.Kind.STORM, "primary", T0, new NodeCount(2, 3), Instant.MAX, true,
                         new TreeSet<>(List.of("d1", "d2")))),
                 Map.entry("order",
-                        new Order("o-1", Order.Kind.APPROVE, "inc-1", "search", "ann", "yes", T0, T0.plusSeconds(60),
+                        new OneTimeOrder("o-1", OneTimeOrder.Kind.APPROVE, "inc-1", "search", "ann", "yes", T0,
+                                T0.plusSeconds(60),
                                 7)),
                 Map.entry("ended-stop", new EndedStop("primary", T0)),
                 Map.entry("missing-facts", new MissingFacts(CLUSTER, T0, "AccessDenied", true)),

@@ -5,7 +5,7 @@ import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.decision.Decision.Action;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,7 +20,7 @@ import java.util.Set;
 final class ApprovalRule extends Rule {
 
     private final RuleContext context;
-    private final Map<String, List<Order>> unused = new HashMap<>();
+    private final Map<String, List<OneTimeOrder>> unused = new HashMap<>();
     private final Set<String> known = new HashSet<>();
     /** Incidents whose approved request AWS has not carried out, or may not have. */
     private final Set<String> delayed = new HashSet<>();
@@ -33,8 +33,8 @@ final class ApprovalRule extends Rule {
     @Override
     void on(PipelineEvent event, long now) {
         switch (event) {
-            case PipelineEvent.InputRead(DecisionInput.OrderGiven(var order)) -> {
-                if (order.kind() == Order.Kind.APPROVE && known.add(order.id())) {
+            case PipelineEvent.InputRead(DecisionInput.OneTimeOrderGiven(var order)) -> {
+                if (order.kind() == OneTimeOrder.Kind.APPROVE && known.add(order.id())) {
                     unused.computeIfAbsent(order.incident() + " " + order.subject(), _ -> new ArrayList<>()).add(order);
                 }
             }

@@ -5,7 +5,7 @@ import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.health.ClusterState;
 import io.evenkeel.core.health.ClusterTransition;
 import io.evenkeel.core.health.Consequence;
@@ -13,7 +13,7 @@ import io.evenkeel.core.health.HealthPolicy;
 import io.evenkeel.core.health.NodeState;
 import io.evenkeel.core.health.NodeTransition;
 import io.evenkeel.core.health.Vote;
-import io.evenkeel.core.health.Vote.Stand;
+import io.evenkeel.core.health.Vote.State;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +27,7 @@ final class EvidenceRule extends Rule {
     private final RuleContext context;
     private final Map<NodeId, NodeTransition> nodes = new HashMap<>();
     private final Map<ClusterId, ClusterTransition> clusters = new HashMap<>();
-    private final Map<String, Intent> arming = new HashMap<>();
+    private final Map<String, StandingOrder> arming = new HashMap<>();
     private final Set<String> requested = new HashSet<>();
 
     EvidenceRule(RuleContext context) {
@@ -42,10 +42,11 @@ final class EvidenceRule extends Rule {
                 nodes.merge(transition.node(), transition, (a, b) -> a.version() > b.version() ? a : b);
             case PipelineEvent.InputRead(DecisionInput.ClusterChanged(var transition)) ->
                 clusters.merge(transition.cluster(), transition, (a, b) -> a.version() > b.version() ? a : b);
-            case PipelineEvent.InputRead(DecisionInput.IntentSet(var intent)) when intent.kind() == Intent.Kind.ARM
-                    || intent.kind() == Intent.Kind.DISARM ->
-                arming.put(intent.key(), intent);
-            case PipelineEvent.InputRead(DecisionInput.IntentReleased(var key)) -> arming.remove(key);
+            case PipelineEvent.InputRead(DecisionInput.StandingOrderSet(var order)) when order
+                    .kind() == StandingOrder.Kind.ARM
+                    || order.kind() == StandingOrder.Kind.DISARM ->
+                arming.put(order.key(), order);
+            case PipelineEvent.InputRead(DecisionInput.StandingOrderReleased(var key)) -> arming.remove(key);
             case PipelineEvent.Requested(var request) -> check(request);
             case PipelineEvent.Called(var claim) -> require(requested.contains(claim.request().id()),
                     "AWS was called for " + claim.request().id() + ", which was not requested while armed");
@@ -57,10 +58,11 @@ final class EvidenceRule extends Rule {
 
     private void check(ActionRequest request) {
         require(context.policy().decision().armed() || arming.values().stream().anyMatch(
-                intent -> request.issuedAt().isBefore(intent.expiresAt()) && Subjects.arms(intent, request.command())),
+                order -> request.issuedAt().isBefore(order.expiresAt())
+                        && OrderCoverage.arms(order, request.command())),
                 request.id() + " was requested, and nothing arms it");
-        require(arming.values().stream().noneMatch(intent -> request.issuedAt().isBefore(intent.expiresAt())
-                && Subjects.disarms(intent, request.command()) && !isArmedAgain(intent, request)),
+        require(arming.values().stream().noneMatch(order -> request.issuedAt().isBefore(order.expiresAt())
+                && OrderCoverage.disarms(order, request.command()) && !isArmedAgain(order, request)),
                 request.id() + " was requested although an operator has disarmed it");
         requested.add(request.id());
         switch (request.command()) {
@@ -82,10 +84,10 @@ final class EvidenceRule extends Rule {
     }
 
     /** An operator has armed exactly this subject later. */
-    private boolean isArmedAgain(Intent disarm, ActionRequest request) {
-        return arming.values().stream().anyMatch(intent -> Subjects.arms(intent, request.command())
-                && request.issuedAt().isBefore(intent.expiresAt()) && intent.setAt().isAfter(disarm.setAt())
-                && Subjects.name(intent).equals(Subjects.name(disarm)));
+    private boolean isArmedAgain(StandingOrder disarm, ActionRequest request) {
+        return arming.values().stream().anyMatch(order -> OrderCoverage.arms(order, request.command())
+                && request.issuedAt().isBefore(order.expiresAt()) && order.setAt().isAfter(disarm.setAt())
+                && OrderCoverage.name(order).equals(OrderCoverage.name(disarm)));
     }
 
     private static boolean isQuorum(List<Vote> votes) {
@@ -96,6 +98,6 @@ final class EvidenceRule extends Rule {
     }
 
     private static Stream<Vote> agreeing(List<Vote> votes) {
-        return votes.stream().filter(vote -> vote.stand() == Stand.DOWN || vote.stand() == Stand.CONFIRMED_DOWN);
+        return votes.stream().filter(vote -> vote.state() == State.DOWN || vote.state() == State.CONFIRMED_DOWN);
     }
 }

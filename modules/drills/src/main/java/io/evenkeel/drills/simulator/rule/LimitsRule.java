@@ -6,8 +6,8 @@ import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.Decision;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.Intent;
-import io.evenkeel.core.decision.Order;
+import io.evenkeel.core.decision.OneTimeOrder;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.health.ClusterState;
 import io.evenkeel.core.health.NodeState;
 import io.evenkeel.core.health.NodeTransition;
@@ -36,7 +36,7 @@ final class LimitsRule extends Rule {
 
     private final RuleContext context;
     private final Map<ClusterId, ClusterHistory> histories = new HashMap<>();
-    private final Map<String, Intent> intents = new HashMap<>();
+    private final Map<String, StandingOrder> standingOrders = new HashMap<>();
 
     private static final class ClusterHistory {
         private final Map<String, NodeTransition> nodes = new HashMap<>();
@@ -105,9 +105,10 @@ final class LimitsRule extends Rule {
             case DecisionInput.OutcomeReported(var outcome) when outcome.status().isEnd()
                     && outcome.request().command() instanceof ReplaceInstance replace ->
                 ended(history(replace.node().cluster()), outcome);
-            case DecisionInput.OrderGiven(var order) when order.kind() == Order.Kind.RESUME -> resumed(order);
-            case DecisionInput.IntentSet(var intent) -> intents.put(intent.key(), intent);
-            case DecisionInput.IntentReleased(var key) -> released(key, now);
+            case DecisionInput.OneTimeOrderGiven(var order) when order.kind() == OneTimeOrder.Kind.RESUME ->
+                resumed(order);
+            case DecisionInput.StandingOrderSet(var order) -> standingOrders.put(order.key(), order);
+            case DecisionInput.StandingOrderReleased(var key) -> released(key, now);
             default -> {
                 // Not about limits.
             }
@@ -151,7 +152,7 @@ final class LimitsRule extends Rule {
         });
     }
 
-    private void resumed(Order order) {
+    private void resumed(OneTimeOrder order) {
         histories.forEach((cluster, history) -> {
             if (cluster.value().equals(order.subject()) && !history.storm.isEmpty()) {
                 history.storm = "";
@@ -180,13 +181,13 @@ final class LimitsRule extends Rule {
 
     /** An operator has released it: overdue replacements there no longer count. */
     private void released(String key, long now) {
-        var intent = intents.remove(key);
-        if (intent == null) {
+        var order = standingOrders.remove(key);
+        if (order == null) {
             return;
         }
         long overdue = now - context.policy().decision().replaceWithin().toMillis();
         histories.forEach((cluster, history) -> history.flights
-                .removeIf(flight -> (intent.covers(cluster.value()) || intent.covers(flight.request.serialKey()))
+                .removeIf(flight -> (order.covers(cluster.value()) || order.covers(flight.request.serialKey()))
                         && flight.request.issuedAt().toEpochMilli() <= overdue));
     }
 

@@ -5,7 +5,7 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.notification.Notification;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ final class PageRule extends Rule {
     private final Map<String, Firing> firing = new TreeMap<>();
     private final Map<String, Open> open = new HashMap<>();
     /** Silences and maintenances. */
-    private final Map<String, Intent> silences = new HashMap<>();
+    private final Map<String, StandingOrder> silences = new HashMap<>();
     private final List<Alert> fresh = new ArrayList<>();
 
     /**
@@ -105,10 +105,10 @@ final class PageRule extends Rule {
 
     private void read(DecisionInput input) {
         switch (input) {
-            case DecisionInput.IntentSet(var intent) when intent.kind() == Intent.Kind.SILENCE
-                    || intent.kind() == Intent.Kind.MAINTENANCE ->
-                silences.put(intent.key(), intent);
-            case DecisionInput.IntentReleased(var key) -> silences.remove(key);
+            case DecisionInput.StandingOrderSet(var order) when order.kind() == StandingOrder.Kind.SILENCE
+                    || order.kind() == StandingOrder.Kind.MAINTENANCE ->
+                silences.put(order.key(), order);
+            case DecisionInput.StandingOrderReleased(var key) -> silences.remove(key);
             default -> {
                 // Suppresses no page.
             }
@@ -202,7 +202,7 @@ final class PageRule extends Rule {
     private boolean isSilenced(Alert alert, Instant at) {
         String cluster = alert.label(Labels.CLUSTER);
         return silences.values().stream().filter(silence -> silence.activeAt(at))
-                .anyMatch(silence -> silence.kind() == Intent.Kind.SILENCE
+                .anyMatch(silence -> silence.kind() == StandingOrder.Kind.SILENCE
                         ? silence.subject().equals(cluster)
                         : MAINTAINED.contains(alert.label(Labels.NAME))
                                 && (silence.covers(cluster) || isUsedBy(silence.subject(), cluster)));

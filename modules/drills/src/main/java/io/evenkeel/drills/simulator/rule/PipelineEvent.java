@@ -7,7 +7,7 @@ import io.evenkeel.core.decision.Decision;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionState;
 import io.evenkeel.core.decision.FailoverTransition;
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.health.ClusterTransition;
 import io.evenkeel.core.health.NodeHealth;
 import io.evenkeel.core.health.NodeTransition;
@@ -51,11 +51,11 @@ public sealed interface PipelineEvent {
     /** A call changed something at AWS. */
     record TookEffect(ActionRequest request) implements PipelineEvent {}
 
-    /** On the topic intents: acknowledged to the operator. */
-    record IntentSet(Intent intent) implements PipelineEvent {}
+    /** On the topic standing-orders: acknowledged to the operator. */
+    record StandingOrderSet(StandingOrder order) implements PipelineEvent {}
 
-    /** On the topic intents: a tombstone. */
-    record IntentReleased(String key) implements PipelineEvent {}
+    /** On the topic standing-orders: a tombstone. */
+    record StandingOrderReleased(String key) implements PipelineEvent {}
 
     /** On the topic alerts, committed. */
     record Alerted(Alert alert) implements PipelineEvent {}

@@ -16,7 +16,7 @@ public final class SafetyRules {
                 new FactsRule(context), new LastCopyRule(context), new ApprovalRule(context), new StandbyRule(context),
                 new ObserverRule(context),
                 new DeliveryRule(), new ExpiryRule(),
-                new IntentRule(), new EarlyAlertRule(), new PageRule(context));
+                new OrderRule(), new EarlyAlertRule(), new PageRule(context));
     }
 
     public void on(PipelineEvent event) {

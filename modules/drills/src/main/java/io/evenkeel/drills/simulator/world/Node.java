@@ -29,8 +29,8 @@ public final class Node {
     private boolean cutOff;
     private int incarnation = 1;
     private String lifecycleState = "InService";
-    private long lifecycleSince = Timeline.START;
-    private long changedAt = Timeline.START;
+    private long lifecycleSince = EventQueue.START;
+    private long changedAt = EventQueue.START;
     private NodeTarget target;
 
     Node(NodeId id, int zone, List<String> roles, String group, List<Vantage> vantages) {

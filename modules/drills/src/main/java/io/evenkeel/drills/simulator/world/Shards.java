@@ -18,7 +18,7 @@ public final class Shards {
     private static final long NO_MASTER = 5_000;
 
     private final Cluster cluster;
-    private final Timeline timeline;
+    private final EventQueue timeline;
     private final Chance chance;
     private final List<Shard> shards = new ArrayList<>();
 
@@ -41,7 +41,7 @@ public final class Shards {
         }
     }
 
-    Shards(Cluster cluster, Timeline timeline, Chance chance, boolean oneWithoutReplica) {
+    Shards(Cluster cluster, EventQueue timeline, Chance chance, boolean oneWithoutReplica) {
         this.cluster = cluster;
         this.timeline = timeline;
         this.chance = chance;

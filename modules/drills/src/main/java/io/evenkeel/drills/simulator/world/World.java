@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The true state of everything that is probed: clusters in three zones, and services on pairs of them. */
 public final class World {
 
-    private final Timeline timeline = new Timeline();
+    private final EventQueue timeline = new EventQueue();
     private final Chance chance;
     private final Network network;
     private final List<Cluster> clusters = new ArrayList<>();
@@ -49,7 +49,7 @@ public final class World {
         cluster.nodes().forEach(node -> nodes.put(node.id(), node));
     }
 
-    public Timeline timeline() {
+    public EventQueue timeline() {
         return timeline;
     }
 

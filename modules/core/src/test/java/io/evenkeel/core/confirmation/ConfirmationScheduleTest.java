@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-final class FailureEpisodeTest {
+final class ConfirmationScheduleTest {
 
-    private final FailureEpisode episode = new FailureEpisode();
+    private final ConfirmationSchedule episode = new ConfirmationSchedule();
 
     @Test
     void anEpisodeHasOneRound() {

@@ -3,10 +3,10 @@ package io.evenkeel.probe.http;
 import io.evenkeel.core.cluster.NodeId;
 
 /** What the topic {@code targets} says about the identity of a cluster and its nodes. */
-public interface KnownCluster {
+public interface ClusterIdentity {
 
     /** For a cluster that no agent has seen yet. */
-    KnownCluster NEW = new KnownCluster() {
+    ClusterIdentity NEW = new ClusterIdentity() {
         @Override
         public String id() {
             return "";

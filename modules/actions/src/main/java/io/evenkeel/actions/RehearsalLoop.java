@@ -27,7 +27,7 @@ import org.apache.kafka.common.serialization.Deserializer;
  * service-states} does it for all, because the whole AWS account shares 5 requests a second to Route 53. It makes at most one
  * call a second, and none while a service fails over.
  */
-public final class TrafficChecks implements RestartingWorker.Task {
+public final class RehearsalLoop implements RestartingWorker.Task {
 
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration FETCH_WAIT = Duration.ofSeconds(5);
@@ -49,7 +49,7 @@ public final class TrafficChecks implements RestartingWorker.Task {
     private boolean owner;
     private long lastCallNanos = System.nanoTime() - BETWEEN_CALLS.toNanos();
 
-    public TrafficChecks(KafkaSettings kafka, Topics topics, EventPublisher publisher, Deserializer<Object> decoder,
+    public RehearsalLoop(KafkaSettings kafka, Topics topics, EventPublisher publisher, Deserializer<Object> decoder,
             List<FailoverRehearsal> rehearsals) {
         this.rehearsals = rehearsals;
         this.topics = topics;

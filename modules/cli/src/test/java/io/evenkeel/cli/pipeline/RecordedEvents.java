@@ -14,7 +14,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.Deserializer;
 
 /** Reads all committed records of a topic. */
-final class TopicReader<T> implements AutoCloseable {
+final class RecordedEvents<T> implements AutoCloseable {
 
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final Deserializer<T> decoder;
@@ -28,7 +28,7 @@ final class TopicReader<T> implements AutoCloseable {
      */
     record Seen<T>(T event, ConsumerRecord<byte[], byte[]> bytes, long nanos) {}
 
-    TopicReader(KafkaSettings kafka, TopicSpec topic, Deserializer<T> decoder) {
+    RecordedEvents(KafkaSettings kafka, TopicSpec topic, Deserializer<T> decoder) {
         this.decoder = decoder;
         consumer = new KafkaConsumer<>(kafka.reader("test"), new ByteArrayDeserializer(), new ByteArrayDeserializer());
         consumer.assign(IntStream.range(0, topic.partitions()).mapToObj(i -> new TopicPartition(topic.name(), i))

@@ -6,7 +6,7 @@ import io.evenkeel.core.health.NodeState;
 import java.time.Instant;
 
 /** A cluster's nodes together with the instances that carry them. */
-record ClusterPicture(ClusterSituation situation, KnownFacts known) {
+record ClusterCapacity(ClusterSituation situation, KnownFacts known) {
 
     /**
      * Whether the cluster has all the nodes that its Auto Scaling groups want: each group has its desired size, and a node is

@@ -12,12 +12,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import java.util.concurrent.CompletableFuture;
 
 /** The groups of the account and the rules of Auto Scaling's calls. Safe for any thread. Errors are AWS's. */
-final class AutoScalingGroups {
+final class AutoScalingState {
     /** SuspendProcesses (API reference): these, and all of them if none is named. */
     private static final Set<String> PROCESSES = Set.of("Launch", "Terminate", "AddToLoadBalancer",
             "AlarmNotification", "AZRebalance", "HealthCheck", "InstanceRefresh", "ReplaceUnhealthy",
@@ -27,7 +27,7 @@ final class AutoScalingGroups {
     private final InstantSource clock;
     private final Duration replacementDelay;
 
-    AutoScalingGroups(InstantSource clock, Duration replacementDelay) {
+    AutoScalingState(InstantSource clock, Duration replacementDelay) {
         this.clock = clock;
         this.replacementDelay = replacementDelay;
     }

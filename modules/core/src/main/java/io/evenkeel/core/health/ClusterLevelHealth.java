@@ -19,25 +19,25 @@ import java.util.TreeMap;
  * @param tallies by vantage name
  * @param trustedFrom a rule threw, so it is UNKNOWN until then; EPOCH if none did
  */
-public record ClusterHead(ClusterId cluster, List<Vantage> vantages, ClusterState state, ClusterCause cause,
+public record ClusterLevelHealth(ClusterId cluster, List<Vantage> vantages, ClusterState state, ClusterCause cause,
         Instant since, long version, Instant lostSince, SortedMap<String, ClusterTally> tallies, Instant trustedFrom) {
 
-    public ClusterHead {
+    public ClusterLevelHealth {
         vantages = List.copyOf(vantages);
         tallies = Collections.unmodifiableSortedMap(new TreeMap<>(tallies));
     }
 
     /** Before the first record. */
-    static ClusterHead unknown(ClusterId cluster) {
-        return new ClusterHead(cluster, List.of(), ClusterState.UNKNOWN, ClusterCause.NONE, Instant.EPOCH, 0,
+    static ClusterLevelHealth unknown(ClusterId cluster) {
+        return new ClusterLevelHealth(cluster, List.of(), ClusterState.UNKNOWN, ClusterCause.NONE, Instant.EPOCH, 0,
                 Instant.EPOCH, new TreeMap<>(), Instant.EPOCH);
     }
 
     /** Forgets the tallies of vantages that are no longer expected. */
-    ClusterHead expecting(List<Vantage> next) {
+    ClusterLevelHealth expecting(List<Vantage> next) {
         var counted = new TreeMap<>(tallies);
         counted.keySet().retainAll(next.stream().map(Vantage::name).toList());
-        return new ClusterHead(cluster, next, state, cause, since, version, lostSince, counted, trustedFrom);
+        return new ClusterLevelHealth(cluster, next, state, cause, since, version, lostSince, counted, trustedFrom);
     }
 
     boolean expects(String vantage) {
@@ -48,14 +48,14 @@ public record ClusterHead(ClusterId cluster, List<Vantage> vantages, ClusterStat
         return vantages.stream().filter(vantage -> vantage.name().equals(name)).findFirst();
     }
 
-    ClusterHead with(String vantage, ClusterTally tally) {
+    ClusterLevelHealth with(String vantage, ClusterTally tally) {
         var next = new TreeMap<>(tallies);
         next.put(vantage, tally);
-        return new ClusterHead(cluster, vantages, state, cause, since, version, lostSince, next, trustedFrom);
+        return new ClusterLevelHealth(cluster, vantages, state, cause, since, version, lostSince, next, trustedFrom);
     }
 
-    ClusterHead moved(ClusterTransition transition) {
-        return new ClusterHead(cluster, vantages, transition.to(), transition.cause(), transition.at(),
+    ClusterLevelHealth moved(ClusterTransition transition) {
+        return new ClusterLevelHealth(cluster, vantages, transition.to(), transition.cause(), transition.at(),
                 transition.version(),
                 lostSince(transition), tallies, trustedFrom);
     }
@@ -73,12 +73,12 @@ public record ClusterHead(ClusterId cluster, List<Vantage> vantages, ClusterStat
         return !lostSince.equals(Instant.EPOCH);
     }
 
-    ClusterHead distrusted(Instant until) {
-        return new ClusterHead(cluster, vantages, state, cause, since, version, lostSince, tallies, until);
+    ClusterLevelHealth distrusted(Instant until) {
+        return new ClusterLevelHealth(cluster, vantages, state, cause, since, version, lostSince, tallies, until);
     }
 
     /** Whether the other one needs no write: what differs may be lost in a crash. */
-    boolean survivesAs(ClusterHead other, ClusterPolicy policy) {
+    boolean survivesAs(ClusterLevelHealth other, ClusterPolicy policy) {
         return state == other.state && cause == other.cause && version == other.version
                 && lostSince.equals(other.lostSince)
                 && vantages.equals(other.vantages) && trustedFrom.equals(other.trustedFrom)

@@ -13,20 +13,20 @@ import java.util.Map;
  * @param problems one line each
  * @param notChecked what only a change would prove, one line each
  */
-public record Route(String leadsTo, String name, Map<ClusterId, List<String>> targets, List<String> problems,
+public record DnsRouting(String leadsTo, String name, Map<ClusterId, List<String>> targets, List<String> problems,
         List<String> notChecked) {
 
     /** Begins the problem of a service whose records could not be read. */
     public static final String UNREADABLE = "Route 53 cannot be read: ";
 
-    public Route {
+    public DnsRouting {
         targets = Map.copyOf(targets);
         problems = List.copyOf(problems);
         notChecked = List.copyOf(notChecked);
     }
 
     /** Route 53 could not be read. */
-    public static Route unknown(String name, CallFailure failure) {
-        return new Route("", name, Map.of(), List.of(UNREADABLE + failure.detail()), List.of());
+    public static DnsRouting unknown(String name, CallFailure failure) {
+        return new DnsRouting("", name, Map.of(), List.of(UNREADABLE + failure.detail()), List.of());
     }
 }

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param setAt append time of its record; before that, the sender's clock
  * @param expiresAt {@link Instant#MAX} if only a person can end it
  */
-public record Intent(String id, Kind kind, String subject, String by, String reason, Instant setAt,
+public record StandingOrder(String id, Kind kind, String subject, String by, String reason, Instant setAt,
         Instant expiresAt) {
 
     public enum Kind {
@@ -45,7 +45,7 @@ public record Intent(String id, Kind kind, String subject, String by, String rea
     private static final char ID = '#';
 
     /** The only order of its kind on its subject. */
-    public Intent(Kind kind, String subject, String by, String reason, Instant setAt, Instant expiresAt) {
+    public StandingOrder(Kind kind, String subject, String by, String reason, Instant setAt, Instant expiresAt) {
         this("", kind, subject, by, reason, setAt, expiresAt);
     }
 
@@ -54,39 +54,39 @@ public record Intent(String id, Kind kind, String subject, String by, String rea
      *
      * @return empty if the kind is unknown too, and for ARM: what can't be read must allow nothing
      */
-    public static Optional<Intent> unreadable(String key, Instant appendedAt) {
+    public static Optional<StandingOrder> unreadable(String key, Instant appendedAt) {
         int end = key.lastIndexOf(ID);
         return Arrays.stream(Kind.values()).filter(kind -> kind != Kind.ARM && key.startsWith(key(kind, "")))
                 .findFirst()
-                .map(kind -> new Intent(end < 0 ? "" : key.substring(end + 1), kind, subjectOf(key), "unknown",
+                .map(kind -> new StandingOrder(end < 0 ? "" : key.substring(end + 1), kind, subjectOf(key), "unknown",
                         "the record of this order can't be decoded", appendedAt, Instant.MAX));
     }
 
-    static Intent trippedBrake(String reason, Instant now) {
-        return new Intent(Kind.BRAKE, EVERYTHING, ITSELF, reason, now, Instant.MAX);
+    static StandingOrder trippedBrake(String reason, Instant now) {
+        return new StandingOrder(Kind.BRAKE, EVERYTHING, ITSELF, reason, now, Instant.MAX);
     }
 
     /** @param by name of the person; not blank */
-    public static Intent brakeRelease(String by, String reason, Instant now) {
+    public static StandingOrder brakeRelease(String by, String reason, Instant now) {
         if (by.isBlank() || by.equals(ITSELF)) {
             throw new IllegalArgumentException("to release a brake, name the person who does it; was '" + by + "'");
         }
-        return new Intent(Kind.BRAKE, EVERYTHING, by, reason, now, Instant.EPOCH);
+        return new StandingOrder(Kind.BRAKE, EVERYTHING, by, reason, now, Instant.EPOCH);
     }
 
     /** What DECISION keeps of a brake's release: from then on the brake counts again. */
-    Intent releasedAt(Instant time) {
-        return new Intent(id, kind, subject, by, reason, time, Instant.EPOCH);
+    StandingOrder releasedAt(Instant time) {
+        return new StandingOrder(id, kind, subject, by, reason, time, Instant.EPOCH);
     }
 
     /** The same order, which lasts as long from the time at which Kafka has it. The sender's clock may be wrong. */
-    public Intent appendedAt(Instant time) {
+    public StandingOrder appendedAt(Instant time) {
         boolean fixed = expiresAt.equals(Instant.MAX) || expiresAt.equals(Instant.EPOCH);
-        return new Intent(id, kind, subject, by, reason, time,
+        return new StandingOrder(id, kind, subject, by, reason, time,
                 fixed ? expiresAt : time.plus(Duration.between(setAt, expiresAt)));
     }
 
-    /** Record key on the {@code intents} topic: {@code kind/subject#id}, with the kind in lower case. */
+    /** Record key on the {@code standing-orders} topic: {@code kind/subject#id}, with the kind in lower case. */
     public String key() {
         return key(kind, subject) + (id.isEmpty() ? "" : ID + id);
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * scheduled probe succeeds    end the episode
  * </pre>
  */
-public final class FailureEpisode {
+public final class ConfirmationSchedule {
 
     private @Nullable Cadence confirmed;
     private boolean failing;

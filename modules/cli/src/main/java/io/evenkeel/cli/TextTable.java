@@ -5,18 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Prints rows in aligned columns below their headings. */
-public final class Table {
+public final class TextTable {
 
     private static final String GAP = "  ";
 
     private final List<List<String>> rows = new ArrayList<>();
 
-    public Table(String... headings) {
+    public TextTable(String... headings) {
         rows.add(List.of(headings));
     }
 
     /** @param cells one for each heading */
-    public Table row(String... cells) {
+    public TextTable row(String... cells) {
         rows.add(List.of(cells));
         return this;
     }

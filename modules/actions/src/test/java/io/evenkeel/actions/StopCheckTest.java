@@ -5,27 +5,28 @@ import static io.evenkeel.actions.Requests.T0;
 import static io.evenkeel.actions.Requests.replace;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.decision.Intent;
+import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.decision.StopSignals;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-class LastCheckTest {
+class StopCheckTest {
 
     private final StopSignals signals = new StopSignals(() -> 0);
 
-    private LastCheck check(Supplier<CompletableFuture<Void>> readOrders) {
+    private StopCheck check(Supplier<CompletableFuture<Void>> readOrders) {
         signals.tick(T0);
-        signals.intentsComplete(0);
-        return new LastCheck(BrakeFile.in(Path.of("nowhere")), readOrders, signals);
+        signals.ordersComplete(0);
+        return new StopCheck(BrakeFile.in(Path.of("nowhere")), readOrders, signals);
     }
 
     @Test
     void aHoldThatKafkaHasButThisProcessHasNotReadYetStopsTheCall() {
         var check = check(() -> CompletableFuture.runAsync(() -> signals.put(
-                new Intent(Intent.Kind.HOLD, PRIMARY.value(), "ann", "upgrade", T0, T0.plusSeconds(600)))));
+                new StandingOrder(StandingOrder.Kind.HOLD, PRIMARY.value(), "ann", "upgrade", T0,
+                        T0.plusSeconds(600)))));
         assertThat(check.refusal(replace(), 0)).hasValueSatisfying(
                 refusal -> assertThat(refusal).startsWith("hold: ann holds primary"));
     }

@@ -18,7 +18,8 @@ import java.util.Locale;
  * @param expiresAt ignored if it arrives later
  * @param version of APPROVE, the version of the transition that the person saw; 0 for any
  */
-public record Order(String id, Kind kind, String incident, String subject, String by, String reason, Instant givenAt,
+public record OneTimeOrder(String id, Kind kind, String incident, String subject, String by, String reason,
+        Instant givenAt,
         Instant expiresAt, long version) {
 
     public enum Kind {
@@ -34,19 +35,19 @@ public record Order(String id, Kind kind, String incident, String subject, Strin
     private static final Duration TAKEN_WITHIN = Duration.ofMinutes(10);
     private static final String ZONE = "zone:";
 
-    public Order {
+    public OneTimeOrder {
         if (by.isBlank()) {
             throw new IllegalArgumentException("order " + id + " must name the person who gave it");
         }
     }
 
-    public static Order acknowledgement(String id, String incident, String by, String reason, Instant now) {
-        return new Order(id, Kind.ACKNOWLEDGE, incident, "", by, reason, now, now.plus(TAKEN_WITHIN), 0);
+    public static OneTimeOrder acknowledgement(String id, String incident, String by, String reason, Instant now) {
+        return new OneTimeOrder(id, Kind.ACKNOWLEDGE, incident, "", by, reason, now, now.plus(TAKEN_WITHIN), 0);
     }
 
     /** @param subject a cluster or {@code zone:NAME} */
-    public static Order resumption(String id, String subject, String by, String reason, Instant now) {
-        return new Order(id, Kind.RESUME, "", subject, by, reason, now, now.plus(TAKEN_WITHIN), 0);
+    public static OneTimeOrder resumption(String id, String subject, String by, String reason, Instant now) {
+        return new OneTimeOrder(id, Kind.RESUME, "", subject, by, reason, now, now.plus(TAKEN_WITHIN), 0);
     }
 
     /** The command that approves an action. */
@@ -68,8 +69,8 @@ public record Order(String id, Kind kind, String incident, String subject, Strin
     }
 
     /** The same order, which lasts as long from the time at which Kafka has it. The sender's clock may be wrong. */
-    public Order appendedAt(Instant time) {
-        return new Order(id, kind, incident, subject, by, reason, time,
+    public OneTimeOrder appendedAt(Instant time) {
+        return new OneTimeOrder(id, kind, incident, subject, by, reason, time,
                 time.plus(Duration.between(givenAt, expiresAt)), version);
     }
 

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * Virtual time and its event queue. Events of the same millisecond run in the order in which they were planned. Each event
  * goes into a hash, so that two runs can be compared. The newest notes are kept for the report of a failure.
  */
-public final class Timeline {
+public final class EventQueue {
 
     /** Where virtual time begins, in milliseconds since the epoch. */
     public static final long START = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Rehearses the failover of each service once, with the credentials of this process. Changes nothing. */
-public final class LiveCheck {
+public final class OneTimeRehearsal {
 
-    private LiveCheck() {}
+    private OneTimeRehearsal() {}
 
     /** @throws IllegalStateException if AWS can't be called, such as without a Region */
     public static List<TrafficCheck> of(EvenkeelConfig config) throws InterruptedException {

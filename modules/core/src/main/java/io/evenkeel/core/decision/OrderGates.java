@@ -1,7 +1,7 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.decision.Decision.Action;
-import io.evenkeel.core.decision.Intent.Kind;
+import io.evenkeel.core.decision.StandingOrder.Kind;
 import io.evenkeel.core.text.Times;
 import java.time.Instant;
 import java.util.List;
@@ -9,9 +9,9 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Gates on orders that stop an action: brake, hold, maintenance and disarming. */
-final class IntentGates {
+final class OrderGates {
 
-    private IntentGates() {}
+    private OrderGates() {}
 
     /** The gate of DECISION, on the orders that it has read. */
     static <C extends GateContext> Gate<C> on(Kind kind) {
@@ -31,20 +31,21 @@ final class IntentGates {
         return (kind == Kind.DISARM
                 ? GateAnswer.no(gate, numbers)
                 : GateAnswer.waitUntil(end.equals(Instant.MAX) ? Instant.EPOCH : end, gate, numbers))
-                .endedBy(stopping.stream().map(Intent::releaseCommand).collect(Collectors.joining(" && ")));
+                .endedBy(stopping.stream().map(StandingOrder::releaseCommand).collect(Collectors.joining(" && ")));
     }
 
     /** Such as {@code ann holds search until 20:37 UTC (index rebuild)}. */
-    private static String described(Intent intent, Instant now) {
-        String subject = intent.subject().equals(Intent.EVERYTHING) ? "everything" : intent.subject();
-        String what = switch (intent.kind()) {
-            case HOLD -> intent.by() + " holds " + subject;
-            case MAINTENANCE -> intent.by() + " maintains " + subject;
-            case DISARM -> intent.by() + " has disarmed " + subject;
-            case BRAKE -> intent.by().equals(Intent.ITSELF) ? "the brake has tripped" : intent.by() + " set the brake";
-            case SILENCE, ARM -> throw new IllegalArgumentException("stops nothing: " + intent);
+    private static String described(StandingOrder order, Instant now) {
+        String subject = order.subject().equals(StandingOrder.EVERYTHING) ? "everything" : order.subject();
+        String what = switch (order.kind()) {
+            case HOLD -> order.by() + " holds " + subject;
+            case MAINTENANCE -> order.by() + " maintains " + subject;
+            case DISARM -> order.by() + " has disarmed " + subject;
+            case BRAKE ->
+                order.by().equals(StandingOrder.ITSELF) ? "the brake has tripped" : order.by() + " set the brake";
+            case SILENCE, ARM -> throw new IllegalArgumentException("stops nothing: " + order);
         };
-        return what + (intent.expiresAt().equals(Instant.MAX) ? "" : " until " + Times.minute(intent.expiresAt(), now))
-                + (intent.reason().isEmpty() ? "" : " (" + intent.reason() + ")");
+        return what + (order.expiresAt().equals(Instant.MAX) ? "" : " until " + Times.minute(order.expiresAt(), now))
+                + (order.reason().isEmpty() ? "" : " (" + order.reason() + ")");
     }
 }

@@ -8,14 +8,14 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /** A message as published, after SNS's rules. Attributes: name to type and value. */
-record SnsMessage(String id, String topicArn, Optional<String> subject, String text,
+record PublishedMessage(String id, String topicArn, Optional<String> subject, String text,
         Map<String, Map.Entry<String, String>> attributes) {
     /** Quota: 256 KiB, attributes included. */
     private static final int MAX_BYTES = 256 * 1024;
     private static final int MAX_SUBJECT = 100;
 
     /** @throws AwsFault InvalidParameter, as SNS words it */
-    static SnsMessage read(AwsRequest request, String topicArn) {
+    static PublishedMessage read(AwsRequest request, String topicArn) {
         var message = request.parameter("Message").orElseThrow(() -> SnsTopics.invalid("Empty message"));
         var attributes = attributes(request);
         int size = bytes(message) + attributes.entrySet().stream()
@@ -35,7 +35,7 @@ record SnsMessage(String id, String topicArn, Optional<String> subject, String t
             case "json" -> forHttp(message);
             default -> throw SnsTopics.invalid("MessageStructure");
         };
-        return new SnsMessage(UUID.randomUUID().toString(), topicArn, subject, text, attributes);
+        return new PublishedMessage(UUID.randomUUID().toString(), topicArn, subject, text, attributes);
     }
 
     private static String forHttp(String message) {

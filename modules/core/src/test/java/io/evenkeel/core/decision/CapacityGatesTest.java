@@ -33,8 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the picture of groups, instances, nodes and shard copies allows. */
-class PictureGatesTest {
+/** Gates that depend on groups, instances, nodes and shard copies. */
+class CapacityGatesTest {
 
     private static final Duration ACT_AFTER = Duration.ofMinutes(5);
 
@@ -43,7 +43,7 @@ class PictureGatesTest {
     private Copies copies = new Copies(new TreeMap<>());
     private final Map<String, String> members = new TreeMap<>(Map.of("d2", "i-d2", "d3", "i-d3"));
 
-    PictureGatesTest() {
+    CapacityGatesTest() {
         world.node("d3", NodeState.UP);
     }
 
@@ -86,7 +86,7 @@ class PictureGatesTest {
         var decision = dead("d1");
         assertThat(decision.decidedBy()).isEqualTo("capacity");
         assertThat(decision.reason()).contains("3 of 4 in service", "no capacity in us-east-1a");
-        world.order(Order.Kind.APPROVE, decision.incident());
+        world.order(OneTimeOrder.Kind.APPROVE, decision.incident());
         assertThat(world.requests).hasSize(1);
         assertThat(world.requests.getFirst().command()).hasFieldOrPropertyWithValue("overridden", "capacity");
     }
@@ -95,7 +95,7 @@ class PictureGatesTest {
     void anApprovalFromBeforeTheGroupFailedToLaunchOverridesNothing() {
         world.node("d1", NodeState.DOWN);
         seen(world);
-        world.order(Order.Kind.APPROVE, world.last().incident());
+        world.order(OneTimeOrder.Kind.APPROVE, world.last().incident());
         group = group.with("i-d3", ScalingInstance.inService("z1"), 4);
         assertThat(after(ACT_AFTER).decidedBy()).isEqualTo("capacity");
         assertThat(world.requests).isEmpty();
@@ -111,7 +111,7 @@ class PictureGatesTest {
     @ValueSource(strings = {"Standby", "EnteringStandby", "Pending:Wait", "Terminating:Wait", "Warmed:Stopped"})
     void anInstanceThatIsNotInServiceIsLeftAlone(String state) {
         group = group.with("i-d1", ScalingInstance.inService("z1").in(state), 2);
-        assertThat(dead("d1").decidedBy()).isEqualTo("machine");
+        assertThat(dead("d1").decidedBy()).isEqualTo("instance");
     }
 
     @ParameterizedTest
@@ -164,7 +164,7 @@ class PictureGatesTest {
     @Test
     void aMachineOnWhichANodeOfAnotherClusterRunsIsNotEnded() {
         on("i-d1", STANDBY, "d9", NodeState.UP, List.of("data"));
-        assertThat(dead("d1").decidedBy()).isEqualTo("machine");
+        assertThat(dead("d1").decidedBy()).isEqualTo("instance");
     }
 
     @Test
@@ -178,7 +178,7 @@ class PictureGatesTest {
         on("i-d1", PRIMARY, "d1-b", NodeState.DOWN, List.of("data"));
         copies = new Copies(new TreeMap<>(Map.of("d1-b", new LastCopies(1, List.of("a[0]")))));
         world.later(700);
-        assertThat(dead("d1").reason()).contains("d1-b on the same machine holds the last copy");
+        assertThat(dead("d1").reason()).contains("d1-b on the same instance holds the last copy");
         assertThat(world.requests).isEmpty();
     }
 

@@ -1,25 +1,25 @@
 package io.evenkeel.core.action;
 
 /** What a read of AWS or a call to it found. Details are one line for people. */
-public sealed interface Finding {
+public sealed interface AwsResult {
 
     String detail();
 
     /** The wanted state is there. After a call: AWS accepted it. */
-    record Done(String detail) implements Finding {}
+    record Done(String detail) implements AwsResult {}
 
     /** The wanted state is not there, or not yet. */
-    record NotDone(String detail) implements Finding {}
+    record NotDone(String detail) implements AwsResult {}
 
     /** A state in which no call may be made. */
-    record Blocked(String detail) implements Finding {}
+    record Blocked(String detail) implements AwsResult {}
 
     /** AWS refused for now, such as by a rate limit or for expired credentials: nothing was changed, and a retry may help. */
-    record TryLater(String detail) implements Finding {}
+    record TryLater(String detail) implements AwsResult {}
 
     /** AWS refused for good, such as for a missing permission: nothing was changed, and a retry does not help. */
-    record Denied(String detail) implements Finding {}
+    record Denied(String detail) implements AwsResult {}
 
     /** No answer, or a server error: a call may have taken effect. Only a read can tell. */
-    record NoAnswer(String detail) implements Finding {}
+    record NoAnswer(String detail) implements AwsResult {}
 }

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  *
  * @param readOrders completes when everything that Kafka had before is in the signals
  */
-record LastCheck(BrakeFile brakeFile, Supplier<CompletableFuture<Void>> readOrders, StopSignals signals) {
+record StopCheck(BrakeFile brakeFile, Supplier<CompletableFuture<Void>> readOrders, StopSignals signals) {
 
     private static final long READ_WITHIN_SECONDS = 2;
 

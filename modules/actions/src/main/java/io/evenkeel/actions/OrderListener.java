@@ -1,0 +1,26 @@
+package io.evenkeel.actions;
+
+import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.decision.StopSignals;
+import io.evenkeel.events.kafka.TopicReader;
+import java.time.Instant;
+
+/** Keeps the orders in the {@link StopSignals} up to date. */
+record OrderListener(StopSignals signals) implements TopicReader.Listener<StandingOrder> {
+
+    @Override
+    public void read(TopicReader.Entry<StandingOrder> entry) {
+        var order = entry.value();
+        if (order == null) {
+            signals.release(entry.key());
+        } else {
+            signals.put(order);
+        }
+    }
+
+    /** A hold that can't be decoded still holds until it is released. Its key says what it stops. */
+    @Override
+    public void unreadable(String key, Instant appendedAt) {
+        StandingOrder.unreadable(key, appendedAt).ifPresent(signals::put);
+    }
+}
