@@ -145,7 +145,7 @@ final class ActionRunner implements AutoCloseable {
         } catch (KafkaException | IllegalStateException e) {
             LOG.atError().addKeyValue("request", end.request().id()).addKeyValue("status", end.status())
                     .addKeyValue("detail", end.detail()).addKeyValue("error", e.toString())
-                    .log("end of an action could not be written, the next attempt reads the state from AWS");
+                    .log("failed to publish the outcome, the next attempt reads the state from AWS");
             return Optional.empty();
         }
     }

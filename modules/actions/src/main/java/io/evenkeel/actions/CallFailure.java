@@ -19,7 +19,7 @@ public sealed interface CallFailure
     /** AWS refused (permission, unknown resource, invalid request): nothing was changed, and a retry does not help. */
     record Denied(String detail) implements CallFailure {}
 
-    /** No answer, or a server error: a changing call <em>may have taken effect</em>. Only a read can tell. */
+    /** No answer, or a server error: a changing call <em>may have taken effect</em>. Only a read shows whether it did. */
     record Unavailable(String detail, Throwable cause) implements CallFailure {}
 
     default AwsResult finding() {

@@ -110,7 +110,7 @@ final class ClaimLoop implements RestartingWorker.Task {
     @Override
     public void runOnce() {
         if (!claims.isUsable()) {
-            throw new KafkaException("an end could not be written, restarting");
+            throw new KafkaException("failed to publish an outcome, restarting");
         }
         for (var record : consumer.poll(idle ? IDLE_POLL : POLL)) {
             var owned = partitions.get(record.partition());
@@ -168,7 +168,7 @@ final class ClaimLoop implements RestartingWorker.Task {
         }
     }
 
-    /** Claims requests again whose former owner wrote no end before its lease expired. */
+    /** Claims requests again whose former owner published no outcome before its lease expired. */
     private void recoverUnfinished(OwnedPartition owned, Instant now) {
         for (var request : ledger.unfinished(mine -> isIn(owned, mine) && !parts.runner().isBusy(mine.serialKey()))) {
             idle = false;
@@ -230,7 +230,7 @@ final class ClaimLoop implements RestartingWorker.Task {
         var sinceClaim = Stopwatch.start();
         var started = new ActionOutcome(request, Status.STARTED, parts.owner(), attempt,
                 now.plus(parts.times().lease()), now,
-                attempt == 1 ? "claimed" : "claimed again: attempt " + (attempt - 1) + " wrote no end in its lease");
+                attempt == 1 ? "claimed" : "claimed again: attempt " + (attempt - 1) + " published no outcome before its lease expired");
         claims.claim(started, owned.partition, nextOffset, consumer.groupMetadata());
         ledger.observe(started);
         parts.runner().start(started, () -> newestEpoch(request), sinceClaim, claims);

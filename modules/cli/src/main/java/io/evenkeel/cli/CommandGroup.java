@@ -35,7 +35,7 @@ import java.util.Set;
 
 /** The commands, as {@code evenkeel --help} groups them. */
 enum CommandGroup {
-    LOOK("Look (reads only)", "alerts", "why", "can-failover", "what-if", "orders"),
+    LOOK("Look", "alerts", "why", "can-failover", "what-if", "orders"),
     DECIDE("Decide", "acknowledge",
             "approve", "resume", "accept", "silence", "arm",
             "disarm", "retire"),

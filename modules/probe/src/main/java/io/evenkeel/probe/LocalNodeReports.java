@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the health of the node on the agent's own host, if it belongs to this cluster. The node's response tells which
+ * Reports the health of the node on the agent's own host, if it belongs to this cluster. The node's response shows which
  * target it is. When it stops responding, the last known target is reported as failing. HEALTH does not count these reports
  * as votes.
  */

@@ -198,11 +198,11 @@ final class ResultReporter {
         if (!doubt.isEmpty()) {
             doubtedAt = nanoTime.getAsLong();
             if (doubting.compareAndSet(false, true)) {
-                LOG.atWarn().setMessage("agent marks its results as doubtful").addKeyValue("reason", doubt).log();
+                LOG.atWarn().setMessage("agent marks its results as unreliable").addKeyValue("reason", doubt).log();
             }
         } else if (healthy && doubting.get() && nanoTime.getAsLong() - doubtedAt > DOUBT_ENDS_AFTER_NANOS
                 && doubting.compareAndSet(true, false)) {
-            LOG.atInfo().setMessage("agent's results are no longer doubtful").log();
+            LOG.atInfo().setMessage("agent's results are no longer unreliable").log();
         }
     }
 

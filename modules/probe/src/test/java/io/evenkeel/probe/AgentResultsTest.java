@@ -123,7 +123,7 @@ final class AgentResultsTest {
     }
 
     @Test
-    void anAgentThatCannotReachAnythingMarksItsResultsAsDoubtful() throws IOException {
+    void anAgentThatCannotReachAnythingMarksItsResultsAsUnreliable() throws IOException {
         var reference = RawServer.answering(404, "");
         opened(reference);
         start(null, List.of(URI.create("tcp://127.0.0.1:" + reference.port()), URI.create(reference.url())),

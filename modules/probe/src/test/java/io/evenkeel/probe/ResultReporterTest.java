@@ -94,7 +94,7 @@ final class ResultReporterTest {
     }
 
     @Test
-    void aTimeoutDuringAPauseOfTheAgentIsDoubtful() {
+    void aTimeoutDuringAPauseOfTheAgentIsUnreliable() {
         probe("a", "n1", () -> stopped(Duration.ofMillis(400), SILENT));
         probe("a", "n1", () -> SILENT);
         probe("a", "n1", () -> stopped(Duration.ofMillis(400), HEALTHY));
@@ -106,7 +106,7 @@ final class ResultReporterTest {
     }
 
     @Test
-    void everyResultWithAPauseOfTwoSecondsIsDoubtful() {
+    void everyResultWithAPauseOfTwoSecondsIsUnreliable() {
         probe("a", "n1", () -> stopped(Duration.ofMillis(2100), HEALTHY));
         probe("a", "n1", () -> HEALTHY);
 
@@ -116,7 +116,7 @@ final class ResultReporterTest {
     }
 
     @Test
-    void resultsAreDoubtfulWhileAllTargetsFail() {
+    void resultsAreUnreliableWhileAllTargetsFail() {
         probe("b", "n1", () -> SILENT);
         probe("b", "n2", () -> SILENT);
         probe("a", "n1", () -> SILENT);

@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
  * <li>While the channel fails or has reached its rate limit, only the newest notification of an incident is kept. A problem
  * that is resolved before anybody was notified is then sent once, as resolved.
  * <li>If the channel has failed for its {@code fallbackAfter}, the next channel takes over. The first one is tried again
- * whenever its backoff is over. If no other channel works either, the receipt FAILING says so once.
+ * whenever its backoff has expired. If no other channel works either, the receipt FAILING reports this once.
  * </ul>
  */
 final class ChannelQueue {

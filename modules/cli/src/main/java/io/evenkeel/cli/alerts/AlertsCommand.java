@@ -21,8 +21,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 @Command(name = "alerts", header = "List the alerts that fire now", description = """
-        Pages come first, then the oldest. SUPPRESSED says why an alert is not sent. 'why' and 'acknowledge' take its \
-        KEY.""", subcommands = {RouteTestCommand.class, SendTestCommand.class}, footer = """
+        Pages come first, then the oldest. SUPPRESSED says why an alert is not sent. 'why' and 'acknowledge' take the \
+        INCIDENT.""", subcommands = {RouteTestCommand.class, SendTestCommand.class}, footer = """
         evenkeel alerts
         evenkeel alerts route-test name=ClusterFailed cluster=primary
         evenkeel alerts send-test pager""")
@@ -59,7 +59,7 @@ public final class AlertsCommand implements Callable<Integer> {
             out.println("no alert fires");
             return;
         }
-        var table = new TextTable("SEVERITY", "SINCE", "ALERT", "TITLE", "KEY", "SUPPRESSED");
+        var table = new TextTable("SEVERITY", "SINCE", "ALERT", "TITLE", "INCIDENT", "SUPPRESSED");
         for (var each : firing) {
             var alert = each.alert();
             table.row(alert.severity().label(), ReportTimes.relative(alert.since(), now), alert.label(Labels.NAME),

@@ -166,7 +166,7 @@ final class ConfigReader {
                 ClusterLogin.read(section),
                 section.optionalText("caCertificate").map(Path::of));
         if (cluster.seeds().isEmpty() && cluster.nodes().isEmpty()) {
-            section.complain("seeds", "must list at least one address, or nodes at least one node");
+            section.complain("seeds", "must list at least one address, unless 'nodes' is set");
         }
         return cluster;
     }

@@ -48,6 +48,6 @@ public final class KnownIncidents {
 
     /** The error for an unknown incident. */
     public static String unknown(String incident) {
-        return "there is no incident '" + incident + "'. 'evenkeel alerts' lists them in the column KEY";
+        return "there is no incident '" + incident + "'. 'evenkeel alerts' lists them in the column INCIDENT";
     }
 }

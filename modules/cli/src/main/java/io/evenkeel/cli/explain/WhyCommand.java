@@ -42,7 +42,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-@Command(name = "why", header = "Explain the state of a cluster or node, or an incident", description = """
+@Command(name = "why", header = "Explain a node, a cluster, a service or an incident", description = """
         For a cluster or a node: probe results, votes of the vantages, thresholds, policy and next check. \
         For an incident: the answer of each gate, and what was done.""", footer = """
         evenkeel why primary
@@ -225,7 +225,7 @@ public final class WhyCommand implements Callable<Integer> {
         out.println();
         out.println("based on " + records + " records since " + from);
         state.filter(known -> !known.equals(replayed))
-                .ifPresent(known -> out.println("These records alone give " + replayed
-                        + ", not " + known + ", since the pipeline remembers older ones. Try a longer --window."));
+                .ifPresent(known -> out.println("The records in this window result in " + replayed
+                        + ", but the current state is " + known + ". Try a longer --window."));
     }
 }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "disarm", header = "Return to the dry run: no actions on a cluster or a service", description = """
-        Stands until a person arms the same subject again, whatever a configuration file, a policy or another \
+        Stays in force until a person arms the same subject again, whatever a configuration file, a policy or another \
         'arm' says.""", footer = """
         evenkeel disarm primary replace
         evenkeel disarm '*' --reason "wrong decisions\"""")
@@ -18,7 +18,7 @@ public final class DisarmCommand implements Callable<Integer> {
     private OrderOptions options = new OrderOptions();
     @Mixin
     private ArmedSubject disarmed = new ArmedSubject();
-    @Option(names = "--reason", paramLabel = "TEXT", description = "why; your colleagues see it")
+    @Option(names = "--reason", paramLabel = "TEXT", description = "why you give this order; your colleagues see it")
     private String reason = "";
 
     @Override

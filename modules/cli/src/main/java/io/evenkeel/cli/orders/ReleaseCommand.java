@@ -31,7 +31,7 @@ public final class ReleaseCommand implements Callable<Integer> {
     private String subject = "";
     @ArgGroup
     private What what = new What();
-    @Option(names = "--id", paramLabel = "ID", description = "end this order, whoever gave it")
+    @Option(names = "--id", paramLabel = "ID", description = "end this order, even if another operator gave it")
     private String id = "";
     @Option(names = "--reason", paramLabel = "TEXT", description = "why; needed with --brake, not recorded otherwise")
     private String reason = "";
@@ -42,7 +42,7 @@ public final class ReleaseCommand implements Callable<Integer> {
         private boolean maintenance;
         @Option(names = "--silence", description = "end a silence")
         private boolean silence;
-        @Option(names = "--disarm", description = "end a disarming. It does not bring back the 'arm' order that it ended")
+        @Option(names = "--disarm", description = "end a 'disarm' order, so that the configuration applies again; to arm, use 'evenkeel arm'")
         private boolean disarm;
         @Option(names = "--brake", description = "release the brake; only a person can do this")
         private boolean brake;
@@ -102,7 +102,7 @@ public final class ReleaseCommand implements Callable<Integer> {
     private static String left(List<StandingOrder> others) {
         return others.isEmpty()
                 ? ""
-                : ", but orders of others stand. To end them:" + StandingOrders.listed(others);
+                : ", but orders of other operators are still in force. To end them:" + StandingOrders.listed(others);
     }
 
     /** An order that only a newer version can read is in force until it is released. */

@@ -42,9 +42,9 @@ public final class AgentCommand implements Callable<Integer> {
     private CommandSpec spec;
     @Option(names = "--vantage", paramLabel = "NAME", required = true, defaultValue = "${env:EVENKEEL_VANTAGE}", description = "name of a vantage in the configuration; default: $EVENKEEL_VANTAGE")
     private String vantage = "";
-    @Option(names = "--health-listen", paramLabel = "HOST:PORT", description = "address of /health; default: agent.health.host and .port, else 127.0.0.1:8080")
+    @Option(names = "--health-listen", paramLabel = "HOST:PORT", description = "address of /health; default: agent.health.host and .port, otherwise 127.0.0.1:8080")
     private @Nullable String healthListen;
-    @Option(names = "--local-node", paramLabel = "URL", description = "the node that /health reports on; default: agent.health.localNode, else http://localhost:9200")
+    @Option(names = "--local-node", paramLabel = "URL", description = "the node that /health reports on; default: agent.health.localNode, otherwise http://localhost:9200")
     private @Nullable URI localNode;
 
     @Override

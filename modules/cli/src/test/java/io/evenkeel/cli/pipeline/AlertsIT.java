@@ -101,7 +101,7 @@ final class AlertsIT {
         await().during(Duration.ofSeconds(4)).atMost(LIMIT).untilAsserted(
                 () -> assertThat(hook.taken("quiet")).noneMatch(told -> told.startsWith("FIRING")));
         assertThat(call(0, "alerts", "--config", config)).containsPattern(
-                "SEVERITY +SINCE +ALERT +TITLE +KEY +SUPPRESSED")
+                "SEVERITY +SINCE +ALERT +TITLE +INCIDENT +SUPPRESSED")
                 .containsPattern("warn .*quiet/n1 is down.* +quiet/n1@\\d+ +silenced by ann: known disk");
         assertThat(call(2, "release", "cluster=quiet", "--silence", "--by", "bob", "--config", config))
                 .containsPattern(
@@ -161,7 +161,7 @@ final class AlertsIT {
         call(0, "hold", "loud", "--by", "ann", "--reason", "upgrade", "--config", config);
         call(0, "hold", "loud", "--by", "bob", "--reason", "look", "--for", "30s", "--config", config);
         assertThat(call(0, "release", "loud", "--by", "bob", "--config", config)).contains("hold of loud is released",
-                "orders of others stand", "by ann: upgrade");
+                "orders of other operators are still in force", "by ann: upgrade");
         assertThat(call(0, "orders", "--config", config)).contains("upgrade").doesNotContain("look");
         call(0, "release", "loud", "--by", "ann", "--config", config);
         assertThat(call(0, "orders", "--config", config)).doesNotContain("upgrade");

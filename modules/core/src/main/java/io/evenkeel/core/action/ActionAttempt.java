@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * CALL       accepted -> end          refused now, no answer  -> READ after a pause
  * </pre>
  *
- * A call without an answer is followed by a read, never by the same call. When the read can't tell either, the attempt ends
+ * A call without an answer is followed by a read, never by the same call. When the read fails too, the attempt ends
  * as UNKNOWN_EFFECT. No call begins that could outlast the lease. DECISION follows what comes of an accepted call. Not
  * thread-safe.
  */

@@ -28,7 +28,7 @@ public record ActionOutcome(ActionRequest request, Status status, String owner, 
         REFUSED,
         /** AWS refused for now, such as for expired credentials, or did not answer. Nothing was changed. */
         POSTPONED,
-        /** AWS refused for good, such as for a missing permission. Nothing was changed. */
+        /** AWS refused permanently, such as for a missing permission. Nothing was changed. */
         FAILED,
         /** A call was made, and neither its answer nor a read shows whether it took effect. */
         UNKNOWN_EFFECT;

@@ -17,9 +17,9 @@ public sealed interface AwsResult {
     /** AWS refused for now, such as by a rate limit or for expired credentials: nothing was changed, and a retry may help. */
     record TryLater(String detail) implements AwsResult {}
 
-    /** AWS refused for good, such as for a missing permission: nothing was changed, and a retry does not help. */
+    /** AWS refused permanently, such as for a missing permission: nothing was changed, and a retry does not help. */
     record Denied(String detail) implements AwsResult {}
 
-    /** No answer, or a server error: a call may have taken effect. Only a read can tell. */
+    /** No answer, or a server error: a call may have taken effect. Only a read shows whether it did. */
     record NoAnswer(String detail) implements AwsResult {}
 }

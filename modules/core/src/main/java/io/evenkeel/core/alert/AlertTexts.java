@@ -76,7 +76,7 @@ final class AlertTexts {
     static AlertText following(Decision decision) {
         return AlertText.of(decision.verdict() == Decision.Verdict.OVERDUE
                 ? "clients of " + decision.subject() + " do not reach the standby"
-                : decision.subject() + " has moved, clients follow", why(decision.subject()), decision.reason());
+                : decision.subject() + " has failed over. Clients follow when their DNS entry expires", why(decision.subject()), decision.reason());
     }
 
     static AlertText notReady(TrafficCheck check) {
@@ -125,7 +125,7 @@ final class AlertTexts {
     }
 
     static AlertText ruleError(String cluster, String error) {
-        return AlertText.of("Evenkeel does nothing for " + cluster + ": it has an internal error",
+        return AlertText.of("Evenkeel has an internal error and takes no action for " + cluster,
                 CommandLine.evenkeel("release", cluster),
                 "Check the cluster yourself. Then let Evenkeel try again: " + CommandLine.evenkeel("release", cluster),
                 "This is a bug. The record that caused it is on the topic dead-letters", error);

@@ -50,7 +50,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                                 + first.service() + " is down",
                         reason())
                 : AlertText.of(cluster.cluster() + " is down. If " + first.other() + " fails now, " + names(uses)
-                        + " down too", why(), "No user has lost anything yet. Evenkeel does not repair a cluster",
+                        + " down too", why(), "No user is affected yet. Evenkeel does not repair a cluster",
                         reason());
     }
 
@@ -75,7 +75,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                 .map(node -> node.node().name()).sorted().collect(Collectors.joining(", "));
         var moving = served().stream().map(this::texts).filter(FailoverTexts::isMoving).findFirst();
         return AlertText.of("Writes fail" + (served().isEmpty() ? "" : " for " + list(served())) + ": "
-                + cluster.cluster() + " has lost its quorum (" + cluster.voters() + ")", why(),
+                + cluster.cluster() + " has lost its master quorum (" + cluster.voters() + ")", why(),
                 moving.map(FailoverTexts::sentence).orElse("Searches still work, so traffic is not moved"),
                 "Start the dead masters again, on their old disks" + (dead.isEmpty() ? "" : ": " + dead));
     }
@@ -105,7 +105,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
         return AlertText.of(
                 "The state of " + cluster.cluster() + " is unknown. If it fails, traffic is not moved",
                 why(), switch (cluster.cause()) {
-                    case OBSERVERS -> "Your clients may be fine. Fix what the agents report: a certificate, a name or a"
+                    case OBSERVERS -> "Your clients may be unaffected. Fix what the agents report: a certificate, a name or a"
                             + " proxy";
                     case NEVER_ANSWERED -> "Most agents have never had an answer from it. Check its addresses and the"
                             + " firewall";

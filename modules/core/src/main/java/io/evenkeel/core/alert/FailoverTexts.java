@@ -51,11 +51,11 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, Stri
             sentence += ". Move it back to " + use.other();
             lines.add(use.other() + " works, but lacks the data that came after the failover");
         } else if (KnownDecision.isOrder(first) && lasting.size() == 1) {
-            lines.add("When the " + first.gate() + " ends, Evenkeel moves traffic to " + use.other()
-                    + ". The command ends it now");
+            lines.add("The command ends the " + first.gate() + ". Evenkeel then waits for decision.failOverAfter,"
+                    + " and moves traffic to " + use.other());
         }
         if (!first.gate().equals("latch")) {
-            lasting.stream().skip(1).forEach(block -> lines.add("Also in the way: " + phrase(block, use)
+            lasting.stream().skip(1).forEach(block -> lines.add("Also blocked by: " + phrase(block, use)
                     + (block.command().isEmpty() ? "" : ". To end that: " + block.command())));
         }
         return new FailoverTexts(false, sentence, lines, back && !use.undo().isEmpty()

@@ -93,7 +93,7 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
 
     AlertText unknown() {
         if (!node.watched()) {
-            return AlertText.of(node.node() + " is not watched. If it fails, nobody notices", why(),
+            return AlertText.of(node.node() + " is not watched. Evenkeel cannot detect its failure", why(),
                     "Give it an address that the agents can reach", node.reason());
         }
         return AlertText.of("The state of " + node.node() + " is unknown", why(),

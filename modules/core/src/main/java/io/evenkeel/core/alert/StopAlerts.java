@@ -69,7 +69,7 @@ final class StopAlerts {
         step.report(new Problem(decision.subject(), decision.incident(), Severity.PAGE, labels, text, decision.at()));
     }
 
-    /** The alert ends when the nodes are back. DECISION goes on for a while to replace none. */
+    /** The alert ends when the nodes are back. DECISION still blocks replacements until its cool-down ends. */
     void update(ClusterId cluster, String zone) {
         long failing = failing().filter(node -> node.node().cluster().equals(cluster)).count();
         if (failing < 2) {

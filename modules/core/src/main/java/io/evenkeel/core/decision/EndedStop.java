@@ -3,7 +3,7 @@ package io.evenkeel.core.decision;
 import java.time.Instant;
 
 /**
- * A hold, a maintenance or a brake that is over. Failures count from its end, because people work on what they hold.
+ * A hold, a maintenance or a brake that has ended. Failures count from its end, because people work on what they hold.
  *
  * @param subject of the order that ended
  */

@@ -99,7 +99,7 @@ final class EvidenceGates {
     private static GateAnswer inputLag(GateContext context, ClusterId cluster) {
         var upTo = context.state().watermarks().of(cluster);
         if (upTo.isEmpty()) {
-            return notYet("input-lag", "HEALTH has not reported its progress for " + cluster + " yet");
+            return notYet("input-lag", "the probe results of " + cluster + " have not been evaluated yet");
         }
         var lag = Duration.between(upTo.get(), context.now());
         return lag.compareTo(DecisionRules.MAX_INPUT_LAG) > 0

@@ -120,7 +120,7 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
             String why = incomplete.get().getKey() + " has " + incomplete.get().getValue().capacity()
                     + (failure.isEmpty() ? "" : ", and its last launch failed: " + failure);
             return command.overridden().equals("capacity")
-                    ? yes("capacity", why + "; a person has allowed this replacement all the same")
+                    ? yes("capacity", why + "; an operator has overridden this gate")
                     : notYet("capacity", why);
         });
     }
@@ -171,7 +171,7 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
                 + String.join(", ", last.examples())
                 + (copies.leaving().isEmpty()
                         ? ""
-                        : ", not counting copies on " + String.join(", ", copies.leaving()) + ", which does not stay"));
+                        : ", not counting copies on " + String.join(", ", copies.leaving()) + " (being removed from service)"));
     }
 
     /** Elasticsearch delays the allocation of shards while it waits for the node to come back. */

@@ -20,7 +20,7 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
     /**
      * Requests for the action.
      *
-     * @param failed of those made, how many AWS refused for good
+     * @param failed of those made, how many AWS refused permanently
      * @param refused of those made, how many a gate refused right before the call
      * @param notBefore when the next one may be made
      * @param delay of AWS; {@link Delay#NONE} if the newest request was not postponed
@@ -133,7 +133,7 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
         return with(requests.from(from), judgement.cleared());
     }
 
-    /** AWS refused the request for good. */
+    /** AWS refused the request permanently. */
     Fault failed(Instant retryAt) {
         return with(new Requests(requests.made(), requests.failed() + 1, requests.refused(), retryAt, Delay.NONE),
                 judgement.cleared());

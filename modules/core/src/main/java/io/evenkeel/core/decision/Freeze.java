@@ -8,7 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * So many nodes fail together that replacing them one by one is wrong. Blocks replacements until it is over or a person
+ * So many nodes fail together that replacing them one by one is wrong. Blocks replacements until it ends or a person
  * resumes.
  *
  * @param subject cluster id, or name of the zone

@@ -23,7 +23,7 @@ final class ModeGates {
             return yes("approval", "needed once it is armed");
         }
         if (fault.requests().delay().requests() > 0) {
-            return yes("approval", "given, and AWS has not taken the call yet");
+            return yes("approval", "approved; AWS has not accepted the call yet");
         }
         var approved = context.state().order(OneTimeOrder.Kind.APPROVE, fault.incident(), fault.subject())
                 .filter(order -> order.activeAt(context.now()));

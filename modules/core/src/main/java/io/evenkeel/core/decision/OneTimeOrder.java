@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Locale;
 
 /**
- * A person approves an action, says that they look at an incident, or lets replacements go on. Applied once.
+ * An order that is applied once: an operator approves an action, acknowledges an incident, or resumes replacements.
  *
  * @param id unique
  * @param incident empty for RESUME
@@ -27,7 +27,7 @@ public record OneTimeOrder(String id, Kind kind, String incident, String subject
         APPROVE,
         /** Stops reminders. It starts no action and resolves nothing. */
         ACKNOWLEDGE,
-        /** Lets replacements go on in spite of a storm, an impaired zone or a recent replacement. */
+        /** Lets replacements continue in spite of a storm, an impaired zone or a recent replacement. */
         RESUME
     }
 
@@ -58,7 +58,7 @@ public record OneTimeOrder(String id, Kind kind, String incident, String subject
                 : CommandLine.evenkeel("approve", incident)) + " " + CommandLine.REASON;
     }
 
-    /** The command that lets replacements go on. */
+    /** The command that lets replacements continue. */
     static String resumeCommand(Freeze.Kind kind, String subject) {
         return CommandLine.evenkeel("resume", resumed(kind, subject)) + " " + CommandLine.REASON;
     }

@@ -39,7 +39,7 @@ final class OrderGates {
         String subject = order.subject().equals(StandingOrder.EVERYTHING) ? "everything" : order.subject();
         String what = switch (order.kind()) {
             case HOLD -> order.by() + " holds " + subject;
-            case MAINTENANCE -> order.by() + " maintains " + subject;
+            case MAINTENANCE -> order.by() + " has put " + subject + " in maintenance";
             case DISARM -> order.by() + " has disarmed " + subject;
             case BRAKE ->
                 order.by().equals(StandingOrder.ITSELF) ? "the brake has tripped" : order.by() + " set the brake";

@@ -16,7 +16,7 @@ final class ServiceGates {
     static GateAnswer latch(GateContext.Failover context) {
         var situation = context.state().services().get(context.service().id().value());
         if (situation == null) {
-            return notYet("latch", "DECISION has not introduced the service yet");
+            return notYet("latch", "the state of the service is not known yet");
         }
         var status = situation.status();
         if (!status.active().equals(context.fault().cluster())) {

@@ -10,11 +10,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Something that a person sets and that lasts until it expires or is released, such as a hold. Several may stand on one
+ * An order that lasts until it expires or is released, such as a hold. Several may be in force for one
  * subject; {@link OrdersInForce} decides which one wins. A tombstone releases it. Only a brake is released by an expired
  * record with the same key, because a tombstone can't name the person.
  *
- * @param id tells orders of the same kind on the same subject apart; empty for the brake, of which there is one
+ * @param id distinguishes orders of the same kind on the same subject; empty for the brake, of which there is one
  * @param subject cluster id, service id or {@code cluster/node}; {@code *} for everything. Of ARM and DISARM also
  *     {@code name/action} for one action only, of SILENCE any alert's subject, or conditions on labels
  * @param by name of the person
@@ -27,7 +27,7 @@ public record StandingOrder(String id, Kind kind, String subject, String by, Str
     public enum Kind {
         HOLD, MAINTENANCE, SILENCE, ARM, DISARM, BRAKE;
 
-        /** Whether it stops actions for a while. Disarming is a mode and not a stop: decisions go on as a dry run. */
+        /** Whether it stops actions for a while. Disarming is a mode and not a stop: decisions continue as a dry run. */
         boolean stops() {
             return switch (this) {
                 case HOLD, MAINTENANCE, BRAKE -> true;
@@ -136,7 +136,7 @@ public record StandingOrder(String id, Kind kind, String subject, String by, Str
                 && (named.equals(subject) || subject.equals(named + "/" + action.label()));
     }
 
-    /** The command that ends it, whoever types it. */
+    /** The command with which any operator can end it. */
     public String releaseCommand() {
         var words = new ArrayList<>(List.of("release", subject));
         switch (kind) {

@@ -115,7 +115,7 @@ final class TrafficRules {
                 var traffic = step.state().traffic().get(status.service().value());
                 report(situation, Progress.LATE, "clients do not reach " + status.active() + " after "
                         + REACHED_WITHIN.toMinutes() + " min: " + (traffic == null
-                                ? "nothing is known about the name"
+                                ? "there is no DNS result for the service"
                                 : whyLate(traffic.check(), status.active())));
             }
         }

@@ -8,7 +8,7 @@ public enum ClusterCause {
     OBSERVERS,
     /** UNKNOWN: no majority of the vantages has ever had an answer from it, for example because of a firewall. */
     NEVER_ANSWERED,
-    /** DEGRADED: the cluster refuses the canary search in its own format, for example because the index is closed. */
+    /** DEGRADED: the cluster refuses the test search in its own format, for example because the index is closed. */
     CANARY_REFUSED,
     /** DEGRADED: searches work, but the cluster does not report its status, for example with an expired licence. */
     STATUS_REFUSED

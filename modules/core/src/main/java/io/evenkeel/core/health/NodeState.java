@@ -1,6 +1,6 @@
 package io.evenkeel.core.health;
 
-/** States of a node. Which of them follow from what is the table in {@link NodeRules}. */
+/** States of a node. {@link NodeRules} has the table of transitions. */
 public enum NodeState {
     JOINING, UP, SUSPECT, DOWN, RECOVERING, FLAPPING, UNKNOWN, UNREACHABLE, DRAINING, RETIRED
 }

@@ -21,7 +21,7 @@ public record Inhibition(Set<String> sources, Set<String> targets, List<String> 
     private static final Set<String> NODE = names(AlertName.NODE_DOWN, AlertName.NODE_UNREACHABLE,
             AlertName.NODE_FLAPPING, AlertName.NODE_UNKNOWN, AlertName.REPLACEMENT_INCOMPLETE);
 
-    /** The greatest cause tells the story. */
+    /** The alert with the widest cause inhibits the others. */
     public static final List<Inhibition> DEFAULTS = List.of(
             new Inhibition(names(AlertName.BLIND), names(AlertName.VANTAGE_SILENT, AlertName.VANTAGE_UNRELIABLE,
                     AlertName.CLUSTER_UNKNOWN, AlertName.NODE_UNKNOWN), List.of()),

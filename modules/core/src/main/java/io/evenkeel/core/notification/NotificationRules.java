@@ -75,7 +75,7 @@ public final class NotificationRules {
                 }
             }
             case NotificationInput.Shared _ -> {
-                // Operators hear of it through alerts.
+                // Alerts notify operators of it.
             }
         }
     }

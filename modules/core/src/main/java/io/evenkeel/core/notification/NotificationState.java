@@ -28,7 +28,7 @@ public final class NotificationState {
         return tables;
     }
 
-    /** By key: alerts that fire, and resolved ones until a notification says so. */
+    /** By key: alerts that fire, and resolved ones until their notification is sent. */
     Table<Alert> alerts() {
         return alerts;
     }

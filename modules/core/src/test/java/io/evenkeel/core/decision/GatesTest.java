@@ -259,7 +259,7 @@ class GatesTest {
         world.state = inTwoPartitions;
         world.later(60).cluster(PRIMARY, ClusterState.FAILED);
         assertThat(world.last().reason()).isEqualTo(
-                "input-lag: HEALTH has not reported its progress for standby yet");
+                "input-lag: the probe results of standby have not been evaluated yet");
         world.apply(new DecisionInput.HealthProgressed(new HealthProgress(1, world.now))).later(1);
         assertThat(world.requests).hasSize(1);
     }

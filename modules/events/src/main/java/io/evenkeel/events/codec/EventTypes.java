@@ -4,7 +4,7 @@ import io.evenkeel.events.avro.ProbeResult;
 import org.apache.avro.Schema;
 import org.apache.avro.util.ClassSecurityValidator;
 
-/** The generated classes of our events. Avro instantiates only classes that it was told to trust. */
+/** The generated classes of our events. Avro instantiates only classes on its list of trusted ones. */
 public final class EventTypes {
 
     private static final String PACKAGE = ProbeResult.class.getPackageName();

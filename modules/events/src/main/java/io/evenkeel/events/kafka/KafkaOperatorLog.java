@@ -30,7 +30,7 @@ public final class KafkaOperatorLog implements OperatorLog, AutoCloseable {
         this.publisher = publisher;
     }
 
-    /** The producer must not retry after the operator was told that the order is not in force. */
+    /** The producer must not retry after the command has reported that the order is not in force. */
     private static KafkaSettings impatient(KafkaSettings settings) {
         var properties = new HashMap<>(settings.common());
         String limit = Integer.toString(ACKNOWLEDGED_WITHIN_SECONDS * 1_000);

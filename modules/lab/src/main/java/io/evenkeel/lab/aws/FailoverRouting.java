@@ -10,7 +10,7 @@ public final class FailoverRouting {
     private FailoverRouting() {}
 
     /**
-     * The PRIMARY if it is healthy or unchecked, else the SECONDARY if it is healthy or unchecked, else the PRIMARY all the same.
+     * The first of PRIMARY and SECONDARY that is healthy or unchecked. If neither is, the PRIMARY.
      *
      * @param candidates record sets of one name and type
      * @param healthy whether a health check of that id is healthy

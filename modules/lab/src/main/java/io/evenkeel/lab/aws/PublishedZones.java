@@ -7,6 +7,6 @@ public interface PublishedZones {
 
     List<PublishedZone> zones();
 
-    /** Whether a health check says healthy; one that does not exist says so too (AWS leaves it undefined). */
+    /** Whether a health check is healthy. One that does not exist counts as healthy (AWS leaves it undefined). */
     boolean healthy(String healthCheckId);
 }

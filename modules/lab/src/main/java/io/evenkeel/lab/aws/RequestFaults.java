@@ -42,7 +42,7 @@ public final class RequestFaults {
         add(action, calls, new Fault.Failed());
     }
 
-    /** The next {@code calls} calls take effect and are answered 500 InternalFailure all the same. */
+    /** The next {@code calls} calls take effect, but return 500 InternalFailure. */
     public void serverErrorAfterEffect(String action, int calls) {
         add(action, calls, new Fault.FailedAfterEffect());
     }

@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * Probes a cluster: asks several nodes in parallel for a canary search, the colour, the master and the members. Sends only
+ * Probes a cluster: asks several nodes in parallel for a test search, the colour, the master and the members. Sends only
  * requests that a node answers alone or that end with the deadline. A single probe can be wrong: for a second after a master
  * has died, nodes may still report green. HEALTH applies thresholds for that reason. For many threads.
  */

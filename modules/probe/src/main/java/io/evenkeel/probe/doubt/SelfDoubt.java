@@ -59,7 +59,7 @@ public final class SelfDoubt {
         sweep(now);
     }
 
-    /** Why failures of this cluster's targets are doubtful now; empty when they are not. */
+    /** Why failures of this cluster's targets are unreliable now; empty when they are not. */
     public synchronized String reason(String cluster) {
         int unrelated = all.targets() - groups.getOrDefault(cluster, NONE).targets();
         return all.failing() == all.targets() && unrelated >= AT_LEAST

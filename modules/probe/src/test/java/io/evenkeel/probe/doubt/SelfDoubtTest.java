@@ -13,7 +13,7 @@ final class SelfDoubtTest {
     private final SelfDoubt doubt = new SelfDoubt(now);
 
     @Test
-    void resultsAreDoubtfulWhenAllTargetsOfTwoClustersFail() {
+    void resultsAreUnreliableWhenAllTargetsOfTwoClustersFail() {
         fail("a/n1", "a");
         fail("b/n1", "b");
         fail("b/n2", "b");
@@ -39,7 +39,7 @@ final class SelfDoubtTest {
     }
 
     @Test
-    void aDeadClusterIsNotDoubtfulWhileAnotherResponds() {
+    void aDeadClusterIsNotUnreliableWhileAnotherResponds() {
         answer("a/n1", "a");
         for (int i = 0; i < 40; i++) {
             fail("b/n" + i, "b");

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 final class PageRule extends Rule {
 
-    /** Pages may wait for two minutes, and again when what explained them is over. */
+    /** Pages may wait for two minutes, and again when the alert that inhibited them is resolved. */
     private static final int NAMED_WITHIN_TICKS = 600;
     private static final Set<String> AT_ONCE = names(AlertName.CLUSTER_FAILED, AlertName.CLUSTER_OVERLOADED,
             AlertName.CLUSTER_QUORUM_LOST,
