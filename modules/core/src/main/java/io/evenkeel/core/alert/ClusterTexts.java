@@ -105,8 +105,9 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
         return AlertText.of(
                 "The state of " + cluster.cluster() + " is unknown. If it fails, traffic is not moved",
                 why(), switch (cluster.cause()) {
-                    case OBSERVERS -> "Your clients may be unaffected. Fix what the agents report: a certificate, a name or a"
-                            + " proxy";
+                    case OBSERVERS ->
+                        "Your clients may be unaffected. Fix what the agents report: a certificate, a name or a"
+                                + " proxy";
                     case NEVER_ANSWERED -> "Most agents have never had an answer from it. Check its addresses and the"
                             + " firewall";
                     case NONE, CANARY_REFUSED, STATUS_REFUSED -> "Check the agents";

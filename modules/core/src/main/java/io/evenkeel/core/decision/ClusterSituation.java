@@ -108,9 +108,6 @@ public record ClusterSituation(ClusterId cluster, ClusterState state, ClusterCau
     }
 
     public Voters voters() {
-        var eligible = nodes.values().stream().filter(node -> node.expected() && node.target().isVoter())
-                .toList();
-        int up = (int) eligible.stream().filter(node -> node.state() == NodeState.UP).count();
-        return Voters.of(eligible.size(), up);
+        return Voters.count(nodes.values().stream().filter(node -> node.target().isVoter()).map(NodeSituation::state));
     }
 }

@@ -171,7 +171,8 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
                 + String.join(", ", last.examples())
                 + (copies.leaving().isEmpty()
                         ? ""
-                        : ", not counting copies on " + String.join(", ", copies.leaving()) + " (being removed from service)"));
+                        : ", not counting copies on " + String.join(", ", copies.leaving())
+                                + " (being removed from service)"));
     }
 
     /** Elasticsearch delays the allocation of shards while it waits for the node to come back. */

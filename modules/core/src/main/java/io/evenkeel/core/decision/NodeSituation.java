@@ -57,7 +57,7 @@ public record NodeSituation(NodeTarget target, NodeState state, Instant since, l
 
     /** Whether the node should be running. Only these are counted. */
     public boolean expected() {
-        return state != NodeState.RETIRED && state != NodeState.DRAINING;
+        return state.isExpected();
     }
 
     /** DOWN or UNREACHABLE. */

@@ -150,15 +150,8 @@ public final class ClusterHealth {
     }
 
     Voters voters() {
-        int expected = 0;
-        int up = 0;
-        for (var node : nodes.rows().values()) {
-            if (node.votes()) {
-                expected++;
-                up += node.state() == NodeState.UP ? 1 : 0;
-            }
-        }
-        return Voters.of(expected, up);
+        return Voters
+                .count(nodes.rows().values().stream().filter(node -> node.target().isVoter()).map(NodeHealth::state));
     }
 
     /** Since when all data nodes are DOWN, and none of them may be alive; MAX if that is not so. */

@@ -94,11 +94,6 @@ public record NodeHealth(NodeTarget target, Instant expectedSince, CurrentState 
         return NodeRole.of(target);
     }
 
-    /** Whether it takes part in elections of the master. */
-    boolean votes() {
-        return target.isVoter() && state() != NodeState.RETIRED && state() != NodeState.DRAINING;
-    }
-
     /** DOWN, and no vantage saw a failure that a living process can cause. */
     boolean isDead() {
         return state() == NodeState.DOWN && current.cause().reasons().stream().map(Proof::of).allMatch(Proof::isDeath);

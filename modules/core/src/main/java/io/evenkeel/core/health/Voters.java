@@ -1,5 +1,8 @@
 package io.evenkeel.core.health;
 
+import java.util.Collections;
+import java.util.stream.Stream;
+
 /**
  * Master-eligible nodes.
  *
@@ -13,6 +16,12 @@ public record Voters(int expected, int up, int needed) {
 
     public static Voters of(int expected, int up) {
         return new Voters(expected, up, expected / 2 + 1);
+    }
+
+    /** @param states of all master-eligible nodes */
+    public static Voters count(Stream<NodeState> states) {
+        var expected = states.filter(NodeState::isExpected).toList();
+        return of(expected.size(), Collections.frequency(expected, NodeState.UP));
     }
 
     @Override

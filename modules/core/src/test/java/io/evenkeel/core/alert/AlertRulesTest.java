@@ -79,7 +79,8 @@ class AlertRulesTest {
                 "a rule threw: boom",
                 silent.voters(), List.of(), List.of(), "r1", "boom"))));
         assertThat(alerts).extracting(Alert::severity).containsExactly(Severity.WARN, Severity.PAGE);
-        assertThat(alerts.getLast().title()).isEqualTo("Evenkeel has an internal error and takes no action for primary");
+        assertThat(alerts.getLast().title())
+                .isEqualTo("Evenkeel has an internal error and takes no action for primary");
         assertThat(alerts.getLast().lines()).anyMatch(line -> line.contains("evenkeel release primary"));
     }
 
