@@ -30,6 +30,7 @@ import org.xbill.DNS.Type;
 import software.amazon.awssdk.services.route53.Route53Client;
 import software.amazon.awssdk.services.route53.model.Change;
 import software.amazon.awssdk.services.route53.model.ChangeAction;
+import software.amazon.awssdk.services.route53.model.ChangeStatus;
 import software.amazon.awssdk.services.route53.model.HealthCheckType;
 import software.amazon.awssdk.services.route53.model.RRType;
 import software.amazon.awssdk.services.route53.model.ResourceRecord;
@@ -62,9 +63,9 @@ class DnsServerTest {
     void aRecordIsSeenOnceItsChangeIsInSyncAndNotBefore() {
         upsert(simple("search.lab", RRType.A, "127.0.0.2"));
         awaitAddress("search.lab", "127.0.0.2");
-        upsert(simple("search.lab", RRType.A, "127.0.0.3"));
-        assertThat(addresses("search.lab")).containsExactly("127.0.0.2");
+        String change = upsert(simple("search.lab", RRType.A, "127.0.0.3"));
         awaitAddress("SEARCH.lab.", "127.0.0.3");
+        assertThat(route53.getChange(r -> r.id(change)).changeInfo().status()).isEqualTo(ChangeStatus.INSYNC);
         assertThat(resolver.query("search.lab", Type.A).getSection(Section.ANSWER).getFirst().getTTL()).isEqualTo(7);
         assertThat(lines).anyMatch(line -> line.equals("dns: search.lab. A is now 127.0.0.3, was 127.0.0.2"));
     }
@@ -149,10 +150,12 @@ class DnsServerTest {
         route53.updateHealthCheck(r -> r.healthCheckId(check).inverted(inverted));
     }
 
-    private void upsert(ResourceRecordSet... records) {
+    /** Returns the id of the change. */
+    private String upsert(ResourceRecordSet... records) {
         var changes = List.of(records).stream()
                 .map(one -> Change.builder().action(ChangeAction.UPSERT).resourceRecordSet(one).build()).toList();
-        route53.changeResourceRecordSets(r -> r.hostedZoneId(zone).changeBatch(b -> b.changes(changes)));
+        return route53.changeResourceRecordSets(r -> r.hostedZoneId(zone).changeBatch(b -> b.changes(changes)))
+                .changeInfo().id();
     }
 
     private static ResourceRecordSet simple(String name, RRType type, String value) {
