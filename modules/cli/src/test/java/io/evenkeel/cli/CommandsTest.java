@@ -169,7 +169,7 @@ class CommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"why primary", "what-if primary", "can-failover", "orders", "simulate", "lab status",
-            "bench topology"})
+            "bench topology", "check-config"})
     void aFormatIsTextOrJson(String line) {
         assertThat(Evenkeel.commandLine().parseArgs((line + " --output JSON").split(" ", -1)).subcommand()).isNotNull();
         assertThat(call(line + " --output xml").errors()).contains("--output", "[TEXT, JSON]", "'xml'");

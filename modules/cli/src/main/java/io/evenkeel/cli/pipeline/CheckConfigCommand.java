@@ -1,7 +1,11 @@
 package io.evenkeel.cli.pipeline;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.ConfigOption;
-import io.evenkeel.cli.config.EvenkeelConfig;
+import io.evenkeel.cli.OutputOption;
+import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.events.json.Json;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,28 +23,40 @@ public final class CheckConfigCommand implements Callable<Integer> {
     private ConfigOption config = new ConfigOption();
     @Option(names = "--live", description = "also check on AWS whether each service could fail over; changes nothing")
     private boolean live;
+    @Mixin
+    private OutputOption output = new OutputOption();
     @Spec
     private CommandSpec spec;
 
+    /** @param rehearsals empty without {@code --live} */
+    record Summary(String file, String revision, int clusters, int services, int vantages, boolean armed,
+            List<TrafficCheck> rehearsals) {}
+
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws InterruptedException, JsonProcessingException {
         var read = config.read();
-        spec.commandLine().getOut().println(config.file() + " is valid: revision " + read.policies().revision() + ", "
-                + read.clusters().size() + " clusters, " + read.services().size() + " services, "
-                + read.vantages().size() + " vantages, " + (read.policies().decision().armed() ? "ARMED" : "dry-run"));
-        return !live || areReady(read) ? 0 : 1;
+        var summary = new Summary(config.file().toString(), read.policies().revision(), read.clusters().size(),
+                read.services().size(), read.vantages().size(), read.policies().decision().armed(),
+                live ? OneTimeRehearsal.of(read) : List.of());
+        if (output.isJson()) {
+            spec.commandLine().getOut().println(Json.pretty(summary));
+        } else {
+            print(summary);
+        }
+        return summary.rehearsals().stream().allMatch(check -> check.problems().isEmpty()) ? 0 : 1;
     }
 
-    private boolean areReady(EvenkeelConfig read) throws InterruptedException {
+    private void print(Summary summary) {
         var out = spec.commandLine().getOut();
-        var checks = OneTimeRehearsal.of(read);
-        for (var check : checks) {
+        out.println(summary.file() + " is valid: revision " + summary.revision() + ", " + summary.clusters()
+                + " clusters, " + summary.services() + " services, " + summary.vantages() + " vantages, "
+                + (summary.armed() ? "ARMED" : "dry-run"));
+        for (var check : summary.rehearsals()) {
             out.println(check.service() + ": " + (check.problems().isEmpty()
                     ? "could fail over, it is on " + check.record()
                     : "could not fail over"));
             check.problems().forEach(problem -> out.println("  problem: " + problem));
             check.notChecked().forEach(part -> out.println("  not checked: " + part));
         }
-        return checks.stream().allMatch(check -> check.problems().isEmpty());
     }
 }
