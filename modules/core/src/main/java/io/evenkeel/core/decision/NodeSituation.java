@@ -2,6 +2,7 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.health.Cause;
+import io.evenkeel.core.health.Consequence;
 import io.evenkeel.core.health.NodeState;
 import io.evenkeel.core.health.NodeTransition;
 import io.evenkeel.core.health.Vote;
@@ -14,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param firstFailureAt start of the failures that justify the current consequence; {@code actAfter} runs from here
  * @param votes of the vantages; empty unless the node is DOWN
+ * @param failsAlive whether it fails although its process may run; kept while the node is UNKNOWN
  */
 public record NodeSituation(NodeTarget target, NodeState state, Instant since, long version, Instant firstFailureAt,
-        Cause cause, List<Vote> votes) {
+        Cause cause, List<Vote> votes, boolean failsAlive) {
 
     public NodeSituation {
         votes = List.copyOf(votes);
@@ -25,7 +27,16 @@ public record NodeSituation(NodeTarget target, NodeState state, Instant since, l
     static NodeSituation after(@Nullable NodeSituation before, NodeTransition transition) {
         return new NodeSituation(transition.target(), transition.to(), transition.at(), transition.version(),
                 failingSince(before, transition), transition.cause(),
-                transition.to() == NodeState.DOWN ? transition.votes() : List.of());
+                transition.to() == NodeState.DOWN ? transition.votes() : List.of(), failsAlive(before, transition));
+    }
+
+    private static boolean failsAlive(@Nullable NodeSituation before, NodeTransition transition) {
+        return switch (transition.to()) {
+            case UNREACHABLE -> true;
+            case DOWN -> transition.cause().mayFollow() != Consequence.REPLACE;
+            case UNKNOWN -> before != null && before.failsAlive;
+            case JOINING, UP, SUSPECT, RECOVERING, FLAPPING, DRAINING, RETIRED -> false;
+        };
     }
 
     /** A node that was overloaded for an hour and dies now has failed since now. */
@@ -43,11 +54,10 @@ public record NodeSituation(NodeTarget target, NodeState state, Instant since, l
 
     /**
      * Whether the waiting time before a replacement starts again: if the new failure allows a stronger action than the old one,
-     * or if an UNREACHABLE or UNKNOWN node goes DOWN. An operator may be rebooting that node.
+     * or if a node goes DOWN that was last seen failing but alive. An operator may be rebooting that node.
      */
     boolean growsWorseBy(NodeTransition transition) {
-        boolean mayHaveRun = state == NodeState.UNREACHABLE || state == NodeState.UNKNOWN;
-        return (mayHaveRun && transition.to() == NodeState.DOWN)
+        return (failsAlive && state != NodeState.DOWN && transition.to() == NodeState.DOWN)
                 || (bad() && isBad(transition.to()) && transition.cause().mayFollow().compareTo(cause.mayFollow()) > 0);
     }
 

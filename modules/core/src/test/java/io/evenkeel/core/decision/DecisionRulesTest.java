@@ -267,7 +267,8 @@ class DecisionRulesTest {
 
     @Test
     void aServiceWhosePrimaryBecomesItsStandbyFailsOverToIt() {
-        var swapped = world.withService(STANDBY, PRIMARY).cluster(STANDBY, ClusterState.FAILED).later(600);
+        var swapped = world.withService(/* primary= */ STANDBY, /* standby= */ PRIMARY)
+                .cluster(STANDBY, ClusterState.FAILED).later(600);
         assertThat(swapped.requests).singleElement().satisfies(request -> assertThat(request.command())
                 .isInstanceOfSatisfying(Command.FailOver.class, over -> assertThat(over.to()).isEqualTo(PRIMARY)));
     }
