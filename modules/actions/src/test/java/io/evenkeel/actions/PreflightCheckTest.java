@@ -122,7 +122,7 @@ class PreflightCheckTest {
         var ending = handle(Requests.replace(), Use.OPTIONAL);
         assertThat(ending.status()).isEqualTo(Status.SUCCEEDED);
         assertThat(ending.detail()).endsWith("; skipped, no data: foreign-operation, evidence,"
-                + " membership, voting-configuration, last-copy, allocation, disk-headroom, machine, capacity; no node answers");
+                + " membership, voting-configuration, last-copy, allocation, disk-headroom, instance, capacity; no node answers");
         assertThat(instances.marked()).hasSize(1);
     }
 

@@ -87,7 +87,7 @@ class StoredDecisionStateTest {
                 Map.entry("asked", new RecentAction("req-1", "inc-1", Action.REPLACE_INSTANCE, CLUSTER, T0)),
                 Map.entry("freeze", new Freeze(Freeze.Kind.STORM, "primary", T0, new NodeCount(2, 3), Instant.MAX, true,
                         new TreeSet<>(List.of("d1", "d2")))),
-                Map.entry("order",
+                Map.entry("one-time-order",
                         new OneTimeOrder("o-1", OneTimeOrder.Kind.APPROVE, "inc-1", "search", "ann", "yes", T0,
                                 T0.plusSeconds(60),
                                 7)),
