@@ -230,7 +230,9 @@ final class ClaimLoop implements RestartingWorker.Task {
         var sinceClaim = Stopwatch.start();
         var started = new ActionOutcome(request, Status.STARTED, parts.owner(), attempt,
                 now.plus(parts.times().lease()), now,
-                attempt == 1 ? "claimed" : "claimed again: attempt " + (attempt - 1) + " published no outcome before its lease expired");
+                attempt == 1
+                        ? "claimed"
+                        : "claimed again: attempt " + (attempt - 1) + " published no outcome before its lease expired");
         claims.claim(started, owned.partition, nextOffset, consumer.groupMetadata());
         ledger.observe(started);
         parts.runner().start(started, () -> newestEpoch(request), sinceClaim, claims);

@@ -134,6 +134,6 @@ public final class RehearsalLoop implements RestartingWorker.Task {
 
     @Override
     public void close() {
-        consumer.close();
+        KafkaClients.leave(consumer);
     }
 }

@@ -3,6 +3,7 @@ package io.evenkeel.channels.delivery;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.events.UndecodableEventException;
 import io.evenkeel.events.kafka.DeadLetters;
+import io.evenkeel.events.kafka.KafkaClients;
 import io.evenkeel.events.registry.RegistryUnavailableException;
 import java.time.Duration;
 import java.time.Instant;
@@ -146,7 +147,7 @@ final class NotificationReader implements AutoCloseable {
 
     @Override
     public void close() {
-        consumer.close();
+        KafkaClients.leave(consumer);
         deadLetterProducer.ifPresent(producer -> producer.close(Duration.ofSeconds(2)));
     }
 

@@ -2,6 +2,8 @@ package io.evenkeel.events.kafka;
 
 import java.time.Duration;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -18,6 +20,7 @@ public record KafkaClients(KafkaSettings settings, String clientId) {
 
     /** A claim that takes longer fails, so that its lease does not expire while Kafka is slow. */
     private static final String CLAIM_MILLIS = "10000";
+    private static final Duration LEAVE_WITHIN = Duration.ofMillis(500);
 
     /**
      * A member of a consumer group.
@@ -33,6 +36,11 @@ public record KafkaClients(KafkaSettings settings, String clientId) {
         properties.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, Math.toIntExact(fetchWait.toMillis()));
         properties.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         return new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    /** Leaves the group and closes the consumer. Without a limit, it would also wait until the broker ends its last fetch. */
+    public static void leave(Consumer<?, ?> member) {
+        member.close(CloseOptions.timeout(LEAVE_WITHIN));
     }
 
     /** A producer for claims. */
