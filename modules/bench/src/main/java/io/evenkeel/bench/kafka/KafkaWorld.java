@@ -34,9 +34,10 @@ final class KafkaWorld implements AutoCloseable {
     /** The output of {@link PassThrough}. */
     static final TopicSpec PASSED = topic("bench-passed");
 
-    /** The JVM options of the launcher. */
+    /** The JVM options of the launcher: for every server, and for agents. */
+    private static final String TRIM = "-XX:TrimNativeHeapInterval=30000";
     private static final List<String> AGENT_JVM = List.of("-Xmn24m", "-XX:SurvivorRatio=3", "-Xmx512m",
-            "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=30", "-XX:TrimNativeHeapInterval=30000");
+            "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=30");
 
     private final Path folder;
     private final LabProcesses processes;
@@ -141,6 +142,7 @@ final class KafkaWorld implements AutoCloseable {
     ChildProcess evenkeel(String name, List<String> jvmOptions, List<String> arguments) {
         var command = new ArrayList<String>();
         command.add(options.evenkeel().getFirst());
+        command.add(TRIM);
         command.addAll(jvmOptions);
         command.addAll(options.evenkeel().subList(1, options.evenkeel().size()));
         command.addAll(arguments);

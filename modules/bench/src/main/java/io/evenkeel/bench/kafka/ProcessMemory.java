@@ -14,6 +14,8 @@ public final class ProcessMemory {
     /** MiB. */
     private static final double GOAL_PIPELINE = 400;
 
+    /** Without a limit, the JVM lets garbage fill a quarter of the machine's memory. */
+    private static final String HEAP = "-Xmx192m";
     private static final int NODES = 100;
     private static final Duration CAUGHT_UP = Duration.ofMinutes(15);
     private static final Duration WATCHED = Duration.ofSeconds(35);
@@ -23,7 +25,7 @@ public final class ProcessMemory {
     public static Figure measure(BenchOptions options) throws Exception {
         var fleet = new Fleet(options.quick() ? 10 : 200, NODES);
         try (var world = KafkaWorld.start(options); var traffic = world.traffic()) {
-            var run = world.run("run", List.of(), "");
+            var run = world.run("run", List.of(HEAP), "");
             options.log("%,d targets come up".formatted(fleet.targets()));
             Load.expect(fleet, traffic);
             for (long counter = 1; counter <= 3; counter++) {
@@ -42,7 +44,8 @@ public final class ProcessMemory {
             try (var _ = new Load(fleet, traffic, perSecond)) {
                 options.log("watching at %,d results/s".formatted(perSecond));
                 Thread.sleep(WATCHED);
-                return Figure.of("resident memory of evenkeel run, %,d targets".formatted(fleet.targets()), "MiB",
+                return Figure.of("resident memory of evenkeel run, %,d targets, %s".formatted(fleet.targets(), HEAP),
+                        "MiB",
                         ProcessUse.residentMebibytes(run), Goal.atMost(GOAL_PIPELINE));
             }
         }
