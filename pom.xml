@@ -250,7 +250,7 @@
         <version>3.6.1</version>
         <configuration>
           <skipTests>${skipUnitTests}</skipTests>
-          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading ${test.servers} ${test.compiler}</argLine>
+          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -XX:+UseSerialGC ${test.servers} ${test.compiler}</argLine>
           <forkCount>${test.forks}</forkCount>
         </configuration>
       </plugin>
@@ -259,7 +259,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.servers} ${test.compiler}</argLine>
+          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC ${test.servers} ${test.compiler}</argLine>
           <!-- These tests mostly wait, and each process has its own broker. -->
           <forkCount>3</forkCount>
           <includes><include>**/*IT.java</include></includes>

@@ -11,6 +11,9 @@
   <artifactId>evenkeel-cli</artifactId>
   <name>Evenkeel cli</name>
   <description>The one executable and the only composition root</description>
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
   <dependencies>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-lab</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-bench</artifactId></dependency>

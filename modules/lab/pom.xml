@@ -11,6 +11,9 @@
   <artifactId>evenkeel-lab</artifactId>
   <name>Evenkeel lab</name>
   <description>What a laptop lacks: broker, schema registry, Elasticsearch processes, AWS endpoint, DNS server, scenarios</description>
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
   <dependencies>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-probe</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-topology</artifactId></dependency>

@@ -11,12 +11,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 class SimulationTest {
 
     private static final SimulationOptions SHORT = new SimulationOptions(6, 2, SimulationOptions.LOST_PROBES);
 
     @Test
+    @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "takes 30 s")
     void everyRuleHoldsAndThereAreManyFaults() {
         var counted = Statistics.Count.NONE;
         for (long seed = 8; seed < 16; seed++) {

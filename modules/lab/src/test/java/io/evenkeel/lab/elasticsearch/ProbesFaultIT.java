@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The agent's requests, to the real server. */
-final class ProbesIT {
+final class ProbesFaultIT {
 
     private static final Path HOME = Path.of("target/home");
     private static final String HOST = "127.0.41.1";
@@ -47,7 +47,7 @@ final class ProbesIT {
     }
 
     @Test
-    void aNodeTellsItsMembersAndThatItsDiskIsBeyondItsWatermark() throws Exception {
+    void aNodeReportsItsMembersAndThatItsDiskIsBeyondItsWatermark() throws Exception {
         try (var processes = LabProcesses.over(Files.createTempDirectory("evenkeel-probes-it"));
                 var cluster = new ClusterProbe(http)) {
             // More than any disk has.
@@ -72,7 +72,7 @@ final class ProbesIT {
     }
 
     @Test
-    void withoutAMasterANodeIsHealthyAllTheSame() throws Exception {
+    void withoutAMasterANodeIsStillHealthy() throws Exception {
         try (var processes = LabProcesses.over(Files.createTempDirectory("evenkeel-probes-it"));
                 var cluster = new ClusterProbe(http)) {
             var node = node(processes, List.of("data"), List.of(), Map.of("discovery.initial_state_timeout", "0s"));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the HTTP API of {@code evenkeel serve} beside a running pipeline, with a real broker. */
-final class ApiIT {
+final class ApiFaultIT {
 
     private static final Topics TOPICS = SharedKafka.topics();
     private static final Duration LIMIT = Duration.ofSeconds(60);
