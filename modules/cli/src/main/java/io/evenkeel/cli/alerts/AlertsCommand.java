@@ -10,6 +10,7 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.notification.FiringAlert;
+import io.evenkeel.core.text.CommandLine;
 import io.evenkeel.events.json.Json;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -67,6 +68,8 @@ public final class AlertsCommand implements Callable<Integer> {
                     each.suppressed().isEmpty() ? "-" : each.suppressed());
         }
         table.print(out);
+        out.println(
+                "\nFor details and your next step: " + CommandLine.evenkeel("why", firing.getFirst().alert().key()));
     }
 
     ConfigOption config() {

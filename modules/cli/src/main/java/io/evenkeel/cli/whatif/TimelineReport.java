@@ -50,7 +50,7 @@ record TimelineReport(PrintWriter out, AsOf asOf) {
     }
 
     private void outlooks(Timeline timeline) {
-        var table = new TextTable("SUBJECT", "WOULD", "VERDICT", "WHEN", "BLOCKED BY");
+        var table = new TextTable("SUBJECT", "WOULD", "VERDICT", "WHEN", "REASON");
         timeline.outlooks().forEach(line -> table.row(line.subject(), line.would(), line.verdict(),
                 time(line.after()), line.stoppedBy()));
         table.print(out);

@@ -46,7 +46,10 @@ public final class AlertRules {
         switch (input) {
             case AlertInput.Shared(var shared) -> apply(shared);
             case AlertInput.Decided(var decision) -> onDecision(decision);
-            case AlertInput.ServiceMoved(var status) -> new ClusterAlerts(step).on(status);
+            case AlertInput.ServiceMoved(var status) -> {
+                new ClusterAlerts(step).on(status);
+                new NodeAlerts(step).onServiceMoved();
+            }
             case AlertInput.Delivered(var delivery) -> new ObserverAlerts(step).on(delivery);
         }
     }

@@ -9,7 +9,6 @@ import io.evenkeel.core.health.ClusterState;
 import io.evenkeel.core.text.CommandLine;
 import io.evenkeel.core.text.Times;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -146,7 +145,7 @@ final class AlertTexts {
             default -> clusters.size() + " clusters";
         } + ". Failures there go unnoticed", CommandLine.evenkeel("doctor"),
                 "Check whether your clients are served. Then repair the run processes or Kafka",
-                "Last check: " + Times.minute(since.truncatedTo(ChronoUnit.MINUTES), now),
+                "Last check: " + Times.minute(since, now),
                 clusters.size() > 3 ? "Clusters: " + names : "");
     }
 

@@ -51,7 +51,7 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, Stri
             sentence += ". Move it back to " + use.other();
             lines.add(use.other() + " works, but lacks the data that came after the failover");
         } else if (KnownDecision.isOrder(first) && lasting.size() == 1) {
-            lines.add("The command ends the " + first.gate() + ". Evenkeel then waits for decision.failOverAfter,"
+            lines.add("The command ends the " + first.gate() + ". Evenkeel then waits for the failover delay,"
                     + " and moves traffic to " + use.other());
         }
         if (!first.gate().equals("latch")) {

@@ -61,6 +61,12 @@ final class NodeAlerts {
                 });
     }
 
+    /** The alert of a dead master names the services that use its cluster. */
+    void onServiceMoved() {
+        state.nodes().values().stream().filter(KnownNode::masterEligible)
+                .forEach(node -> update(node.node().toString()));
+    }
+
     /** A warning becomes a page when it lasts. */
     void onTick() {
         state.nodes().values().stream()

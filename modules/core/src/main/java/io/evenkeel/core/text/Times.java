@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
 /** Times as people read them in a sentence. */
@@ -20,12 +19,10 @@ public final class Times {
     }
 
     /**
-     * Such as {@code 20:37 UTC}, with the day if it is more than 12 hours away. Rounded up, so that what should happen then
-     * has not happened before.
+     * Such as {@code 20:37 UTC}, with the day if it is more than 12 hours away. Rounded down, so that a reader never
+     * has less time than the text promises.
      */
     public static String minute(Instant time, Instant now) {
-        var minute = time.truncatedTo(ChronoUnit.MINUTES);
-        var next = minute.equals(time) ? minute : minute.plusSeconds(60);
-        return (Duration.between(now, time).abs().toHours() >= 12 ? DAY : MINUTE).format(next);
+        return (Duration.between(now, time).abs().toHours() >= 12 ? DAY : MINUTE).format(time);
     }
 }

@@ -10,6 +10,7 @@ import io.evenkeel.core.alert.Alert.Status;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.Decision;
 import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.decision.DecisionPolicy.Service;
 import io.evenkeel.core.decision.DecisionWorld;
 import io.evenkeel.core.decision.FailoverTransition;
 import io.evenkeel.core.decision.GateAnswer;
@@ -34,16 +35,15 @@ class AlertRulesTest {
 
     private static final Instant T0 = Instant.parse("2026-11-22T10:00:00Z");
 
-    private static final AlertPolicy POLICY = new AlertPolicy(List.of(), Set.of("pager"));
-
     private final List<Alert> alerts = new ArrayList<>();
     private final AlertState state = new AlertState(_ -> 3);
+    private AlertPolicy policy = new AlertPolicy(List.of(), Set.of("pager"));
     private long version = 1;
 
     private Instant now = T0;
 
     private void apply(AlertInput input) {
-        alerts.addAll(AlertRules.apply(state, POLICY, input, now));
+        alerts.addAll(AlertRules.apply(state, policy, input, now));
     }
 
     private void node(String name, NodeState from, NodeState to) {
@@ -67,6 +67,17 @@ class AlertRulesTest {
         assertThat(alerts).extracting(Alert::key).containsOnly(alerts.getFirst().key());
         assertThat(alerts).extracting(Alert::sequence).containsExactly(1, 2, 3);
         assertThat(alerts.getFirst().severity()).isEqualTo(Severity.WARN);
+    }
+
+    @Test
+    void theAlertOfADeadMasterDoesNotNameAServiceThatHasFailedOver() {
+        var search = new Service(new ServiceId("search"), DecisionWorld.PRIMARY, DecisionWorld.STANDBY);
+        policy = new AlertPolicy(List.of(search), Set.of("pager"));
+        node("m1", NodeState.UP, NodeState.DOWN);
+        assertThat(alerts.getLast().title()).contains("writes fail for search");
+        apply(new AlertInput.ServiceMoved(new ServiceStatus(search.id(), search.standby(),
+                FailoverTransition.State.FAILED_OVER, T0, 1)));
+        assertThat(alerts.getLast().title()).contains("primary/m1").doesNotContain("search");
     }
 
     @Test

@@ -10,8 +10,7 @@ import org.apache.kafka.streams.Topology;
 
 /**
  * node-, cluster- and vantage-transitions, health-progress, action-outcomes, standing-orders, one-time-orders,
- * cluster-facts -> copy ->
- * decision-inputs (one partition, one order). Part of the DECISION application.
+ * cluster-facts -> copy -> decision-inputs (one partition, one order). Part of the DECISION application.
  */
 public final class CopyTopology {
 
