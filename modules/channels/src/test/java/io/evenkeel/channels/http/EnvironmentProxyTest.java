@@ -1,6 +1,7 @@
 package io.evenkeel.channels.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.channels.Channel.Receipt;
 import io.evenkeel.events.proxy.EnvironmentProxy;
@@ -33,6 +34,13 @@ final class EnvironmentProxyTest {
                 "corp.example, 10.0.0.0/8,.internal");
         assertThat(new EnvironmentProxy(environment::get).select(target)).singleElement()
                 .satisfies(proxy -> assertThat(proxy.equals(Proxy.NO_PROXY)).isNotEqualTo(proxied));
+    }
+
+    @Test
+    void theErrorAboutAWrongProxyDoesNotShowItsPassword() {
+        var environment = Map.of("HTTPS_PROXY", "http://ann:top secret@127.0.0.1:3128");
+        assertThatThrownBy(() -> new EnvironmentProxy(environment::get).select(URI.create("https://pager.invalid/")))
+                .hasMessageContaining("HTTPS_PROXY").hasMessageNotContaining("secret").hasNoCause();
     }
 
     /** As in a company whose hosts can't resolve names on the internet. */

@@ -320,6 +320,25 @@ class AlertRulesTest {
     }
 
     @Test
+    void aPartitionThatNeverReportsItsProgressPages() {
+        cluster(ClusterState.UNKNOWN, ClusterState.HEALTHY);
+        for (int second = 0; second < 100; second++) {
+            now = T0.plusSeconds(second);
+            apply(new AlertInput.Shared(new DecisionInput.Ticked()));
+        }
+        assertThat(alerts).extracting(alert -> alert.label(Labels.NAME)).containsExactly("HealthStalled");
+    }
+
+    @Test
+    void theLossOfOneOfTwoMastersIsNotTakenForALostQuorum() {
+        cluster(ClusterState.UNKNOWN, ClusterState.HEALTHY);
+        now = T0.plusSeconds(60);
+        apply(new AlertInput.Shared(new DecisionInput.NodeChanged(
+                DecisionWorld.transition("m1", NodeState.UP, NodeState.DOWN, now, version++).with(Voters.of(2, 1)))));
+        assertThat(alerts).extracting(Alert::subject).containsOnly("primary/m1");
+    }
+
+    @Test
     void aFailedClusterDoesNotHideThatNoOtherCanBeJudged() {
         cluster(ClusterState.HEALTHY, ClusterState.FAILED);
         apply(new AlertInput.Shared(new DecisionInput.ClusterChanged(DecisionWorld.transition(DecisionWorld.STANDBY,

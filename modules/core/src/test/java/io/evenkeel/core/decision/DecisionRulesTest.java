@@ -295,6 +295,15 @@ class DecisionRulesTest {
     }
 
     @Test
+    void aStormThatBeginsAgainWithinItsCoolDownIsPublishedAgain() {
+        world.node("d1", NodeState.DOWN).node("d2", NodeState.DOWN).later(10);
+        world.node("d1", NodeState.UP).node("d2", NodeState.UP).later(10);
+        world.node("d1", NodeState.DOWN).node("d2", NodeState.DOWN);
+        assertThat(world.decisions).filteredOn(decision -> decision.incident().startsWith("storm/"))
+                .extracting(Decision::verdict).containsExactly(Verdict.ACT, Verdict.ACT);
+    }
+
+    @Test
     void aFailoverThatNoProcessCarriesOutIsRequestedAgain() {
         world.cluster(PRIMARY, ClusterState.FAILED).later(3_600);
         assertThat(world.requests).hasSizeGreaterThan(1);
