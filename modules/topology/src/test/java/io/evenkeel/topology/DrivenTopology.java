@@ -11,11 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.TopologyTestDriver;
+import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.test.TestRecord;
+import org.jspecify.annotations.Nullable;
 
 /** A topology in a TopologyTestDriver of one partition, with records in the real wire format. */
 final class DrivenTopology implements AutoCloseable {
@@ -28,26 +31,40 @@ final class DrivenTopology implements AutoCloseable {
         registry = new TestRegistry();
         serdes = registry.serdes();
         var settings = new StreamsSettings("test", state.toString(), 1, Map.of("bootstrap.servers", "unused:1"),
-                PipelineTest.TOPICS.deadLetters(),
+                Samples.TOPICS.deadLetters(),
                 TopologyMeters.unread());
         driver = new TopologyTestDriver(topology.apply(serdes), settings.properties());
     }
 
-    /** Copies keep the time of what they are copies of: the driver knows no append time. */
+    /** The driver has no append time, so a copied record keeps this time. */
     DrivenTopology write(TopicSpec topic, Object event, Instant at) {
         driver.createInputTopic(topic.name(), new StringSerializer(), serdes.serializer())
                 .pipeInput(Keys.of(event), event, at);
         return this;
     }
 
-    /** What was written since it was last asked. */
+    /** @param value null for a tombstone */
+    void writeBytes(TopicSpec topic, String key, byte @Nullable [] value, Instant at) {
+        driver.createInputTopic(topic.name(), new StringSerializer(), new ByteArraySerializer()).pipeInput(key, value,
+                at);
+    }
+
+    /** The events that were published since the last call. */
     <T> List<T> read(TopicSpec topic, Class<T> type) {
+        return records(topic).stream().map(TestRecord::value).map(type::cast).toList();
+    }
+
+    List<TestRecord<String, Object>> records(TopicSpec topic) {
         return driver.createOutputTopic(topic.name(), new StringDeserializer(), serdes.deserializer())
-                .readValuesToList().stream().map(type::cast).toList();
+                .readRecordsToList();
+    }
+
+    KeyValueStore<String, byte[]> store(String name) {
+        return driver.getKeyValueStore(name);
     }
 
     List<TestRecord<String, byte[]>> deadLetters() {
-        return driver.createOutputTopic(PipelineTest.TOPICS.deadLetters().name(), new StringDeserializer(),
+        return driver.createOutputTopic(Samples.TOPICS.deadLetters().name(), new StringDeserializer(),
                 new ByteArrayDeserializer()).readRecordsToList();
     }
 

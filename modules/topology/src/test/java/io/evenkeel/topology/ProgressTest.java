@@ -1,8 +1,8 @@
 package io.evenkeel.topology;
 
-import static io.evenkeel.topology.PipelineTest.SOURCE;
-import static io.evenkeel.topology.PipelineTest.T0;
-import static io.evenkeel.topology.PipelineTest.TOPICS;
+import static io.evenkeel.topology.Samples.SOURCE;
+import static io.evenkeel.topology.Samples.T0;
+import static io.evenkeel.topology.Samples.TOPICS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionRequest;
@@ -31,14 +31,14 @@ class ProgressTest {
     /** Two data nodes, one of them DOWN since T0; {@code actAfter} is 5 s. */
     private DrivenTopology decision() throws Exception {
         return new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, SOURCE).get())
-                .write(TOPICS.clusterTransitions(), PipelineTest.moved(ClusterState.HEALTHY, T0), T0)
+                .write(TOPICS.clusterTransitions(), Samples.moved(ClusterState.HEALTHY, T0), T0)
                 .write(TOPICS.nodeTransitions(),
-                        PipelineTest.moved("d1", NodeState.JOINING, NodeState.UP, T0, 1, "data"),
+                        Samples.moved("d1", NodeState.JOINING, NodeState.UP, T0, 1, "data"),
                         T0)
                 .write(TOPICS.nodeTransitions(),
-                        PipelineTest.moved("d2", NodeState.JOINING, NodeState.UP, T0, 1, "data"),
+                        Samples.moved("d2", NodeState.JOINING, NodeState.UP, T0, 1, "data"),
                         T0)
-                .write(TOPICS.nodeTransitions(), PipelineTest.moved("d1", NodeState.UP, NodeState.DOWN, T0, 2, "data"),
+                .write(TOPICS.nodeTransitions(), Samples.moved("d1", NodeState.UP, NodeState.DOWN, T0, 2, "data"),
                         T0);
     }
 
@@ -53,7 +53,7 @@ class ProgressTest {
     @Test
     void healthPublishesItsProgressAtEachTick() throws Exception {
         try (var health = health()) {
-            health.write(TOPICS.targets(), PipelineTest.target("d1", "data"), T0);
+            health.write(TOPICS.targets(), Samples.target("d1", "data"), T0);
             assertThat(health.read(TOPICS.healthProgress(), HealthProgress.class)).isEmpty();
             health.write(TOPICS.probeResults(), new Tick("run", 1), T0.plusSeconds(1))
                     .write(TOPICS.probeResults(), new Tick("run", 2), T0.plusSeconds(2));
@@ -98,7 +98,7 @@ class ProgressTest {
                 progress(decision, T0.plusSeconds(second));
                 tick(decision, now);
             }
-            decision.write(TOPICS.nodeTransitions(), PipelineTest.moved("d1", NodeState.DOWN, NodeState.UP,
+            decision.write(TOPICS.nodeTransitions(), Samples.moved("d1", NodeState.DOWN, NodeState.UP,
                     T0.plusSeconds(300), 3, "data"), T0.plusSeconds(300));
             progress(decision, now);
             tick(decision, now);

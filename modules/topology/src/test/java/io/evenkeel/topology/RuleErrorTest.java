@@ -1,11 +1,11 @@
 package io.evenkeel.topology;
 
-import static io.evenkeel.topology.PipelineTest.DECISION;
-import static io.evenkeel.topology.PipelineTest.HEALTH;
-import static io.evenkeel.topology.PipelineTest.ONE_VANTAGE;
-import static io.evenkeel.topology.PipelineTest.POLICIES;
-import static io.evenkeel.topology.PipelineTest.T0;
-import static io.evenkeel.topology.PipelineTest.TOPICS;
+import static io.evenkeel.topology.Samples.DECISION;
+import static io.evenkeel.topology.Samples.HEALTH;
+import static io.evenkeel.topology.Samples.ONE_VANTAGE;
+import static io.evenkeel.topology.Samples.POLICIES;
+import static io.evenkeel.topology.Samples.T0;
+import static io.evenkeel.topology.Samples.TOPICS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -160,7 +160,7 @@ class RuleErrorTest {
             thrown = transitions(health).getFirst();
         }
         try (var decision = new DrivenTopology(state,
-                serdes -> new DecisionTopology(TOPICS, serdes, PipelineTest.SOURCE).get())) {
+                serdes -> new DecisionTopology(TOPICS, serdes, Samples.SOURCE).get())) {
             decision.write(TOPICS.clusterTransitions(), thrown, now);
             assertThat(decision.read(TOPICS.decisions(), Decision.class)).singleElement().satisfies(isolated -> {
                 assertThat(isolated.action()).isEqualTo(Decision.Action.FREEZE);

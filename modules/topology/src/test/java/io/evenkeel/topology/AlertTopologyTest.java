@@ -1,0 +1,84 @@
+package io.evenkeel.topology;
+
+import static io.evenkeel.topology.Samples.CLUSTER;
+import static io.evenkeel.topology.Samples.T0;
+import static io.evenkeel.topology.Samples.TOPICS;
+import static io.evenkeel.topology.Samples.moved;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.health.NodeState;
+import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.notification.NotificationPolicy;
+import io.evenkeel.core.notification.TestPage;
+import io.evenkeel.events.Tick;
+import io.evenkeel.topology.alert.AlertTopology;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AlertTopologyTest {
+
+    @TempDir
+    private Path state;
+
+    @Test
+    void transitionsAndDecisionsBecomeAlerts() throws Exception {
+        try (var driver = new DrivenTopology(state, serdes -> new AlertTopology(TOPICS, serdes).get())) {
+            driver.write(TOPICS.decisionInputs(), moved("m1", NodeState.UP, NodeState.DOWN, T0, 2, "master"), T0);
+            driver.write(TOPICS.decisionInputs(), moved("m1", NodeState.DOWN, NodeState.UP, T0, 3, "master"), T0);
+            assertThat(driver.read(TOPICS.alerts(), Alert.class)).extracting(Alert::status)
+                    .containsExactly(Alert.Status.FIRING, Alert.Status.RESOLVED);
+        }
+    }
+
+    @Test
+    void alertsBecomeNotificationsAndAFailedChannelAnAlert() throws Exception {
+        var chat = NotificationPolicy.oneRoute("chat");
+        try (var driver = new DrivenTopology(state, serdes -> new AlertTopology(TOPICS, serdes, chat).get())) {
+            driver.write(TOPICS.decisionInputs(), moved("d1", NodeState.UP, NodeState.DOWN, T0, 2, "data"), T0);
+            driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(119));
+            driver.write(TOPICS.decisionInputs(), new Tick("run", 2), T0.plusSeconds(120));
+            driver.write(TOPICS.alertDeliveries(),
+                    new Delivery("i", 1, "chat", "chat", Delivery.Outcome.FAILING, 7, "",
+                            "503", T0),
+                    T0.plusSeconds(121));
+            driver.write(TOPICS.decisionInputs(), new Tick("run", 3), T0.plusSeconds(122));
+            driver.write(TOPICS.decisionInputs(), new Tick("run", 4), T0.plusSeconds(242));
+            assertThat(driver.read(TOPICS.notifications(), Notification.class))
+                    .extracting(moved -> moved.at() + " " + moved.title())
+                    .containsExactly(T0.plusSeconds(120) + " " + CLUSTER + "/d1 is down",
+                            T0.plusSeconds(242) + " Pages reach nobody: no channel delivers them");
+        }
+    }
+
+    @Test
+    void aTestPageIsANotificationAndItsDayIsKept() throws Exception {
+        var policy = NotificationPolicy.oneRoute();
+        var at = LocalTime.ofInstant(T0, ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES);
+        var day = LocalDate.ofInstant(T0, ZoneOffset.UTC);
+        var daily = new NotificationPolicy(policy.route(), policy.inhibitions(), policy.heartbeat(),
+                Optional.of(new TestPage(List.of("pager"), at, Set.of(day.getDayOfWeek()), ZoneOffset.UTC)),
+                policy.eventChannels(), policy.links(), policy.services());
+        try (var driver = new DrivenTopology(state, serdes -> new AlertTopology(TOPICS, serdes, daily).get())) {
+            driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0);
+            driver.write(TOPICS.decisionInputs(), new Tick("run", 2), T0.plusSeconds(1));
+            assertThat(driver.read(TOPICS.notifications(), Notification.class)).singleElement().satisfies(page -> {
+                assertThat(page.id()).isEqualTo("test/" + day + "#1");
+                assertThat(page.kind()).isEqualTo(Notification.Kind.TEST);
+            });
+            var stored = driver.store("notification-state");
+            assertThat(stored.get("test-page/last")).asString(UTF_8)
+                    .contains(day.toString());
+        }
+    }
+}

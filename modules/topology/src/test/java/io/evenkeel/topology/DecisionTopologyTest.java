@@ -1,0 +1,159 @@
+package io.evenkeel.topology;
+
+import static io.evenkeel.topology.Samples.CLUSTER;
+import static io.evenkeel.topology.Samples.DECISION;
+import static io.evenkeel.topology.Samples.HEALTH;
+import static io.evenkeel.topology.Samples.SOURCE;
+import static io.evenkeel.topology.Samples.T0;
+import static io.evenkeel.topology.Samples.TOPICS;
+import static io.evenkeel.topology.Samples.moved;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Command;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.Decision;
+import io.evenkeel.core.decision.SafetyPolicy;
+import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.health.ClusterState;
+import io.evenkeel.core.health.ClusterTransition;
+import io.evenkeel.core.health.HealthProgress;
+import io.evenkeel.core.health.NodeState;
+import io.evenkeel.core.health.Vote;
+import io.evenkeel.core.health.Voters;
+import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.events.Partitioning;
+import io.evenkeel.events.Tick;
+import io.evenkeel.topology.decision.DecisionTopology;
+import io.evenkeel.topology.policy.PolicySource;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DecisionTopologyTest {
+
+    @TempDir
+    private Path state;
+
+    private static ClusterTransition failed(Instant at) {
+        return new ClusterTransition(CLUSTER, ClusterState.HEALTHY, ClusterState.FAILED, at, 2, 1, at, "because",
+                Voters.of(3, 0), List.of(new Vote("va", "z1", Vote.State.DOWN, 3)), List.of(), "r1");
+    }
+
+    private static ClusterTransition standbyIs(ClusterState to) {
+        return new ClusterTransition(new ClusterId("standby"), ClusterState.UNKNOWN, to, T0, 1, 0, T0, "because",
+                Voters.of(3, 3), List.of(), List.of(), "r1");
+    }
+
+    private void twoDataNodesOneDown(DrivenTopology driver) {
+        driver.write(TOPICS.clusterTransitions(), moved(ClusterState.HEALTHY, T0), T0);
+        driver.write(TOPICS.nodeTransitions(), moved("d1", NodeState.JOINING, NodeState.UP, T0, 1, "data"), T0);
+        driver.write(TOPICS.nodeTransitions(), moved("d2", NodeState.JOINING, NodeState.UP, T0, 1, "data"), T0);
+        driver.write(TOPICS.nodeTransitions(), moved("d1", NodeState.UP, NodeState.DOWN, T0, 2, "data"), T0);
+    }
+
+    @Test
+    void aDownNodeLeadsToADecisionAndLaterToARequest() throws Exception {
+        try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, SOURCE).get())) {
+            twoDataNodesOneDown(driver);
+            driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(4));
+            assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).isEmpty();
+            driver.write(TOPICS.decisionInputs(), new Tick("run", 2), T0.plusSeconds(5));
+            assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).singleElement()
+                    .satisfies(request -> assertThat(request.command()).isInstanceOf(Command.ReplaceInstance.class));
+            assertThat(driver.read(TOPICS.decisions(), Decision.class)).extracting(Decision::verdict)
+                    .containsExactly(Decision.Verdict.WAIT, Decision.Verdict.ACT);
+        }
+    }
+
+    /** A policy that was published later may say {@code armed: true}. */
+    @Test
+    void aProcessWhoseFileIsNotArmedRequestsNothing() throws Exception {
+        try (var driver = new DrivenTopology(state,
+                serdes -> new DecisionTopology(TOPICS, serdes, PolicySource.disarmed(SOURCE)).get())) {
+            twoDataNodesOneDown(driver);
+            driver.write(TOPICS.healthProgress(), new HealthProgress(0, T0.plusSeconds(60)), T0.plusSeconds(60));
+            driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(60));
+            assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).isEmpty();
+            assertThat(driver.read(TOPICS.decisions(), Decision.class)).last().extracting(Decision::verdict)
+                    .isEqualTo(Decision.Verdict.DRY_RUN);
+        }
+    }
+
+    @Test
+    void aReleasedHoldIsATombstoneThatReachesTheRules() throws Exception {
+        try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, SOURCE).get())) {
+            var hold = new StandingOrder(StandingOrder.Kind.HOLD, CLUSTER.value(), "alex", "deploy", T0,
+                    T0.plusSeconds(3_600));
+            driver.write(TOPICS.standingOrders(), hold, T0);
+            twoDataNodesOneDown(driver);
+            driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(60));
+            assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).isEmpty();
+            driver.write(TOPICS.healthProgress(), new HealthProgress(0, T0.plusSeconds(60)), T0.plusSeconds(60));
+            driver.writeBytes(TOPICS.standingOrders(), hold.key(), null, T0.plusSeconds(61));
+            driver.write(TOPICS.healthProgress(), new HealthProgress(0, T0.plusSeconds(66)), T0.plusSeconds(66));
+            driver.write(TOPICS.decisionInputs(), new Tick("run", 2), T0.plusSeconds(66));
+            assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).hasSize(1);
+        }
+    }
+
+    @Test
+    void aRuleOfDecisionThatThrowsCostsOneRecordAndIsolatesItsCluster() throws Exception {
+        // A time that no clock can show.
+        var absurd = DECISION.with(DECISION.safety()
+                .with(new SafetyPolicy.Storm(2, 30, Duration.ofSeconds(Long.MAX_VALUE), Duration.ZERO)));
+        var source = PolicySource.fixed(new PolicySet(HEALTH, new TreeMap<>(), absurd));
+        try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, source).get())) {
+            driver.write(TOPICS.nodeTransitions(), moved("d1", NodeState.UP, NodeState.DOWN, T0, 2, "data"), T0);
+            assertThat(driver.deadLetters()).hasSize(1);
+            assertThat(driver.read(TOPICS.decisions(), Decision.class)).singleElement().satisfies(isolated -> {
+                assertThat(isolated.action()).isEqualTo(Decision.Action.FREEZE);
+                assertThat(isolated.subject()).isEqualTo(CLUSTER + "/*/rule-error");
+            });
+            driver.write(TOPICS.clusterTransitions(), failed(T0), T0);
+            assertThat(driver.read(TOPICS.decisions(), Decision.class)).last()
+                    .satisfies(decision -> assertThat(decision.decidedBy()).isEqualTo("rule-error"));
+        }
+    }
+
+    @Test
+    void aBrakeThatTripsItselfIsPublishedAsAnOrder() throws Exception {
+        try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, SOURCE).get())) {
+            twoDataNodesOneDown(driver);
+            driver.write(TOPICS.clusterTransitions(), standbyIs(ClusterState.HEALTHY), T0);
+            driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(5));
+            assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).hasSize(1);
+            driver.write(TOPICS.healthProgress(),
+                    new HealthProgress(Partitioning.SPREAD.forCluster(new ClusterId("standby")), T0.plusSeconds(6)),
+                    T0.plusSeconds(6));
+            driver.write(TOPICS.clusterTransitions(), failed(T0.plusSeconds(6)), T0.plusSeconds(6));
+            assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).isEmpty();
+            assertThat(driver.read(TOPICS.standingOrders(), StandingOrder.class)).singleElement()
+                    .satisfies(brake -> assertThat(brake.key()).isEqualTo("brake/*"));
+            driver.write(TOPICS.standingOrders(), StandingOrder.brakeRelease("ann", "looked", T0), T0.plusSeconds(7));
+            assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).singleElement()
+                    .satisfies(request -> assertThat(request.command()).isInstanceOf(Command.FailOver.class));
+        }
+    }
+
+    @Test
+    void factsHaveTheAgeOfTheirFirstRecordNotOfTheCopy() throws Exception {
+        var required = DECISION.with(DECISION.safety().with(
+                new SafetyPolicy.Facts(SafetyPolicy.Facts.Use.REQUIRED, Duration.ofSeconds(60))));
+        var source = PolicySource.fixed(new PolicySet(HEALTH, new TreeMap<>(), required));
+        try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, source).get())) {
+            twoDataNodesOneDown(driver);
+            driver.write(TOPICS.clusterFacts(), ClusterFacts.none(CLUSTER), T0);
+            driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(5));
+            assertThat(driver.read(TOPICS.decisions(), Decision.class)).last().satisfies(decision -> {
+                assertThat(decision.decidedBy()).isEqualTo("foreign-operation");
+                assertThat(decision.reason()).contains("no data");
+            });
+        }
+    }
+}
