@@ -8,7 +8,10 @@ import io.evenkeel.probe.testing.RawServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.reactor.IOSession;
@@ -139,5 +142,17 @@ final class ConnectionsTest {
     private IOSession open() throws IOException, HttpException, InterruptedException {
         return Connector.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()), false,
                 System.nanoTime() + TIMEOUT.toNanos());
+    }
+
+    @Test
+    void theTimeToReadAPasswordDoesNotCountAgainstTheServer() throws Exception {
+        var timeout = Duration.ofSeconds(2);
+        Login slow = () -> new CompletableFuture<String>()
+                .completeOnTimeout("ApiKey k", timeout.toMillis(), TimeUnit.MILLISECONDS).join();
+        try (var node = RawServer.answering(200, "hello");
+                var client = new ProbeHttp(new Credentials(slow, null), 0, new HostResolver())) {
+            assertThat(client.get(URI.create("http://127.0.0.1:" + node.port() + "/"), timeout))
+                    .isEqualTo(new ProbeResponse.Response(200, "hello"));
+        }
     }
 }

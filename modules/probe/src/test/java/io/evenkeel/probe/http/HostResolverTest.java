@@ -10,6 +10,8 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -56,5 +58,22 @@ class HostResolverTest {
             assertThat(http.get(url, Duration.ofSeconds(2))).isInstanceOfSatisfying(ProbeResponse.Failed.class,
                     failed -> assertThat(failed.reason()).isEqualTo(FailureReason.CONNECT_TIMEOUT));
         }
+    }
+
+    @Test
+    void aDnsServerThatHangsBlocksOneThreadForEachName() {
+        var lookups = new Semaphore(0);
+        var answer = new CompletableFuture<InetAddress[]>();
+        var hanging = new HostResolver(_ -> {
+            lookups.release();
+            return answer.join();
+        });
+        for (int probe = 0; probe < 5; probe++) {
+            assertThatThrownBy(() -> hanging.of("es.example.com", System.nanoTime() + Duration.ofMillis(40).toNanos()))
+                    .isInstanceOf(UnknownHostException.class).hasMessageContaining("in time");
+        }
+        lookups.acquireUninterruptibly();
+        assertThat(lookups.availablePermits()).as("more lookups").isZero();
+        answer.complete(new InetAddress[0]);
     }
 }
