@@ -77,7 +77,11 @@ public final class Evenkeel implements Runnable {
             String word = unmatched.getUnmatched().getFirst();
             String kind = word.startsWith("-") ? "option" : command.getSubcommands().isEmpty() ? "argument" : "command";
             err.println(command.getColorScheme().errorText("unknown " + kind + " '" + word + "'"));
-            UnmatchedArgumentException.printSuggestions(wrong, err);
+            if (word.equals("status") && command.getParent() == null) {
+                err.println("Did you mean: evenkeel alerts, evenkeel can-failover or evenkeel why CLUSTER?");
+            } else {
+                UnmatchedArgumentException.printSuggestions(wrong, err);
+            }
         } else {
             err.println(command.getColorScheme().errorText(wrong.getMessage()));
             err.println("Example: " + HelpLayout.examples(command.getCommandSpec()).getFirst());

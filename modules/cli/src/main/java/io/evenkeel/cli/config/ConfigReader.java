@@ -9,6 +9,7 @@ import io.evenkeel.cli.config.EvenkeelConfig.Metrics;
 import io.evenkeel.cli.config.EvenkeelConfig.Registry;
 import io.evenkeel.cli.config.EvenkeelConfig.Service;
 import io.evenkeel.cli.config.EvenkeelConfig.StaticNode;
+import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.cluster.AwsPlace;
 import io.evenkeel.core.cluster.ClusterId;
@@ -293,7 +294,7 @@ final class ConfigReader {
 
     private static ActionTimes times(Section section) {
         var usual = ActionTimes.DEFAULT;
-        var lease = section.duration("lease", usual.lease(), Duration.ofSeconds(9), Duration.ofMinutes(10));
+        var lease = section.duration("lease", usual.lease(), Duration.ofSeconds(9), ActionRequest.LONGEST_LEASE);
         var call = section.duration("callTimeout", usual.callTimeout(), SECOND, Duration.ofMinutes(1));
         if (!ActionTimes.fits(lease, call)) {
             section.complain("callTimeout", "must be at most a third of lease (" + Durations.text(lease)

@@ -6,6 +6,8 @@ import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeSearch;
@@ -46,6 +48,7 @@ import picocli.CommandLine.Spec;
         For a cluster or a node: probe results, votes of the vantages, thresholds, policy and next check. \
         For an incident: the answer of each gate, and what was done.""", footer = """
         evenkeel why primary
+        evenkeel why ClusterFailed
         evenkeel why primary/data-1 --window 2h
         evenkeel why primary/data-1@1795341720000000""")
 public final class WhyCommand implements Callable<Integer> {
@@ -61,7 +64,7 @@ public final class WhyCommand implements Callable<Integer> {
     private ConfigOption config = new ConfigOption();
     @Spec
     private CommandSpec spec;
-    @Parameters(paramLabel = "SUBJECT", description = "a cluster, CLUSTER/NODE, a service, or the id of an incident or alert, which has an @")
+    @Parameters(paramLabel = "SUBJECT", description = "a cluster, CLUSTER/NODE, a service, the name of an alert, or the id of an incident, which has an @")
     private String subject = "";
     @Option(names = "--window", paramLabel = "DURATION", description = "how far back to read probe results; default: 17 probe intervals, at least 10m")
     private @Nullable Duration window;
@@ -74,9 +77,12 @@ public final class WhyCommand implements Callable<Integer> {
         if (INCIDENT.matcher(subject).matches()) {
             return incident(read);
         }
-        if (read.clusters().stream().noneMatch(known -> known.id().value().equals(subject))
-                && read.services().stream().anyMatch(service -> service.id().value().equals(subject))) {
+        boolean isCluster = read.clusters().stream().anyMatch(known -> known.id().value().equals(subject));
+        if (!isCluster && read.services().stream().anyMatch(service -> service.id().value().equals(subject))) {
             return service(read);
+        }
+        if (!isCluster && Stream.of(AlertName.values()).anyMatch(name -> name.label().equals(subject))) {
+            return firingAlerts(read);
         }
         var cluster = cluster();
         var from = Instant.now().minus(window(read, cluster));
@@ -84,7 +90,7 @@ public final class WhyCommand implements Callable<Integer> {
             var replay = new ClusterReplay(cluster, kafka.policies());
             long records = kafka.reader().read(Partitioning.SPREAD.forCluster(cluster), from, NOW_AND_LATER,
                     cluster.value()::equals, (appended, event, _) -> replay.apply(appended, event));
-            if (replay.cluster().nodes().isEmpty() && replay.cluster().head().vantages().isEmpty()) {
+            if (replay.cluster().nodes().isEmpty() && replay.cluster().clusterLevel().vantages().isEmpty()) {
                 throw new ParameterException(spec.commandLine(), read.clusterIds().contains(cluster)
                         ? "no agent watches cluster '" + cluster + "'. To find out why: evenkeel doctor"
                         : "there is no cluster or service '" + cluster + "'. Clusters in " + config.file() + ": "
@@ -124,6 +130,22 @@ public final class WhyCommand implements Callable<Integer> {
                 .or(() -> kafka.reader().newest(kafka.topics().notifications(), 0, subject, Notification.class)
                         .map(Notification::alerts))
                 .orElse(List.of());
+    }
+
+    private int firingAlerts(EvenkeelConfig read) throws JsonProcessingException {
+        try (var kafka = new KafkaSession(read)) {
+            var alerts = kafka.reader().current(kafka.topics().alerts(), Alert.class).stream()
+                    .filter(alert -> alert.fires() && alert.label(Labels.NAME).equals(subject)).toList();
+            var out = spec.commandLine().getOut();
+            if (output.isJson()) {
+                out.println(Json.pretty(alerts));
+            } else if (alerts.isEmpty()) {
+                out.println("no " + subject + " alert fires. To list all that do: evenkeel alerts");
+            } else {
+                alerts.forEach(new AlertReport(out, Instant.now())::print);
+            }
+        }
+        return 0;
     }
 
     private int service(EvenkeelConfig read) throws InterruptedException, JsonProcessingException {
@@ -191,7 +213,7 @@ public final class WhyCommand implements Callable<Integer> {
 
     private int cluster(KafkaSession kafka, ClusterReplay replay, Instant from, long records)
             throws JsonProcessingException {
-        var id = replay.cluster().head().cluster();
+        var id = replay.cluster().id();
         ClusterExplanation explanation = replay.cluster().explain(replay.policies().of(id), replay.moment());
         var status = kafka.reader().newest(kafka.topics().clusterStates(), Partitioning.SPREAD.forCluster(id),
                 subject, ClusterStatus.class);

@@ -59,6 +59,7 @@ final class WhyIT {
                 var alert = SampleAlerts.of(name);
                 send(publisher, TOPICS.alerts(), alert);
                 assertThat(call(0, "why", alert.key(), "--config", config)).as(name.label()).startsWith(alert.title());
+                assertThat(call(0, "why", name.label(), "--config", config)).contains(alert.title());
                 if (!alert.label(Labels.SERVICE).isEmpty()) {
                     assertThat(call(0, "why", "search", "--config", config)).contains(alert.title());
                 }

@@ -1,5 +1,6 @@
 package io.evenkeel.core.action;
 
+import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -16,6 +17,9 @@ import java.time.Instant;
  */
 public record ActionRequest(String id, String incident, Command command, Instant issuedAt, Instant expiresAt,
         long transitionVersion, String policyRevision, String reason) {
+
+    /** The upper limit of {@code actions.lease}. */
+    public static final Duration LONGEST_LEASE = Duration.ofMinutes(10);
 
     public String serialKey() {
         return command.serialKey();

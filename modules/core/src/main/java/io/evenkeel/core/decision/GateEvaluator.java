@@ -9,7 +9,6 @@ import io.evenkeel.core.decision.Decision.Verdict;
 import io.evenkeel.core.decision.GateAnswer.Answer;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.health.Voters;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -24,9 +23,6 @@ import java.util.stream.Stream;
 
 /** Asks the gates about open faults, publishes each new verdict, and requests the actions that every gate allows. */
 final class GateEvaluator {
-
-    /** The upper limit of {@code actions.lease}: a process may claim a request just before it expires. */
-    private static final Duration LONGEST_LEASE = Duration.ofMinutes(10);
 
     /** Subject of the brake's decisions and alerts. Nothing else can have this name. */
     static final String BRAKE_SUBJECT = "*/brake";
@@ -168,7 +164,8 @@ final class GateEvaluator {
     private InFlightRequest inFlight(GateContext context, ActionRequest request) {
         SortedSet<String> excused = new TreeSet<>();
         int dataNodes = 0;
-        var overdueAt = request.expiresAt().plus(LONGEST_LEASE);
+        // A process may claim the request just before it expires.
+        var overdueAt = request.expiresAt().plus(ActionRequest.LONGEST_LEASE);
         if (context instanceof GateContext.Replacement replacement) {
             excused = replacement.excused();
             dataNodes = context.cluster().dataNodesExpected() - excused.size();

@@ -79,9 +79,9 @@ public final class ClusterHealth {
         return tables;
     }
 
-    public ClusterLevelHealth head() {
-        var head = clusters.get(id.value());
-        return head == null ? ClusterLevelHealth.unknown(id) : head;
+    public ClusterLevelHealth clusterLevel() {
+        var clusterLevel = clusters.get(id.value());
+        return clusterLevel == null ? ClusterLevelHealth.unknown(id) : clusterLevel;
     }
 
     public Collection<NodeHealth> nodes() {
@@ -139,7 +139,7 @@ public final class ClusterHealth {
      */
     public Step ruleThrew(String error, HealthPolicy policy, EvaluationTime moment) {
         var trustedFrom = moment.now().plus(TRUSTED_AFTER);
-        var before = head();
+        var before = clusterLevel();
         if (moment.now().isBefore(before.trustedFrom())) {
             put(before.distrusted(trustedFrom));
             return new Step(List.of(), trustedFrom);
@@ -181,11 +181,11 @@ public final class ClusterHealth {
         return shared;
     }
 
-    void put(ClusterLevelHealth head) {
-        clusters.put(id.value(), head);
+    void put(ClusterLevelHealth clusterLevel) {
+        clusters.put(id.value(), clusterLevel);
     }
 
-    void putUnsaved(ClusterLevelHealth head) {
-        clusters.putUnsaved(id.value(), head);
+    void putUnsaved(ClusterLevelHealth clusterLevel) {
+        clusters.putUnsaved(id.value(), clusterLevel);
     }
 }

@@ -45,7 +45,7 @@ final class ClusterRules {
 
     ClusterRules(ClusterHealth health, HealthPolicy policy, EvaluationTime moment) {
         this.health = health;
-        this.cluster = health.head();
+        this.cluster = health.clusterLevel();
         this.policy = policy;
         this.moment = moment;
         this.worse = policy.cluster().failureThreshold();

@@ -51,7 +51,7 @@ final class HealthStep {
             case HealthInput.NodeForgotten(var node) -> nodes.remove(node.name());
             case HealthInput.Ticked() -> ticked();
         }
-        checkBy(ClusterRules.nextCheck(cluster.head(), policy, moment));
+        checkBy(ClusterRules.nextCheck(cluster.clusterLevel(), policy, moment));
         vantages.rows().values().forEach(known -> checkBy(VantageRules.nextCheck(known, policy, moment)));
     }
 
@@ -94,7 +94,7 @@ final class HealthStep {
     }
 
     private void clusterProbed(ClusterProbed result) {
-        update(ClusterResults.counted(cluster.head(), result, policy, moment));
+        update(ClusterResults.counted(cluster.clusterLevel(), result, policy, moment));
         if (result.view().members() instanceof ClusterView.Members.Listed(var members)
                 && vantages.contains(result.source().vantage())) {
             membersSeen(members, moment.now().minus(result.timing().ageAtSend()));
@@ -117,7 +117,7 @@ final class HealthStep {
     }
 
     private void clusterExpected(List<Vantage> expected) {
-        var before = cluster.head();
+        var before = cluster.clusterLevel();
         boolean retired = expected.isEmpty() && !before.vantages().isEmpty();
         var head = before.expecting(expected.stream().map(cluster.shared()::same).toList());
         cluster.put(head);
@@ -160,7 +160,7 @@ final class HealthStep {
 
     private void ticked() {
         nodes.values().forEach(node -> judge(node, node));
-        cluster.head().vantages().forEach(this::judge);
+        cluster.clusterLevel().vantages().forEach(this::judge);
         judgeCluster();
     }
 
@@ -183,14 +183,14 @@ final class HealthStep {
         if (known != null) {
             vantages.putUnsaved(name,
                     known.reported(moment.now(), Doubts.of(result.source(), result.timing(), policy)));
-            cluster.head().vantage(name).ifPresent(this::judge);
+            cluster.clusterLevel().vantage(name).ifPresent(this::judge);
         }
     }
 
     private void judge(Vantage vantage) {
         var known = vantages.get(vantage.name());
         if (known != null) {
-            VantageRules.judge(cluster.head().cluster(), vantage, known, policy, moment).ifPresent(transition -> {
+            VantageRules.judge(cluster.id(), vantage, known, policy, moment).ifPresent(transition -> {
                 vantages.put(vantage.name(), known.moved(transition));
                 outputs.add(new HealthOutput.VantageChanged(transition));
             });
@@ -202,12 +202,12 @@ final class HealthStep {
     }
 
     private void move(ClusterTransition transition) {
-        cluster.put(cluster.head().moved(transition));
+        cluster.put(cluster.clusterLevel().moved(transition));
         outputs.add(new HealthOutput.ClusterChanged(transition));
     }
 
     private void update(ClusterLevelHealth next) {
-        if (cluster.head().survivesAs(next, policy.cluster())) {
+        if (cluster.clusterLevel().survivesAs(next, policy.cluster())) {
             cluster.putUnsaved(next);
         } else {
             cluster.put(next);

@@ -37,7 +37,7 @@ class DeadClusterTest {
     }
 
     private ClusterState state() {
-        return world.state.head().state();
+        return world.state.clusterLevel().state();
     }
 
     @Test
@@ -87,6 +87,6 @@ class DeadClusterTest {
     }
 
     private List<ClusterCounts> counts() {
-        return world.state.head().tallies().values().stream().map(ClusterTally::counts).toList();
+        return world.state.clusterLevel().tallies().values().stream().map(ClusterTally::counts).toList();
     }
 }

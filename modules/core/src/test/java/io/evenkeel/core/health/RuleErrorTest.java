@@ -42,13 +42,13 @@ class RuleErrorTest {
     @Test
     void aStepThatThrowsHasChangedNothing() {
         var node = world.state.node("d1").orElseThrow();
-        var head = world.state.head();
+        var clusterLevel = world.state.clusterLevel();
         world.now = world.now.plusSeconds(200);
         assertThatThrownBy(
                 () -> world.state.apply(broken(), new HealthInput.Ticked(), EvaluationTime.of(world.now)))
                 .isInstanceOfAny(DateTimeException.class, ArithmeticException.class);
         assertThat(world.state.node("d1")).contains(node);
-        assertThat(world.state.head()).isEqualTo(head);
+        assertThat(world.state.clusterLevel()).isEqualTo(clusterLevel);
         world.tick(Duration.ZERO);
         assertThat(world.nodes.getLast().to()).as("the next step that does not throw").isEqualTo(NodeState.UNKNOWN);
         assertThat(world.nodes.getLast().previousVersion()).isEqualTo(node.version());
@@ -73,7 +73,7 @@ class RuleErrorTest {
     void itsClusterIsUnknownAndSaysWhy() {
         var known = world.clusters.getLast();
         var step = threw();
-        assertThat(saved(world.state).head().trustedFrom()).isEqualTo(step.nextCheck());
+        assertThat(saved(world.state).clusterLevel().trustedFrom()).isEqualTo(step.nextCheck());
         assertThat(step.nextCheck()).isEqualTo(world.now.plus(ClusterHealth.TRUSTED_AFTER));
         assertThat(step.outputs()).singleElement().isInstanceOfSatisfying(HealthOutput.ClusterChanged.class, moved -> {
             assertThat(moved.transition().from()).isEqualTo(ClusterState.HEALTHY);
@@ -90,14 +90,14 @@ class RuleErrorTest {
             world.clusterRounds(1, GREEN);
             assertThat(threw().outputs()).isEmpty();
         }
-        assertThat(world.state.head().state()).isEqualTo(ClusterState.UNKNOWN);
+        assertThat(world.state.clusterLevel().state()).isEqualTo(ClusterState.UNKNOWN);
     }
 
     @Test
     void itIsJudgedAgainOnceNoRuleThrows() {
         threw();
         world.clusterRounds(2, GREEN).tick(Duration.ofSeconds(4));
-        assertThat(world.state.head().state()).isEqualTo(ClusterState.UNKNOWN);
+        assertThat(world.state.clusterLevel().state()).isEqualTo(ClusterState.UNKNOWN);
         world.tick(Duration.ofSeconds(1));
         assertThat(world.clusters.getLast().to()).isEqualTo(ClusterState.HEALTHY);
         assertThat(world.clusters.getLast().ruleError()).isEmpty();
@@ -114,6 +114,6 @@ class RuleErrorTest {
                     new EvaluationTime(world.now, Instant.EPOCH));
             assertThat(step.outputs()).noneMatch(HealthOutput.ClusterChanged.class::isInstance);
         }
-        assertThat(next.head().state()).isEqualTo(ClusterState.UNKNOWN);
+        assertThat(next.clusterLevel().state()).isEqualTo(ClusterState.UNKNOWN);
     }
 }

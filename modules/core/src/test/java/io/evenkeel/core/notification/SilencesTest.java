@@ -49,6 +49,6 @@ class SilencesTest {
     @ValueSource(strings = {"0s", "999ms", "31d", "721h", "soon", ""})
     void durationsFromOneSecondTo30Days(String text) {
         assertThatThrownBy(() -> DurationLimits.of(text)).isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("must be a duration from 1s to 30d, was '" + text + "'");
+                .hasMessage("must be a duration from 1s to 30d with its unit, such as 10m, was '" + text + "'");
     }
 }

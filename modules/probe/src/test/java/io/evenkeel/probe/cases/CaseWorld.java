@@ -121,7 +121,7 @@ final class CaseWorld implements AutoCloseable {
     }
 
     ClusterState state(FakeCluster cluster) {
-        return health(cluster).head().state();
+        return health(cluster).clusterLevel().state();
     }
 
     /** The newest alert about a cluster as a whole. */

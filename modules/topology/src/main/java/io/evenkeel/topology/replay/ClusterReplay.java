@@ -35,7 +35,7 @@ public final class ClusterReplay {
             pointer = newest;
             source.find(newest).ifPresent(policy -> policies = policy);
         }
-        return cluster.apply(policies.of(cluster.head().cluster()), HealthInputs.of(event), moment).outputs();
+        return cluster.apply(policies.of(cluster.id()), HealthInputs.of(event), moment).outputs();
     }
 
     public ClusterHealth cluster() {
