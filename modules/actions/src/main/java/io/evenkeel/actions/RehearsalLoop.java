@@ -30,7 +30,6 @@ import org.apache.kafka.common.serialization.Deserializer;
 public final class RehearsalLoop implements RestartingWorker.Task {
 
     private static final Duration POLL = Duration.ofSeconds(1);
-    private static final Duration FETCH_WAIT = Duration.ofSeconds(5);
     private static final Duration EVERY = Duration.ofMinutes(3);
     private static final Duration AFTER_PROBLEM = Duration.ofSeconds(30);
     /** While clients follow a failover, and after a first problem, which may be over soon. */
@@ -56,7 +55,7 @@ public final class RehearsalLoop implements RestartingWorker.Task {
         this.publisher = publisher;
         this.decoder = decoder;
         consumer = new KafkaClients(kafka, "evenkeel-traffic").member(topics.prefix() + "traffic-checks", 100,
-                Duration.ofMinutes(5), FETCH_WAIT);
+                Duration.ofMinutes(5), KafkaClients.IDLE_FETCH_WAIT);
         consumer.subscribe(List.of(topics.serviceStates().name()), new ConsumerRebalanceListener() {
             @Override
             public void onPartitionsAssigned(Collection<TopicPartition> assigned) {

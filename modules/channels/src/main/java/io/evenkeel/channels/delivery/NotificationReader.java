@@ -39,7 +39,6 @@ final class NotificationReader implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     /** Longer than one call to a receiver and the wait for the broker to take receipts. */
     private static final Duration MAX_POLL_INTERVAL = Duration.ofMinutes(5);
-    private static final Duration FETCH_WAIT = Duration.ofSeconds(5);
     private static final int MAX_POLL_RECORDS = 10;
     /** A new channel does not send older notifications. */
     private static final Duration NEW_CHANNEL_AGE = Duration.ofHours(1);
@@ -66,7 +65,7 @@ final class NotificationReader implements AutoCloseable {
         this.decoder = parts.serdes().deserializer();
         this.deadLetters = new DeadLetters(topics.deadLetters());
         this.consumer = parts.clients().member(topics.prefix() + "channel-" + parts.name(), MAX_POLL_RECORDS,
-                MAX_POLL_INTERVAL, FETCH_WAIT);
+                MAX_POLL_INTERVAL, KafkaClients.IDLE_FETCH_WAIT);
         this.deadLetterProducer = parts.writesDeadLetters()
                 ? Optional.of(parts.clients().idempotent("dead-letters"))
                 : Optional.empty();

@@ -18,6 +18,13 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  */
 public record KafkaClients(KafkaSettings settings, String clientId) {
 
+    /**
+     * How long a broker may hold a fetch of a topic that is rarely written. Keep it short: after a change of the leader, the
+     * consumer validates its offset, and this request waits behind the fetch. If the login expires in the meantime, the broker
+     * disconnects, and the consumer starts over.
+     */
+    public static final Duration IDLE_FETCH_WAIT = Duration.ofSeconds(1);
+
     /** A claim that takes longer fails, so that its lease does not expire while Kafka is slow. */
     private static final String CLAIM_MILLIS = "10000";
     private static final Duration LEAVE_WITHIN = Duration.ofMillis(500);

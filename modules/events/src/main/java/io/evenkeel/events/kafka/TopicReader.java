@@ -99,7 +99,8 @@ public final class TopicReader implements AutoCloseable {
     private static Consumer<byte[], byte[]> consumer(KafkaSettings kafka, String clientId, String isolation) {
         var properties = kafka.reader(clientId);
         properties.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, isolation);
-        properties.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, "5000");
+        properties.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
+                Math.toIntExact(KafkaClients.IDLE_FETCH_WAIT.toMillis()));
         properties.putIfAbsent(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, "10000");
         return new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }

@@ -21,11 +21,15 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -130,6 +134,33 @@ final class SecuredKafkaFaultIT {
                     .failsWithin(SOON);
             Files.copy(kafka.listener().certificate(), trusted, StandardCopyOption.REPLACE_EXISTING);
             awaitDelivery(publisher, topics.alerts(), read, "after the certificate");
+        }
+    }
+
+    /** The consumer must validate its offset with the new leader, which holds a fetch of other partitions. */
+    @Test
+    void aReaderFollowsAPartitionToAnotherBrokerAlthoughLoginsExpireSoon() throws Exception {
+        var topics = new Topics("moved.");
+        var topic = topics.targets();
+        var read = ConcurrentHashMap.<Object>newKeySet();
+        try (var own = LabProcesses.over(folder.resolve("two"));
+                var two = new SecuredKafka(own, 2);
+                var admin = Admin.create(Map.of("bootstrap.servers", two.bootstrapServers()))) {
+            two.users().addUser("moved", "secret", Role.RUN, topics);
+            TopicBootstrap.ensure(admin, List.of(topic), (short) 1);
+            var settings = two.as("moved", "secret");
+            try (var publisher = new EventPublisher(settings, "test", TEXT);
+                    var _ = TopicReader.fromBeginning(settings, "test", (_, data) -> new String(data, UTF_8))
+                            .follow(topic, Object.class, entry -> read.add(String.valueOf(entry.value()))).start()) {
+                awaitDelivery(publisher, topic, read, "before");
+                for (int broker : List.of(1, 2)) {
+                    admin.alterPartitionReassignments(Map.of(new TopicPartition(topic.name(), 0),
+                            Optional.of(new NewPartitionReassignment(List.of(broker))))).all().get();
+                    await().atMost(SOON)
+                            .until(() -> admin.listPartitionReassignments().reassignments().get().isEmpty());
+                    awaitDelivery(publisher, topic, read, "on broker " + broker);
+                }
+            }
         }
     }
 
