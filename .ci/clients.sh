@@ -18,6 +18,8 @@ check() { # what, wanted text, command...
 }
 
 check 'lab status' 'primary .*HEALTHY' ./evenkeel lab status
+check 'a reason survives the C locale' größe env -u HOME LC_ALL=C sh -c \
+  './evenkeel silence standby --reason größe --for 1m >/dev/null && ./evenkeel orders'
 check 'kcat lists the topics' evenkeel.node-transitions.v1 kcat -L -b "$EVENKEEL_BOOTSTRAP_SERVERS"
 check 'kcat reads transitions' primary/master-1 \
   kcat -C -q -e -b "$EVENKEEL_BOOTSTRAP_SERVERS" -t evenkeel.node-transitions.v1 -f '%k\n'

@@ -4,6 +4,7 @@ import io.evenkeel.cli.config.ConfigFile;
 import io.evenkeel.cli.config.EvenkeelConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -14,8 +15,8 @@ public final class ConfigOption {
     private static final Path INSTALLED = Path.of("/etc/evenkeel/evenkeel.yaml");
 
     @Option(names = {"-c",
-            "--config"}, paramLabel = "FILE", defaultValue = "${env:EVENKEEL_CONFIG:-evenkeel.yaml}", scope = ScopeType.INHERIT, description = "configuration file; default: $EVENKEEL_CONFIG, evenkeel.yaml, or /etc/evenkeel/evenkeel.yaml")
-    private Path file = HERE;
+            "--config"}, paramLabel = "FILE", defaultValue = "${env:EVENKEEL_CONFIG}", scope = ScopeType.INHERIT, description = "configuration file; default: $EVENKEEL_CONFIG, evenkeel.yaml, or /etc/evenkeel/evenkeel.yaml")
+    private @Nullable Path file;
 
     /**
      * Reads the file.
@@ -27,6 +28,13 @@ public final class ConfigOption {
     }
 
     public Path file() {
-        return file.equals(HERE) && Files.notExists(HERE) && Files.exists(INSTALLED) ? INSTALLED : file;
+        return file(INSTALLED);
+    }
+
+    Path file(Path installed) {
+        if (file != null) {
+            return file;
+        }
+        return Files.notExists(HERE) && Files.exists(installed) ? installed : HERE;
     }
 }

@@ -54,7 +54,7 @@ public final class Evenkeel implements Runnable {
     private static CommandLine commandLine(List<String> commands) {
         var evenkeel = new CommandLine(new Evenkeel());
         commands.forEach(name -> evenkeel.addSubcommand(name, CommandGroup.type(name)));
-        return HelpLayout.of(evenkeel).setCaseInsensitiveEnumValuesAllowed(true)
+        return HelpLayout.of(evenkeel).setCaseInsensitiveEnumValuesAllowed(true).setExpandAtFiles(false)
                 .registerConverter(Duration.class, Evenkeel::duration)
                 .setParameterExceptionHandler(Evenkeel::correct).setExecutionExceptionHandler(Evenkeel::explain);
     }

@@ -1,6 +1,7 @@
 package io.evenkeel.cli;
 
 import io.evenkeel.cli.config.EvenkeelConfig;
+import io.evenkeel.core.health.HealthProgress;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import io.evenkeel.events.TopicSpec;
@@ -16,6 +17,7 @@ import io.evenkeel.topology.policy.PolicyTable;
 import io.evenkeel.topology.replay.PartitionReader;
 import io.evenkeel.topology.replay.PresentReader;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -123,6 +125,12 @@ public final class KafkaSession implements AutoCloseable {
     /** The state that DECISION has now, and the policy that it follows. */
     public DecisionSnapshot present() throws InterruptedException {
         return new PresentReader(kafka, topics).read(reader(), policies(), CLIENT);
+    }
+
+    /** How current states and alerts are: as current as the slowest partition of HEALTH. */
+    public DataAge age() {
+        return new DataAge(reader().last(topics.healthProgress(), HealthProgress.class).stream()
+                .map(HealthProgress::evaluatedUpTo).min(Instant::compareTo).orElse(Instant.EPOCH), Instant.now());
     }
 
     @Override

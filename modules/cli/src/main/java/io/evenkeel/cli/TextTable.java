@@ -3,6 +3,7 @@ package io.evenkeel.cli;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Prints rows in aligned columns below their headings. */
 public final class TextTable {
@@ -17,7 +18,8 @@ public final class TextTable {
 
     /** @param cells one for each heading */
     public TextTable row(String... cells) {
-        rows.add(List.of(cells));
+        // A reason that somebody has typed must not break the table or control the terminal.
+        rows.add(Stream.of(cells).map(cell -> cell.replaceAll("\\p{Cc}", " ")).toList());
         return this;
     }
 

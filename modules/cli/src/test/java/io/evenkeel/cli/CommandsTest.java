@@ -2,16 +2,23 @@ package io.evenkeel.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -174,5 +181,36 @@ class CommandsTest {
     void aFormatIsTextOrJson(String line) {
         assertThat(Evenkeel.commandLine().parseArgs((line + " --output JSON").split(" ", -1)).subcommand()).isNotNull();
         assertThat(call(line + " --output xml").errors()).contains("--output", "[TEXT, JSON]", "'xml'");
+    }
+
+    @Test
+    void theInstalledFileNeverReplacesOneThatWasNamed(@TempDir Path folder) throws IOException {
+        var installed = Files.createFile(folder.resolve("evenkeel.yaml"));
+        assertThat(CommandLine.populateCommand(new ConfigOption(), "--config", "evenkeel.yaml").file(installed))
+                .isEqualTo(Path.of("evenkeel.yaml"));
+        assumeTrue(System.getenv("EVENKEEL_CONFIG") == null);
+        assertThat(CommandLine.populateCommand(new ConfigOption()).file(installed)).isEqualTo(installed);
+    }
+
+    @Test
+    void aReasonThatBeginsWithAnAtSignIsNotReadFromAFile() {
+        var hold = Evenkeel.commandLine().parseArgs("hold", "primary", "--reason", "@pom.xml").subcommand();
+        assertThat(hold.matchedOptionValue("--reason", "")).isEqualTo("@pom.xml");
+    }
+
+    @Test
+    void aTableShowsNoControlCharacters() {
+        var printed = new StringWriter();
+        new TextTable("REASON").row("one\ntwo\033[2J").print(new PrintWriter(printed));
+        assertThat(printed.toString().lines()).containsExactly("REASON", "one two [2J");
+    }
+
+    @Test
+    void jsonThatCannotBeWrittenIsAFailure() {
+        var closed = new PrintWriter(new StringWriter());
+        closed.close();
+        var check = Evenkeel.commandLine().setOut(closed).getSubcommands().get("check-config");
+        var output = (OutputOption) Objects.requireNonNull(Objects.requireNonNull(check).getMixins().get("output"));
+        assertThatIllegalStateException().isThrownBy(() -> output.printJson("text"));
     }
 }

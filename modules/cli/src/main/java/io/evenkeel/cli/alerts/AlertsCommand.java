@@ -11,7 +11,6 @@ import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.notification.FiringAlert;
 import io.evenkeel.core.text.CommandLine;
-import io.evenkeel.events.json.Json;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
@@ -40,17 +39,16 @@ public final class AlertsCommand implements Callable<Integer> {
     public Integer call() throws JsonProcessingException {
         var now = Instant.now();
         var read = config.read();
-        List<FiringAlert> firing;
         try (var kafka = new KafkaSession(read)) {
-            firing = FiringAlert.of(read.alerts().policy(),
+            var firing = FiringAlert.of(read.alerts().policy(),
                     kafka.reader().current(kafka.topics().alerts(), Alert.class),
                     kafka.reader().current(kafka.topics().standingOrders(), StandingOrder.class), now);
-        }
-        var out = spec.commandLine().getOut();
-        if (output.isJson()) {
-            out.println(Json.pretty(firing));
-        } else {
-            print(out, firing, now);
+            if (output.isJson()) {
+                output.printJson(firing);
+            } else {
+                print(spec.commandLine().getOut(), firing, now);
+            }
+            kafka.age().warnIfOld(spec.commandLine().getErr());
         }
         return 0;
     }

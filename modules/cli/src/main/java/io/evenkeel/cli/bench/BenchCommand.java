@@ -14,7 +14,6 @@ import io.evenkeel.bench.kafka.TakeoverBench;
 import io.evenkeel.bench.kafka.TopologyBench;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.OwnCommandLine;
-import io.evenkeel.events.json.Json;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -76,7 +75,7 @@ public final class BenchCommand implements Callable<Integer> {
         var report = new Report(name, quick, bench.measure(options));
         var out = spec.commandLine().getOut();
         if (output.isJson()) {
-            out.println(Json.pretty(report.json()));
+            output.printJson(report.json());
         } else {
             report.lines().forEach(out::println);
         }

@@ -9,7 +9,6 @@ import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.events.Partitioning;
-import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.topology.policy.PolicySource;
 import io.evenkeel.topology.replay.PartitionReader;
@@ -135,7 +134,7 @@ public final class ReplayCommand implements Callable<Integer> {
             report.put("transitionsThen", comparison.then());
             report.put("transitionsTried", comparison.tried());
             report.put("differences", differences);
-            out.println(Json.pretty(report));
+            output.printJson(report);
             return;
         }
         out.println(begin + " to " + end + ": " + records + " records of " + comparison.clusters() + " clusters");

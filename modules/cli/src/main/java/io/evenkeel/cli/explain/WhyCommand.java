@@ -22,7 +22,6 @@ import io.evenkeel.core.health.NodePolicy;
 import io.evenkeel.core.health.NodeStatus;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.events.Partitioning;
-import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.topology.replay.ClusterReplay;
 import java.time.Duration;
@@ -74,54 +73,59 @@ public final class WhyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, JsonProcessingException {
         var read = config.read();
-        if (INCIDENT.matcher(subject).matches()) {
-            return incident(read);
-        }
         boolean isCluster = read.clusters().stream().anyMatch(known -> known.id().value().equals(subject));
-        if (!isCluster && read.services().stream().anyMatch(service -> service.id().value().equals(subject))) {
-            return service(read);
+        try (var kafka = new KafkaSession(read)) {
+            if (INCIDENT.matcher(subject).matches()) {
+                incident(kafka);
+            } else if (!isCluster && read.services().stream().anyMatch(known -> known.id().value().equals(subject))) {
+                service(read, kafka);
+            } else if (!isCluster && Stream.of(AlertName.values()).anyMatch(name -> name.label().equals(subject))) {
+                firingAlerts(kafka);
+            } else {
+                clusterOrNode(read, kafka);
+            }
+            kafka.age().warnIfOld(spec.commandLine().getErr());
         }
-        if (!isCluster && Stream.of(AlertName.values()).anyMatch(name -> name.label().equals(subject))) {
-            return firingAlerts(read);
-        }
+        return 0;
+    }
+
+    private void clusterOrNode(EvenkeelConfig read, KafkaSession kafka)
+            throws InterruptedException, JsonProcessingException {
         var cluster = cluster();
         var from = Instant.now().minus(window(read, cluster));
-        try (var kafka = new KafkaSession(read)) {
-            var replay = new ClusterReplay(cluster, kafka.policies());
-            long records = kafka.reader().read(Partitioning.SPREAD.forCluster(cluster), from, NOW_AND_LATER,
-                    cluster.value()::equals, (appended, event, _) -> replay.apply(appended, event));
-            if (replay.cluster().nodes().isEmpty() && replay.cluster().clusterLevel().vantages().isEmpty()) {
-                throw new ParameterException(spec.commandLine(), read.clusterIds().contains(cluster)
-                        ? "no agent watches cluster '" + cluster + "'. To find out why: evenkeel doctor"
-                        : "there is no cluster or service '" + cluster + "'. Clusters in " + config.file() + ": "
-                                + String.join(", ",
-                                        read.clusters().stream().map(known -> known.id().value()).toList()));
-            }
-            return subject.indexOf('/') > 0
-                    ? node(kafka, replay, from, records)
-                    : cluster(kafka, replay, from, records);
+        var replay = new ClusterReplay(cluster, kafka.policies());
+        long records = kafka.reader().read(Partitioning.SPREAD.forCluster(cluster), from, NOW_AND_LATER,
+                cluster.value()::equals, (appended, event, _) -> replay.apply(appended, event));
+        if (replay.cluster().nodes().isEmpty() && replay.cluster().clusterLevel().vantages().isEmpty()) {
+            throw new ParameterException(spec.commandLine(), read.clusterIds().contains(cluster)
+                    ? "no agent watches cluster '" + cluster + "'. To find out why: evenkeel doctor"
+                    : "there is no cluster or service '" + cluster + "'. Clusters in " + config.file() + ": "
+                            + String.join(", ",
+                                    read.clusters().stream().map(known -> known.id().value()).toList()));
+        }
+        if (subject.indexOf('/') > 0) {
+            node(kafka, replay, from, records);
+        } else {
+            cluster(kafka, replay, from, records);
         }
     }
 
-    private int incident(EvenkeelConfig read) throws InterruptedException, JsonProcessingException {
-        try (var kafka = new KafkaSession(read)) {
-            var decisions = kafka.reader().all(kafka.topics().decisions(), 0,
-                    KnownIncidents.decidedOn(kafka.reader(), kafka.topics(), subject), Decision.class);
-            var alerts = alerts(kafka);
-            if (decisions.isEmpty() && alerts.isEmpty()) {
-                throw new ParameterException(spec.commandLine(), KnownIncidents.unknown(subject));
-            }
-            var out = spec.commandLine().getOut();
-            if (output.isJson()) {
-                out.println(Json.pretty(decisions.isEmpty() ? alerts : decisions));
-                return 0;
-            }
-            alerts.forEach(new AlertReport(out, Instant.now())::print);
-            if (!decisions.isEmpty()) {
-                new IncidentReport(out, Instant.now()).print(decisions);
-            }
+    private void incident(KafkaSession kafka) throws InterruptedException, JsonProcessingException {
+        var decisions = kafka.reader().all(kafka.topics().decisions(), 0,
+                KnownIncidents.decidedOn(kafka.reader(), kafka.topics(), subject), Decision.class);
+        var alerts = alerts(kafka);
+        if (decisions.isEmpty() && alerts.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), KnownIncidents.unknown(subject));
         }
-        return 0;
+        var out = spec.commandLine().getOut();
+        if (output.isJson()) {
+            output.printJson(decisions.isEmpty() ? alerts : decisions);
+            return;
+        }
+        alerts.forEach(new AlertReport(out, Instant.now())::print);
+        if (!decisions.isEmpty()) {
+            new IncidentReport(out, Instant.now()).print(decisions);
+        }
     }
 
     /** The alert with this key, otherwise those of the notification about this incident. */
@@ -132,35 +136,29 @@ public final class WhyCommand implements Callable<Integer> {
                 .orElse(List.of());
     }
 
-    private int firingAlerts(EvenkeelConfig read) throws JsonProcessingException {
-        try (var kafka = new KafkaSession(read)) {
-            var alerts = kafka.reader().current(kafka.topics().alerts(), Alert.class).stream()
-                    .filter(alert -> alert.fires() && alert.label(Labels.NAME).equals(subject)).toList();
-            var out = spec.commandLine().getOut();
-            if (output.isJson()) {
-                out.println(Json.pretty(alerts));
-            } else if (alerts.isEmpty()) {
-                out.println("no " + subject + " alert fires. To list all that do: evenkeel alerts");
-            } else {
-                alerts.forEach(new AlertReport(out, Instant.now())::print);
-            }
+    private void firingAlerts(KafkaSession kafka) throws JsonProcessingException {
+        var alerts = kafka.reader().current(kafka.topics().alerts(), Alert.class).stream()
+                .filter(alert -> alert.fires() && alert.label(Labels.NAME).equals(subject)).toList();
+        var out = spec.commandLine().getOut();
+        if (output.isJson()) {
+            output.printJson(alerts);
+        } else if (alerts.isEmpty()) {
+            out.println("no " + subject + " alert fires. To list all that do: evenkeel alerts");
+        } else {
+            alerts.forEach(new AlertReport(out, Instant.now())::print);
         }
-        return 0;
     }
 
-    private int service(EvenkeelConfig read) throws InterruptedException, JsonProcessingException {
-        try (var kafka = new KafkaSession(read)) {
-            var status = kafka.reader().newest(kafka.topics().serviceStates(), 0, subject, ServiceStatus.class);
-            var alerts = kafka.reader().current(kafka.topics().alerts(), Alert.class).stream().filter(Alert::fires)
-                    .filter(alert -> ServiceReport.concerns(alert, subject, read.services())).toList();
-            if (output.isJson()) {
-                spec.commandLine().getOut().println(Json.pretty(
-                        Map.of("service", subject, "state", status.stream().toList(), "alerts", alerts)));
-            } else {
-                new ServiceReport(spec.commandLine().getOut(), Instant.now()).print(subject, status, alerts);
-            }
+    private void service(EvenkeelConfig read, KafkaSession kafka) throws InterruptedException, JsonProcessingException {
+        var status = kafka.reader().newest(kafka.topics().serviceStates(), 0, subject, ServiceStatus.class);
+        var alerts = kafka.reader().current(kafka.topics().alerts(), Alert.class).stream().filter(Alert::fires)
+                .filter(alert -> ServiceReport.concerns(alert, subject, read.services())).toList();
+        if (output.isJson()) {
+            output.printJson(
+                    Map.of("service", subject, "state", status.stream().toList(), "alerts", alerts));
+        } else {
+            new ServiceReport(spec.commandLine().getOut(), Instant.now()).print(subject, status, alerts);
         }
-        return 0;
     }
 
     private ClusterId cluster() {
@@ -185,7 +183,7 @@ public final class WhyCommand implements Callable<Integer> {
         return enough.compareTo(SHORTEST) > 0 ? enough : SHORTEST;
     }
 
-    private int node(KafkaSession kafka, ClusterReplay replay, Instant from, long records)
+    private void node(KafkaSession kafka, ClusterReplay replay, Instant from, long records)
             throws JsonProcessingException {
         var id = node(replay.cluster());
         var explanation = replay.cluster().explain(id.name(), replay.policies().of(id.cluster()), replay.moment())
@@ -199,7 +197,6 @@ public final class WhyCommand implements Callable<Integer> {
             new NodeReport(spec.commandLine().getOut(), replay.moment().now()).print(status, explanation);
             footer(status.map(NodeStatus::state).map(Enum::name), explanation.state().name(), from, records);
         }
-        return 0;
     }
 
     private NodeId node(ClusterHealth cluster) {
@@ -211,7 +208,7 @@ public final class WhyCommand implements Callable<Integer> {
         }
     }
 
-    private int cluster(KafkaSession kafka, ClusterReplay replay, Instant from, long records)
+    private void cluster(KafkaSession kafka, ClusterReplay replay, Instant from, long records)
             throws JsonProcessingException {
         var id = replay.cluster().id();
         ClusterExplanation explanation = replay.cluster().explain(replay.policies().of(id), replay.moment());
@@ -227,7 +224,6 @@ public final class WhyCommand implements Callable<Integer> {
             new ClusterReport(spec.commandLine().getOut(), replay.moment().now()).print(status, explanation, nodes);
             footer(status.map(ClusterStatus::state).map(Enum::name), explanation.state().name(), from, records);
         }
-        return 0;
     }
 
     private void print(Optional<?> status, Object explanation, ClusterReplay replay, Instant from, long records)
@@ -239,7 +235,7 @@ public final class WhyCommand implements Callable<Integer> {
         report.put("explanation", explanation);
         report.put("replayedFrom", from);
         report.put("recordsRead", records);
-        spec.commandLine().getOut().println(Json.pretty(report));
+        output.printJson(report);
     }
 
     private void footer(Optional<String> state, String replayed, Instant from, long records) {
@@ -248,6 +244,7 @@ public final class WhyCommand implements Callable<Integer> {
         out.println("based on " + records + " records since " + from);
         state.filter(known -> !known.equals(replayed))
                 .ifPresent(known -> out.println("The records in this window result in " + replayed
-                        + ", but the current state is " + known + ". Try a longer --window."));
+                        + ", but the current state is " + known
+                        + ". If 'evenkeel run' is running, try a longer --window."));
     }
 }

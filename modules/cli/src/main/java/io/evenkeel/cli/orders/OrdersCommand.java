@@ -7,7 +7,6 @@ import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.cli.explain.ReportTimes;
 import io.evenkeel.core.decision.StandingOrder;
-import io.evenkeel.events.json.Json;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
@@ -40,7 +39,7 @@ public final class OrdersCommand implements Callable<Integer> {
         }
         var out = spec.commandLine().getOut();
         if (output.isJson()) {
-            out.println(Json.pretty(orders.active()));
+            output.printJson(orders.active());
         } else {
             print(out, orders.active(), orders.now());
         }

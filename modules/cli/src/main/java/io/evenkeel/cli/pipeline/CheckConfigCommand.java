@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.core.facts.TrafficCheck;
-import io.evenkeel.events.json.Json;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -39,7 +38,7 @@ public final class CheckConfigCommand implements Callable<Integer> {
                 read.services().size(), read.vantages().size(), read.policies().decision().armed(),
                 live ? OneTimeRehearsal.of(read) : List.of());
         if (output.isJson()) {
-            spec.commandLine().getOut().println(Json.pretty(summary));
+            output.printJson(summary);
         } else {
             print(summary);
         }

@@ -5,7 +5,6 @@ import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.cli.platform.Finding.Level;
 import io.evenkeel.events.Topics;
-import io.evenkeel.events.json.Json;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.events.kafka.KafkaSettings;
 import java.time.Duration;
@@ -57,7 +56,7 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         var seconds = (System.nanoTime() - start) / 1e9;
         if (output.isJson()) {
-            spec.commandLine().getOut().println(Json.pretty(results));
+            output.printJson(results);
         } else {
             print(results, seconds);
         }

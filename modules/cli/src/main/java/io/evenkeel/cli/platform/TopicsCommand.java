@@ -5,7 +5,6 @@ import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
-import io.evenkeel.events.json.Json;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicReview;
@@ -50,8 +49,7 @@ public final class TopicsCommand implements Callable<Integer> {
         var states = offline ? Map.<String, String>of() : states(new KafkaSettings(read.kafka().clientSettings()), all);
         int replicas = read.kafka().replicationFactor();
         if (output.isJson()) {
-            spec.commandLine().getOut()
-                    .println(Json.pretty(all.stream().map(topic -> row(topic, replicas, states)).toList()));
+            output.printJson(all.stream().map(topic -> row(topic, replicas, states)).toList());
         } else {
             print(all, replicas, states);
         }

@@ -4,7 +4,6 @@ import io.evenkeel.cli.OutputOption;
 import io.evenkeel.drills.simulator.SeedReport;
 import io.evenkeel.drills.simulator.Simulation;
 import io.evenkeel.drills.simulator.SimulationOptions;
-import io.evenkeel.events.json.Json;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -71,7 +70,7 @@ public final class SimulateCommand implements Callable<Integer> {
         var took = Duration.ofNanos(System.nanoTime() - began);
         var out = spec.commandLine().getOut();
         if (output.isJson()) {
-            out.println(Json.pretty(summary.json(options, first, took, reference)));
+            output.printJson(summary.json(options, first, took, reference));
         } else {
             summary.lines(options, first, took, reference).forEach(out::println);
         }

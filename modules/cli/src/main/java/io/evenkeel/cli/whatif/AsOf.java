@@ -1,27 +1,15 @@
 package io.evenkeel.cli.whatif;
 
+import io.evenkeel.cli.DataAge;
 import io.evenkeel.cli.explain.ReportTimes;
 import io.evenkeel.core.whatif.DecisionSnapshot;
-import java.io.PrintWriter;
-import java.time.Duration;
 import java.time.Instant;
 
-/** The age of the data behind an answer. */
+/** The state that an answer is based on. */
 record AsOf(DecisionSnapshot present, Instant now) {
 
-    /** DECISION gets a tick and commits every second. */
-    private static final Duration FRESH = Duration.ofSeconds(10);
-
-    boolean isOld() {
-        return Duration.between(present.asOf(), now).compareTo(FRESH) > 0;
-    }
-
-    void warn(PrintWriter err) {
-        if (isOld()) {
-            err.println("the newest data is from " + present.asOf() + ", " + ReportTimes.relative(present.asOf(), now)
-                    + ". Is 'evenkeel run' running?");
-            err.flush();
-        }
+    DataAge age() {
+        return new DataAge(present.asOf(), now);
     }
 
     @Override

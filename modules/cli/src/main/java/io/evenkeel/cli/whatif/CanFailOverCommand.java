@@ -7,7 +7,6 @@ import io.evenkeel.cli.OutputOption;
 import io.evenkeel.core.decision.DecisionPolicy.Service;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.whatif.DecisionSnapshot;
-import io.evenkeel.events.json.Json;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,7 +41,7 @@ public final class CanFailOverCommand implements Callable<Integer> {
         try (var kafka = new KafkaSession(config.read())) {
             var present = kafka.present();
             var asOf = new AsOf(present, Instant.now());
-            asOf.warn(spec.commandLine().getErr());
+            asOf.age().warnIfOld(spec.commandLine().getErr());
             var checks = services(present).stream().map(service -> FailoverCheck.of(present.state(),
                     present.policies().decision(), service, present.asOf())).toList();
             if (output.isJson()) {
@@ -71,9 +70,9 @@ public final class CanFailOverCommand implements Callable<Integer> {
     private void print(AsOf asOf, List<FailoverCheck> checks) throws JsonProcessingException {
         var report = new LinkedHashMap<String, Object>();
         report.put("asOf", asOf.present().asOf());
-        report.put("old", asOf.isOld());
+        report.put("old", asOf.age().isOld());
         report.put("policy", asOf.present().policies().revision());
         report.put("services", checks);
-        spec.commandLine().getOut().println(Json.pretty(report));
+        output.printJson(report);
     }
 }

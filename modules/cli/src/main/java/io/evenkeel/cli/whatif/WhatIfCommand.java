@@ -11,7 +11,6 @@ import io.evenkeel.core.whatif.AssumedLoss;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import io.evenkeel.core.whatif.Timeline;
 import io.evenkeel.core.whatif.WhatIf;
-import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.ProbePace;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +57,7 @@ public final class WhatIfCommand implements Callable<Integer> {
             var present = kafka.present();
             var asOf = new AsOf(present, Instant.now());
             var loss = loss(present);
-            asOf.warn(spec.commandLine().getErr());
+            asOf.age().warnIfOld(spec.commandLine().getErr());
             var timeline = WhatIf.of(present, loss, intervals(read), horizon);
             if (output.isJson()) {
                 print(asOf, timeline);
@@ -86,12 +85,12 @@ public final class WhatIfCommand implements Callable<Integer> {
     private void print(AsOf asOf, Timeline timeline) throws JsonProcessingException {
         var report = new LinkedHashMap<String, Object>();
         report.put("asOf", asOf.present().asOf());
-        report.put("old", asOf.isOld());
+        report.put("old", asOf.age().isOld());
         report.put("policy", asOf.present().policies().revision());
         report.put("lost", timeline.loss());
         report.put("horizon", timeline.horizon());
         report.put("events", timeline.events());
         report.put("outlook", timeline.outlooks());
-        spec.commandLine().getOut().println(Json.pretty(report));
+        output.printJson(report);
     }
 }

@@ -84,7 +84,8 @@ final class AlertsIT {
         report(agent, true);
         await().atMost(LIMIT).untilAsserted(
                 () -> assertThat(hook.newest("loud").path("kind").asText()).isEqualTo("RESOLVED"));
-        assertThat(call(0, "alerts", "--config", config)).doesNotContain("loud/n1");
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(
+                () -> assertThat(call(0, "alerts", "--config", config)).doesNotContain("loud/n1", "out of date"));
         assertThat(call(2, "acknowledge", "no-such@1", "--reason", "r", "--config", config))
                 .contains("there is no incident 'no-such@1'");
     }

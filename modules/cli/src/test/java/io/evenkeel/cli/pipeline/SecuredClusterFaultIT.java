@@ -40,6 +40,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -73,6 +75,18 @@ final class SecuredClusterFaultIT {
     private static Path trusted;
     private static List<ChildProcess> evenkeel;
     private static RecordedEvents<Object> transitions;
+
+    /** The logs are deleted at the end, and a timeout alone does not show which process is stuck. */
+    @RegisterExtension
+    static final AfterEachCallback LOGS_OF_A_FAILURE = test -> {
+        if (test.getExecutionException().isPresent()) {
+            for (var role : PORTS.keySet()) {
+                var lines = Files.readAllLines(folder.resolve("bench").resolve(user(role) + ".log"));
+                lines.stream().skip(Math.max(0, lines.size() - 50))
+                        .forEach(line -> System.out.println(role + " " + line));
+            }
+        }
+    };
 
     @BeforeAll
     static void start() throws Exception {

@@ -64,6 +64,10 @@ final class WhyIT {
                     assertThat(call(0, "why", "search", "--config", config)).contains(alert.title());
                 }
             }
+            for (String command : List.of("alerts", "why search", "why ClusterFailed")) {
+                assertThat(call(0, (command + " --config " + config).split(" ")))
+                        .contains("Is 'evenkeel run' running?");
+            }
             var second = new Notification(SampleAlerts.INCIDENT + "+2", 1, Notification.Kind.FIRING,
                     Alert.Severity.PAGE, List.of("pager"), new TreeMap<>(), "title", List.of(SampleAlerts.failed()), 1,
                     0, "", List.of(), SampleAlerts.T0, SampleAlerts.T0);

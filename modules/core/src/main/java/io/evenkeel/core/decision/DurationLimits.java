@@ -19,6 +19,6 @@ public final class DurationLimits {
     public static Duration of(String text) {
         return Durations.parse(text).filter(d -> d.compareTo(SHORTEST) >= 0 && d.compareTo(LONGEST) <= 0)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "must be a duration from 1s to 30d with its unit, such as 10m, was '" + text + "'"));
+                        "must be a duration from 1s to 30d with one unit, such as 90m, was '" + text + "'"));
     }
 }

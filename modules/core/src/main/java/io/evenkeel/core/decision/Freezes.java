@@ -95,12 +95,12 @@ final class Freezes {
     private void begin(Freeze freeze) {
         step.state().put(freeze);
         switch (freeze.kind()) {
-            case STORM -> publish(freeze, Verdict.ACT, "storm: " + freeze.numbers()
+            case STORM -> publish(freeze, Verdict.ACT, "storm: at least " + freeze.numbers()
                     + "; no node of " + freeze.subject() + " is replaced until "
                     + words(step.policy().safety().storm().coolDown())
                     + " after fewer fail. To replace them now, one by one: "
                     + OneTimeOrder.resumeCommand(freeze.kind(), freeze.subject()));
-            case ZONE -> publish(freeze, Verdict.DRY_RUN, "zone impaired: " + freeze.numbers() + " in "
+            case ZONE -> publish(freeze, Verdict.DRY_RUN, "zone impaired: at least " + freeze.numbers() + " in "
                     + freeze.subject() + ", the other zones are healthy; no node there is replaced. "
                     + "Move traffic out of the zone by hand (zonal shift)");
         }

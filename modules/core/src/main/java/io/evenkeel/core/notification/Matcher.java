@@ -24,6 +24,10 @@ public record Matcher(String label, Operator operator, String value, Pattern pat
             this.sign = sign;
         }
 
+        boolean isRegex() {
+            return this == LIKE || this == NOT_LIKE;
+        }
+
         private static Operator of(String sign) {
             for (var operator : values()) {
                 if (operator.sign.equals(sign)) {
@@ -46,10 +50,9 @@ public record Matcher(String label, Operator operator, String value, Pattern pat
         }
         var operator = Operator.of(parts.group(2));
         String value = parts.group(3).replaceAll("^\"(.*)\"$", "$1");
-        boolean expression = operator == Operator.LIKE || operator == Operator.NOT_LIKE;
         try {
             return new Matcher(parts.group(1), operator, value,
-                    Pattern.compile(expression ? value : Pattern.quote(value)));
+                    Pattern.compile(operator.isRegex() ? value : Pattern.quote(value)));
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException("is not a valid regular expression: " + e.getDescription(), e);
         }
@@ -66,7 +69,8 @@ public record Matcher(String label, Operator operator, String value, Pattern pat
      * @throws IllegalArgumentException that names the wrong condition
      */
     public static List<Matcher> list(String text) {
-        return Arrays.stream(text.split(",", -1)).map(part -> {
+        // The comma in a{1,2} belongs to a regular expression.
+        return Arrays.stream(text.split(",(?!\\d*})", -1)).map(part -> {
             try {
                 return parse(part);
             } catch (IllegalArgumentException e) {

@@ -1,10 +1,13 @@
 package io.evenkeel.core.notification;
 
+import io.evenkeel.core.alert.Alert.Severity;
+import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.Subjects;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Checks what a silence names, because a misspelt name would silence nothing. */
 public final class Silences {
@@ -22,10 +25,24 @@ public final class Silences {
      */
     public static String check(String subject, Collection<ClusterId> clusters, Subjects.Nodes nodes) {
         if (Matcher.isList(subject)) {
-            var _ = conditions(subject);
+            conditions(subject).forEach(matcher -> checkValue(matcher, clusters));
             return subject;
         }
         return new Subjects(clusters, List.of(), nodes).checkWithNodes(subject);
+    }
+
+    /** With {@code !=}, a misspelt value would silence every alert. */
+    private static void checkValue(Matcher matcher, Collection<ClusterId> clusters) {
+        List<String> known = switch (matcher.label()) {
+            case Labels.CLUSTER -> clusters.stream().map(ClusterId::value).toList();
+            case Labels.NAME -> Stream.of(AlertName.values()).map(AlertName::label).toList();
+            case Labels.SEVERITY -> Stream.of(Severity.values()).map(Severity::label).toList();
+            default -> List.of();
+        };
+        if (!matcher.operator().isRegex() && !known.isEmpty() && !known.contains(matcher.value())) {
+            throw new IllegalArgumentException(
+                    "'" + matcher + "': " + matcher.label() + " must be one of " + String.join(", ", known));
+        }
     }
 
     /**

@@ -23,7 +23,7 @@ class SilencesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"primary", "primary/data-1", "*", "cluster=primary",
-            "name=NodeDown,cluster=~prod-.*", "severity!=page"})
+            "name=NodeDown,cluster=~prod-.*", "severity!=page", "node=~d{1,2},cluster=primary"})
     void clustersNodesAndLabelsCanBeSilenced(String subject) {
         assertThatCode(() -> Silences.check(subject, CLUSTERS, () -> NODES)).doesNotThrowAnyException();
     }
@@ -33,7 +33,8 @@ class SilencesTest {
             "search | there is no cluster", "primary/data-2 | There are: data-1",
             "primary/vantage/va | there is no node", "color=red | no alert has a label color",
             "cluster=~( | is not a valid regular expression",
-            "cluster=a,b | 'b' must be LABEL=VALUE"})
+            "cluster!=primry | must be one of primary, standby", "name=NodeDwn | must be one of NodeDown",
+            "severity!=paeg | must be one of page", "cluster=a,b | 'b' must be LABEL=VALUE"})
     void aMisspeltNameIsRejectedWithTheKnownNames(String subject, String said) {
         assertThatThrownBy(() -> Silences.check(subject, CLUSTERS, () -> NODES))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -49,6 +50,6 @@ class SilencesTest {
     @ValueSource(strings = {"0s", "999ms", "31d", "721h", "soon", ""})
     void durationsFromOneSecondTo30Days(String text) {
         assertThatThrownBy(() -> DurationLimits.of(text)).isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("must be a duration from 1s to 30d with its unit, such as 10m, was '" + text + "'");
+                .hasMessage("must be a duration from 1s to 30d with one unit, such as 90m, was '" + text + "'");
     }
 }

@@ -63,7 +63,8 @@ public final class KafkaFailures {
                 return message + ": " + innermost(cause);
             }
             return cause instanceof TimeoutException
-                    ? "Kafka does not answer: " + message + ". Check kafka.bootstrapServers and security.protocol"
+                    ? "Kafka does not answer: " + message.replaceFirst("\\.$", "")
+                            + ". Check kafka.bootstrapServers and security.protocol"
                     : message;
         });
     }
