@@ -61,6 +61,8 @@ packages() {
   point 'a second build makes the same files' same_again
   point 'the packaged client of EC2 has all that Evenkeel calls' ec2_is_complete
   point 'the Debian package runs on a fresh system without Java' install_without_java
+  point 'its commands use the class cache' in_bare 'EVENKEEL_JAVA_OPTS=-XX:AOTMode=on evenkeel --version'
+  point 'it leaves nothing behind' in_bare 'dpkg --purge evenkeel && [ ! -e /usr/lib/evenkeel ]'
 }
 
 # Root runs Maven here and in the build, so .m2 has the same path in both.
