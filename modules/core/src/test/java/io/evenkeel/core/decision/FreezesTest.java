@@ -83,7 +83,7 @@ class FreezesTest {
         assertThat(published(Action.ZONAL_SHIFT)).singleElement().satisfies(zone -> {
             assertThat(zone.subject()).isEqualTo("*/zone/za");
             assertThat(zone.verdict()).isEqualTo(Verdict.DRY_RUN);
-            assertThat(zone.reason()).contains("zone impaired: 2 of 3 nodes");
+            assertThat(zone.reason()).contains("zone impaired: at least 2 of 3 nodes");
         });
         assertThat(world.requests).isEmpty();
         assertThat(world.decisions).filteredOn(decision -> decision.subject().startsWith("standby/za"))
