@@ -250,6 +250,8 @@
         <version>3.6.1</version>
         <configuration>
           <skipTests>${skipUnitTests}</skipTests>
+          <!-- It is set in a shell that uses the lab. -->
+          <excludedEnvironmentVariables>EVENKEEL_CONFIG</excludedEnvironmentVariables>
           <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -XX:+UseSerialGC ${test.servers} ${test.compiler}</argLine>
           <forkCount>${test.forks}</forkCount>
         </configuration>

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -188,7 +187,6 @@ class CommandsTest {
         var installed = Files.createFile(folder.resolve("evenkeel.yaml"));
         assertThat(CommandLine.populateCommand(new ConfigOption(), "--config", "evenkeel.yaml").file(installed))
                 .isEqualTo(Path.of("evenkeel.yaml"));
-        assumeTrue(System.getenv("EVENKEEL_CONFIG") == null);
         assertThat(CommandLine.populateCommand(new ConfigOption()).file(installed)).isEqualTo(installed);
     }
 

@@ -84,8 +84,9 @@ final class AlertsIT {
         report(agent, true);
         await().atMost(LIMIT).untilAsserted(
                 () -> assertThat(hook.newest("loud").path("kind").asText()).isEqualTo("RESOLVED"));
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(
-                () -> assertThat(call(0, "alerts", "--config", config)).doesNotContain("loud/n1", "out of date"));
+        assertThat(call(0, "alerts", "--config", config)).doesNotContain("loud/n1");
+        await().atMost(LIMIT).untilAsserted(
+                () -> assertThat(call(0, "alerts", "--config", config)).doesNotContain("out of date"));
         assertThat(call(2, "acknowledge", "no-such@1", "--reason", "r", "--config", config))
                 .contains("there is no incident 'no-such@1'");
     }

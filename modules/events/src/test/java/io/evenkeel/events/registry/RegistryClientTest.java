@@ -70,6 +70,10 @@ class RegistryClientTest {
         try (var client = client(server.url())) {
             assertThatThrownBy(() -> client.schemaById(1)).isInstanceOf(RegistryUnavailableException.class);
         }
+        server.sendsHeadersBeforeHanging = true;
+        try (var client = client(server.url())) {
+            assertThatThrownBy(() -> client.schemaById(1)).isInstanceOf(RegistryUnavailableException.class);
+        }
     }
 
     @Test

@@ -32,8 +32,8 @@ public final class RegistryServer implements AutoCloseable {
     public final List<String> authorizations = new CopyOnWriteArrayList<>();
     /** The status of every response, unless 0. */
     public volatile int failWith;
-    /** Sends the headers of a response, but never its body. */
     public volatile boolean hanging;
+    public volatile boolean sendsHeadersBeforeHanging;
 
     public RegistryServer() {
         try {
@@ -83,8 +83,10 @@ public final class RegistryServer implements AutoCloseable {
             requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI().getRawPath());
             authorizations.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
             if (hanging) {
-                exchange.sendResponseHeaders(200, 100);
-                exchange.getResponseBody().flush();
+                if (sendsHeadersBeforeHanging) {
+                    exchange.sendResponseHeaders(200, 100);
+                    exchange.getResponseBody().flush();
+                }
                 closing.await();
                 return;
             }
