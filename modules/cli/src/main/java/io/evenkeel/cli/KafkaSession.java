@@ -127,7 +127,7 @@ public final class KafkaSession implements AutoCloseable {
         return new PresentReader(kafka, topics).read(reader(), policies(), CLIENT);
     }
 
-    /** How current states and alerts are: as current as the slowest partition of HEALTH. */
+    /** The age of states and alerts, measured at the slowest partition of HEALTH. */
     public DataAge age() {
         return new DataAge(reader().last(topics.healthProgress(), HealthProgress.class).stream()
                 .map(HealthProgress::evaluatedUpTo).min(Instant::compareTo).orElse(Instant.EPOCH), Instant.now());

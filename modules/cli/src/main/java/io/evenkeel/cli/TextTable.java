@@ -18,7 +18,7 @@ public final class TextTable {
 
     /** @param cells one for each heading */
     public TextTable row(String... cells) {
-        // A reason that somebody has typed must not break the table or control the terminal.
+        // Cells can contain user input, so replace line breaks and escape characters.
         rows.add(Stream.of(cells).map(cell -> cell.replaceAll("\\p{Cc}", " ")).toList());
         return this;
     }
