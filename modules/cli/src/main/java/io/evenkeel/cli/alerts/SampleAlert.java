@@ -4,11 +4,9 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +41,9 @@ final class SampleAlert {
     }
 
     private static void checkName(@Nullable String name) {
-        if (name != null && Arrays.stream(AlertName.values()).noneMatch(known -> known.label().equals(name))) {
+        if (name != null && !AlertName.labels().contains(name)) {
             throw new IllegalArgumentException("name must be one of "
-                    + Stream.of(AlertName.values()).map(AlertName::label).collect(Collectors.joining(", ")) + ", was '"
+                    + String.join(", ", AlertName.labels()) + ", was '"
                     + name + "'");
         }
     }

@@ -14,12 +14,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The keys of {@code alerts}. */
 final class AlertsReader {
 
-    private static final List<String> NAMES = Stream.of(AlertName.values()).map(AlertName::label).toList();
+    private static final List<String> NAMES = AlertName.labels();
 
     private static final int MAX_LINKS = 5;
     private static final int MAX_LINK_TEXT = 50;

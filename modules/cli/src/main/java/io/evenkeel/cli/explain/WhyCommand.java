@@ -79,7 +79,7 @@ public final class WhyCommand implements Callable<Integer> {
                 incident(kafka);
             } else if (!isCluster && read.services().stream().anyMatch(known -> known.id().value().equals(subject))) {
                 service(read, kafka);
-            } else if (!isCluster && Stream.of(AlertName.values()).anyMatch(name -> name.label().equals(subject))) {
+            } else if (!isCluster && AlertName.labels().contains(subject)) {
                 firingAlerts(kafka);
             } else {
                 clusterOrNode(read, kafka);

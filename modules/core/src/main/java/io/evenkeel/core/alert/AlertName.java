@@ -1,7 +1,9 @@
 package io.evenkeel.core.alert;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The kinds of alerts. Each has a section of the same name in {@code docs/operate/alerts.md}. Routes, silences and
@@ -85,5 +87,10 @@ public enum AlertName {
     /** As in the configuration, such as {@code NodeDown}. */
     public String label() {
         return label;
+    }
+
+    /** The labels of all kinds. */
+    public static List<String> labels() {
+        return Stream.of(values()).map(AlertName::label).toList();
     }
 }

@@ -35,7 +35,7 @@ public final class Silences {
     private static void checkValue(Matcher matcher, Collection<ClusterId> clusters) {
         List<String> known = switch (matcher.label()) {
             case Labels.CLUSTER -> clusters.stream().map(ClusterId::value).toList();
-            case Labels.NAME -> Stream.of(AlertName.values()).map(AlertName::label).toList();
+            case Labels.NAME -> AlertName.labels();
             case Labels.SEVERITY -> Stream.of(Severity.values()).map(Severity::label).toList();
             default -> List.of();
         };
