@@ -2,6 +2,12 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
+apt_install() {
+  local root=()
+  [ "$EUID" -eq 0 ] || root=(sudo)
+  "${root[@]}" apt-get update -q && "${root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -qy "$@"
+}
+
 missing=()
 need() {
   command -v "$1" >/dev/null || missing+=("$2")
@@ -12,12 +18,12 @@ need kcat kcat
 need aws awscli
 need python3 python3
 if [ "${#missing[@]}" -gt 0 ]; then
-  apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -qy "${missing[@]}"
+  apt_install "${missing[@]}"
 fi
 
 # Confluent's own client, for ConfluentClientIT.
 python=${HOME:?}/.cache/evenkeel/python
 if ! "$python/bin/python" -c 'import confluent_kafka.schema_registry.avro' 2>/dev/null; then
-  python3 -m venv "$python" || { apt-get install -qy python3-venv && python3 -m venv "$python"; }
+  python3 -m venv "$python" || { apt_install python3-venv && python3 -m venv "$python"; }
   "$python/bin/pip" install -q 'confluent-kafka[avro,schemaregistry]==2.16.2'
 fi
