@@ -24,10 +24,10 @@
     <module>modules/actions</module>
     <module>modules/channels</module>
     <module>modules/dashboard</module>
-    <module>modules/elasticsearch-plugin</module>
+    <module>modules/lab-plugin</module>
     <module>modules/lab</module>
     <module>modules/bench</module>
-    <module>modules/drills</module>
+    <module>modules/simulator</module>
     <module>modules/cli</module>
   </modules>
 
@@ -79,10 +79,10 @@
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-actions</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-channels</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-dashboard</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-elasticsearch-plugin</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-lab-plugin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-lab</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-bench</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-drills</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-simulator</artifactId><version>${project.version}</version></dependency>
 
       <dependency>
         <groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>${awssdk.version}</version>

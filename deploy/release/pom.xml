@@ -20,7 +20,7 @@
       <exclusions>
         <exclusion><groupId>io.evenkeel</groupId><artifactId>evenkeel-lab</artifactId></exclusion>
         <exclusion><groupId>io.evenkeel</groupId><artifactId>evenkeel-bench</artifactId></exclusion>
-        <exclusion><groupId>io.evenkeel</groupId><artifactId>evenkeel-drills</artifactId></exclusion>
+        <exclusion><groupId>io.evenkeel</groupId><artifactId>evenkeel-simulator</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-probe</artifactId></dependency>

@@ -33,8 +33,8 @@ if ! has localhost/stand-in; then
   mv "$root"/usr/share/elasticsearch/elasticsearch-*/* "$root/usr/share/elasticsearch/"
   plugin=$root/usr/share/elasticsearch/plugins/evenkeel-rest-root
   mkdir -p "$plugin"
-  cp "$dist/elasticsearch/evenkeel-elasticsearch-plugin.jar" "$plugin/"
-  (cd "$plugin" && "$jdk/bin/jar" -xf evenkeel-elasticsearch-plugin.jar plugin-descriptor.properties)
+  cp "$dist/elasticsearch/evenkeel-lab-plugin.jar" "$plugin/"
+  (cd "$plugin" && "$jdk/bin/jar" -xf evenkeel-lab-plugin.jar plugin-descriptor.properties)
   cp "$here/logback.xml" "$root/opt/lab/"
   install -m 755 "$here/elasticsearch" "$root/usr/local/bin/elasticsearch"
   chmod 755 "$root"/usr/share/elasticsearch/bin/*

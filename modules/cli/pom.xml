@@ -17,7 +17,7 @@
   <dependencies>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-lab</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-bench</artifactId></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-drills</artifactId></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-simulator</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-channels</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-dashboard</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
@@ -62,8 +62,8 @@
                   <version>${elasticsearch.version}</version><type>zip</type><destFileName>elasticsearch.zip</destFileName>
                 </artifactItem>
                 <artifactItem>
-                  <groupId>io.evenkeel</groupId><artifactId>evenkeel-elasticsearch-plugin</artifactId>
-                  <version>${project.version}</version><destFileName>evenkeel-elasticsearch-plugin.jar</destFileName>
+                  <groupId>io.evenkeel</groupId><artifactId>evenkeel-lab-plugin</artifactId>
+                  <version>${project.version}</version><destFileName>evenkeel-lab-plugin.jar</destFileName>
                   <overWrite>true</overWrite>
                 </artifactItem>
               </artifactItems>

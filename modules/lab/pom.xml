@@ -33,7 +33,7 @@
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-kafka</artifactId><optional>true</optional></dependency>
     <!-- As a pom: orders the build, and puts nothing on the class path. -->
     <dependency>
-      <groupId>io.evenkeel</groupId><artifactId>evenkeel-elasticsearch-plugin</artifactId><version>${project.version}</version>
+      <groupId>io.evenkeel</groupId><artifactId>evenkeel-lab-plugin</artifactId><version>${project.version}</version>
       <type>pom</type><scope>provided</scope>
     </dependency>
   </dependencies>
@@ -56,8 +56,8 @@
                   <version>${elasticsearch.version}</version><type>zip</type><destFileName>elasticsearch.zip</destFileName>
                 </artifactItem>
                 <artifactItem>
-                  <groupId>io.evenkeel</groupId><artifactId>evenkeel-elasticsearch-plugin</artifactId>
-                  <version>${project.version}</version><destFileName>evenkeel-elasticsearch-plugin.jar</destFileName>
+                  <groupId>io.evenkeel</groupId><artifactId>evenkeel-lab-plugin</artifactId>
+                  <version>${project.version}</version><destFileName>evenkeel-lab-plugin.jar</destFileName>
                   <overWrite>true</overWrite>
                 </artifactItem>
               </artifactItems>

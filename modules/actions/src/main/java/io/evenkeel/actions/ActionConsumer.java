@@ -2,8 +2,8 @@ package io.evenkeel.actions;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionTimes;
-import io.evenkeel.core.decision.StandingOrder;
-import io.evenkeel.core.decision.StopSignals;
+import io.evenkeel.core.decision.gate.StopSignals;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.DeadLetters;

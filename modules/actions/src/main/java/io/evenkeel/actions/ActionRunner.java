@@ -4,7 +4,7 @@ import io.evenkeel.core.action.ActionAttempt.Next;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.ActionTimes;
-import io.evenkeel.core.decision.StopSignals;
+import io.evenkeel.core.decision.gate.StopSignals;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.evenkeel.actions;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.PreflightProbe;
 import io.evenkeel.core.facts.TrafficCheck;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.evenkeel.actions;
 
-import io.evenkeel.core.decision.StandingOrder;
-import io.evenkeel.core.decision.StopSignals;
+import io.evenkeel.core.decision.gate.StopSignals;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.kafka.TopicReader;
 import java.time.Instant;
 

@@ -1,8 +1,8 @@
 package io.evenkeel.actions;
 
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.FailoverTransition.State;
-import io.evenkeel.core.decision.ServiceStatus;
+import io.evenkeel.core.decision.event.FailoverTransition.State;
+import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;

@@ -1,7 +1,7 @@
 package io.evenkeel.actions;
 
 import io.evenkeel.core.action.ActionRequest;
-import io.evenkeel.core.decision.StopSignals;
+import io.evenkeel.core.decision.gate.StopSignals;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

@@ -18,7 +18,7 @@ import io.evenkeel.core.action.ActionAttempt.Next;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.ActionTimes;
-import io.evenkeel.core.decision.SafetyPolicy;
+import io.evenkeel.core.decision.policy.SafetyPolicy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

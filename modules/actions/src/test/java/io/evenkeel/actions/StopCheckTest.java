@@ -5,8 +5,8 @@ import static io.evenkeel.actions.Requests.T0;
 import static io.evenkeel.actions.Requests.replace;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.decision.StandingOrder;
-import io.evenkeel.core.decision.StopSignals;
+import io.evenkeel.core.decision.gate.StopSignals;
+import io.evenkeel.core.order.StandingOrder;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

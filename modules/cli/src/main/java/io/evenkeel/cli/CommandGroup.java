@@ -1,5 +1,6 @@
 package io.evenkeel.cli;
 
+import io.evenkeel.cli.agent.AgentCommand;
 import io.evenkeel.cli.alerts.AlertsCommand;
 import io.evenkeel.cli.bench.BenchCommand;
 import io.evenkeel.cli.explain.ReplayCommand;
@@ -18,13 +19,12 @@ import io.evenkeel.cli.orders.ReleaseCommand;
 import io.evenkeel.cli.orders.ResumeCommand;
 import io.evenkeel.cli.orders.RetireCommand;
 import io.evenkeel.cli.orders.SilenceCommand;
-import io.evenkeel.cli.pipeline.AgentCommand;
-import io.evenkeel.cli.pipeline.CheckConfigCommand;
-import io.evenkeel.cli.pipeline.PublishPolicyCommand;
-import io.evenkeel.cli.pipeline.RunCommand;
+import io.evenkeel.cli.platform.CheckConfigCommand;
 import io.evenkeel.cli.platform.DoctorCommand;
 import io.evenkeel.cli.platform.RightsCommand;
 import io.evenkeel.cli.platform.TopicsCommand;
+import io.evenkeel.cli.run.PublishPolicyCommand;
+import io.evenkeel.cli.run.RunCommand;
 import io.evenkeel.cli.serve.ServeCommand;
 import io.evenkeel.cli.simulate.SimulateCommand;
 import io.evenkeel.cli.whatif.CanFailOverCommand;

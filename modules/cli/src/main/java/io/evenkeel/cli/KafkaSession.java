@@ -1,7 +1,7 @@
 package io.evenkeel.cli;
 
 import io.evenkeel.cli.config.EvenkeelConfig;
-import io.evenkeel.core.health.HealthProgress;
+import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import io.evenkeel.events.TopicSpec;

@@ -63,7 +63,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule METRICS_STAY_AT_THE_EDGES = noClasses()
             .that().resideOutsideOfPackages("io.evenkeel.topology.metrics..", "io.evenkeel.topology.run..",
-                    "io.evenkeel.cli.pipeline..")
+                    "io.evenkeel.cli.run..", "io.evenkeel.cli.agent..", "io.evenkeel.cli.process..")
             .should().dependOnClassesThat().resideInAPackage("io.micrometer..");
 
     @ArchTest
@@ -78,13 +78,13 @@ class ArchitectureTest {
             .should().dependOnClassesThat().resideInAPackage("io.evenkeel.bench..");
 
     @ArchTest
-    static final ArchRule PRODUCTION_DOES_NOT_KNOW_THE_DRILLS = noClasses()
-            .that().resideOutsideOfPackages("io.evenkeel.drills..", "io.evenkeel.cli", "io.evenkeel.cli.simulate..")
-            .should().dependOnClassesThat().resideInAPackage("io.evenkeel.drills..");
+    static final ArchRule PRODUCTION_DOES_NOT_KNOW_THE_SIMULATOR = noClasses()
+            .that().resideOutsideOfPackages("io.evenkeel.simulator..", "io.evenkeel.cli", "io.evenkeel.cli.simulate..")
+            .should().dependOnClassesThat().resideInAPackage("io.evenkeel.simulator..");
 
     @ArchTest
-    static final ArchRule THE_SIMULATOR_IS_PURE = classes().that().resideInAPackage("io.evenkeel.drills.simulator..")
-            .should().onlyDependOnClassesThat().resideInAnyPackage("io.evenkeel.drills.simulator..",
+    static final ArchRule THE_SIMULATOR_IS_PURE = classes().that().resideInAPackage("io.evenkeel.simulator..")
+            .should().onlyDependOnClassesThat().resideInAnyPackage("io.evenkeel.simulator..",
                     "io.evenkeel.core..", "java.lang..", "java.time..", "java.util..", "org.jspecify..")
             .because("a seed must give the same history anywhere");
 

@@ -1,7 +1,7 @@
 package io.evenkeel.events;
 
-import io.evenkeel.core.decision.OneTimeOrder;
-import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
 import java.time.Instant;
 
 /** Every reader of records passes decoded events through here, so that orders last from when Kafka had them. */

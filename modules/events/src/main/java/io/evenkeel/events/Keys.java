@@ -5,23 +5,23 @@ import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.cluster.NodeTarget;
-import io.evenkeel.core.decision.Decision;
-import io.evenkeel.core.decision.FailoverTransition;
-import io.evenkeel.core.decision.OneTimeOrder;
-import io.evenkeel.core.decision.ServiceStatus;
-import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.TrafficCheck;
-import io.evenkeel.core.health.ClusterStatus;
-import io.evenkeel.core.health.ClusterTransition;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
-import io.evenkeel.core.health.HealthProgress;
-import io.evenkeel.core.health.NodeStatus;
-import io.evenkeel.core.health.NodeTransition;
-import io.evenkeel.core.health.ProbeResult;
-import io.evenkeel.core.health.VantageStatus;
-import io.evenkeel.core.health.VantageTransition;
+import io.evenkeel.core.health.event.ClusterStatus;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.HealthProgress;
+import io.evenkeel.core.health.event.NodeStatus;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.event.VantageStatus;
+import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.probe.ProbeResult;
 
 /** Record keys, as text. */
 public final class Keys {

@@ -3,7 +3,7 @@ package io.evenkeel.events;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.health.HealthProgress;
+import io.evenkeel.core.health.event.HealthProgress;
 import org.apache.kafka.common.utils.Utils;
 
 /**

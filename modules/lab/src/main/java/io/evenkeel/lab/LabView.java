@@ -2,10 +2,10 @@ package io.evenkeel.lab;
 
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.health.ClusterState;
-import io.evenkeel.core.health.ClusterTransition;
-import io.evenkeel.core.health.NodeState;
-import io.evenkeel.core.health.NodeTransition;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.evenkeel.probe;
 
-import io.evenkeel.core.health.Proof;
+import io.evenkeel.core.probe.Proof;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

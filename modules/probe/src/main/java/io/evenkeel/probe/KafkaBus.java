@@ -2,7 +2,7 @@ package io.evenkeel.probe;
 
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.facts.ClusterFacts;
-import io.evenkeel.core.health.ProbeResult;
+import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;

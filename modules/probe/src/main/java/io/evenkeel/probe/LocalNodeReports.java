@@ -3,7 +3,7 @@ package io.evenkeel.probe;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
-import io.evenkeel.core.health.ProbeResult.Outcome;
+import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.probe.discovery.TargetBook;
 import io.evenkeel.probe.endpoint.HealthEndpointSettings;
 import io.evenkeel.probe.http.ProbeHttp;

@@ -3,7 +3,7 @@ package io.evenkeel.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.evenkeel.core.health.Proof;
+import io.evenkeel.core.probe.Proof;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;

@@ -3,7 +3,7 @@ package io.evenkeel.probe;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.facts.ClusterFacts;
-import io.evenkeel.core.health.ProbeResult;
+import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.Keys;
 import java.time.Duration;
 import java.time.Instant;

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.health.ProbeResult.NodeProbed;
-import io.evenkeel.core.health.ProbeResult.Outcome;
+import io.evenkeel.core.probe.ProbeResult.NodeProbed;
+import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
 import io.evenkeel.probe.discovery.DiscoverySettings;
 import io.evenkeel.probe.discovery.StaticNode;

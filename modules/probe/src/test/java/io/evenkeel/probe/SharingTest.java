@@ -8,7 +8,7 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.health.ProbeResult.NodeProbed;
+import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.events.Keys;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
 import io.evenkeel.probe.discovery.DiscoverySettings;

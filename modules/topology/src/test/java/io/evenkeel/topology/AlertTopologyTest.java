@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
-import io.evenkeel.core.health.NodeState;
+import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.notification.NotificationPolicy;
 import io.evenkeel.core.notification.TestPage;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
-import io.evenkeel.core.decision.DecisionPolicy;
-import io.evenkeel.core.decision.FailoverPolicy;
-import io.evenkeel.core.health.HealthPolicy;
-import io.evenkeel.core.health.ProbeResult;
-import io.evenkeel.core.health.ProbeSource;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.FailoverPolicy;
+import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.core.probe.ProbeResult;
+import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.Topics;

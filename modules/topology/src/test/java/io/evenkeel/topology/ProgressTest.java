@@ -6,10 +6,10 @@ import static io.evenkeel.topology.Samples.TOPICS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionRequest;
-import io.evenkeel.core.decision.Decision;
-import io.evenkeel.core.health.ClusterState;
-import io.evenkeel.core.health.HealthProgress;
-import io.evenkeel.core.health.NodeState;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.HealthProgress;
+import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.events.Tick;
 import io.evenkeel.topology.decision.DecisionTopology;
 import io.evenkeel.topology.health.HealthTopology;

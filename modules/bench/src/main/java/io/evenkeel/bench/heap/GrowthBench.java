@@ -7,7 +7,7 @@ import io.evenkeel.bench.Fleet;
 import io.evenkeel.bench.Goal;
 import io.evenkeel.bench.Rounds;
 import io.evenkeel.bench.SampleRecords;
-import io.evenkeel.core.health.ProbeResult;
+import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.Topics;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,10 +5,10 @@ import io.evenkeel.bench.SampleRecords;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
-import io.evenkeel.core.health.HealthPolicy;
-import io.evenkeel.core.health.NodeState;
 import io.evenkeel.core.health.PartitionHealth;
-import io.evenkeel.core.health.ProbeResult;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.Topics;
 import java.time.Instant;
 

@@ -1,7 +1,7 @@
 package io.evenkeel.bench.kafka;
 
 import io.evenkeel.bench.Fleet;
-import io.evenkeel.core.health.ProbeResult;
+import io.evenkeel.core.probe.ProbeResult;
 import java.util.SplittableRandom;
 
 /** Healthy results of a fleet in random order, so that caches do not help. */

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.evenkeel.bench.BenchOptions;
 import io.evenkeel.bench.node.NodeFarm;
-import io.evenkeel.core.health.ClusterState;
-import io.evenkeel.core.health.NodeState;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.lab.process.ChildProcess;
 import io.evenkeel.lab.process.FreePorts;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import io.evenkeel.bench.Bench;
 import io.evenkeel.bench.BenchOptions;
 import io.evenkeel.bench.Figure;
 import io.evenkeel.bench.Goal;
-import io.evenkeel.core.health.ClusterState;
+import io.evenkeel.core.health.event.ClusterState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

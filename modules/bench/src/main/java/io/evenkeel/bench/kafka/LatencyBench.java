@@ -6,7 +6,7 @@ import io.evenkeel.bench.Figure;
 import io.evenkeel.bench.Fleet;
 import io.evenkeel.bench.Goal;
 import io.evenkeel.bench.Rounds;
-import io.evenkeel.core.health.NodeState;
+import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.lab.process.ChildProcess;
 import java.time.Duration;
 import java.util.ArrayList;

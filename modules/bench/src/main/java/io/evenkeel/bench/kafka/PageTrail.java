@@ -1,6 +1,6 @@
 package io.evenkeel.bench.kafka;
 
-import io.evenkeel.core.health.ClusterTransition;
+import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.events.kafka.TopicReader;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.evenkeel.bench.BenchOptions;
 import io.evenkeel.bench.Figure;
 import io.evenkeel.bench.Fleet;
 import io.evenkeel.bench.Goal;
-import io.evenkeel.core.health.NodeState;
+import io.evenkeel.core.health.event.NodeState;
 import java.time.Duration;
 import java.util.List;
 

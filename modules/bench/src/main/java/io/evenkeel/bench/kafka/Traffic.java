@@ -2,8 +2,8 @@ package io.evenkeel.bench.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.evenkeel.core.health.NodeState;
-import io.evenkeel.core.health.NodeTransition;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.events.Keys;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.TopicSpec;

@@ -1,8 +1,8 @@
 package io.evenkeel.bench.kafka;
 
-import io.evenkeel.core.health.ClusterState;
-import io.evenkeel.core.health.ClusterTransition;
-import io.evenkeel.core.health.NodeTransition;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.events.kafka.TopicReader;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.evenkeel.cli.config;
 
 import io.evenkeel.cli.config.EvenkeelConfig.Service;
 import io.evenkeel.core.alert.AlertName;
-import io.evenkeel.core.decision.DecisionPolicy;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.notification.Inhibition;
 import io.evenkeel.core.notification.LinkTemplate;
 import io.evenkeel.core.notification.NotificationPolicy;

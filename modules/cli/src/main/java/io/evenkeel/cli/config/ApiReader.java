@@ -1,6 +1,6 @@
 package io.evenkeel.cli.config;
 
-import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.dashboard.api.ApiSettings;
 import io.evenkeel.dashboard.api.Permission;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import io.evenkeel.core.cluster.AwsPlace;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.health.NodeRole;
+import io.evenkeel.core.health.policy.NodeRole;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.probe.http.Login;

@@ -1,16 +1,16 @@
 package io.evenkeel.cli.config;
 
-import io.evenkeel.core.health.ClusterPolicy;
-import io.evenkeel.core.health.Consequence;
-import io.evenkeel.core.health.FailureClass;
-import io.evenkeel.core.health.FailureReason;
-import io.evenkeel.core.health.Flapping;
-import io.evenkeel.core.health.HealthDefaults;
-import io.evenkeel.core.health.HealthPolicy;
-import io.evenkeel.core.health.NodePolicy;
-import io.evenkeel.core.health.NodeRole;
-import io.evenkeel.core.health.Proof;
-import io.evenkeel.core.health.Threshold;
+import io.evenkeel.core.health.policy.ClusterPolicy;
+import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.health.policy.FailureClass;
+import io.evenkeel.core.health.policy.Flapping;
+import io.evenkeel.core.health.policy.HealthDefaults;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.health.policy.NodePolicy;
+import io.evenkeel.core.health.policy.NodeRole;
+import io.evenkeel.core.health.policy.Threshold;
+import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.probe.Proof;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.probe.ProbePace;
 import java.time.Duration;

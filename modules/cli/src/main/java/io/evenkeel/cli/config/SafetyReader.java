@@ -1,7 +1,7 @@
 package io.evenkeel.cli.config;
 
-import io.evenkeel.core.decision.Decision.Action;
-import io.evenkeel.core.decision.SafetyPolicy;
+import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.decision.policy.SafetyPolicy;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Locale;

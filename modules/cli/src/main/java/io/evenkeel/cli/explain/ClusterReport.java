@@ -2,9 +2,9 @@ package io.evenkeel.cli.explain;
 
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.health.ClusterExplanation;
-import io.evenkeel.core.health.ClusterStatus;
 import io.evenkeel.core.health.NodeExplanation;
-import io.evenkeel.core.health.Vote.State;
+import io.evenkeel.core.health.event.ClusterStatus;
+import io.evenkeel.core.health.event.Vote.State;
 import io.evenkeel.core.time.Durations;
 import java.io.PrintWriter;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.evenkeel.cli.explain;
 
 import io.evenkeel.cli.TextTable;
-import io.evenkeel.core.decision.GateAnswer;
+import io.evenkeel.core.decision.event.GateAnswer;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;

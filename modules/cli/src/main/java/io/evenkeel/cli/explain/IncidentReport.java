@@ -1,7 +1,7 @@
 package io.evenkeel.cli.explain;
 
 import io.evenkeel.cli.TextTable;
-import io.evenkeel.core.decision.Decision;
+import io.evenkeel.core.decision.event.Decision;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.evenkeel.cli.explain;
 
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.decision.Decision;
+import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.events.Topics;
 import io.evenkeel.topology.replay.PartitionReader;

@@ -1,9 +1,9 @@
 package io.evenkeel.cli.explain;
 
 import io.evenkeel.cli.TextTable;
-import io.evenkeel.core.health.Evidence;
 import io.evenkeel.core.health.NodeExplanation;
-import io.evenkeel.core.health.NodeStatus;
+import io.evenkeel.core.health.event.Evidence;
+import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.time.Durations;
 import java.io.PrintWriter;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.evenkeel.cli.explain;
 import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
-import io.evenkeel.core.decision.ServiceStatus;
+import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.text.CommandLine;
 import java.io.PrintWriter;
 import java.time.Instant;

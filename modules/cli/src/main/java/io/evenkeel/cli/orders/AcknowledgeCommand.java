@@ -2,7 +2,7 @@ package io.evenkeel.cli.orders;
 
 import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.explain.KnownIncidents;
-import io.evenkeel.core.decision.OneTimeOrder;
+import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.events.registry.RegistryUnavailableException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

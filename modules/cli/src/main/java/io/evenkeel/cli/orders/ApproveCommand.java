@@ -2,8 +2,8 @@ package io.evenkeel.cli.orders;
 
 import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.explain.KnownIncidents;
-import io.evenkeel.core.decision.Decision;
-import io.evenkeel.core.decision.OneTimeOrder;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.events.registry.RegistryUnavailableException;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package io.evenkeel.cli.orders;
 
 import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.config.EvenkeelConfig;
-import io.evenkeel.core.decision.Decision.Action;
-import io.evenkeel.core.decision.SafetyPolicy;
+import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.decision.policy.SafetyPolicy;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;

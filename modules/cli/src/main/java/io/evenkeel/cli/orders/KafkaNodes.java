@@ -2,7 +2,7 @@ package io.evenkeel.cli.orders;
 
 import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.core.cluster.NodeTarget;
-import io.evenkeel.core.decision.Subjects;
+import io.evenkeel.core.order.Subjects;
 import java.util.Collection;
 
 /** The nodes on the topic {@code targets}. */

@@ -1,6 +1,6 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.core.decision.StandingOrder.Kind;
+import io.evenkeel.core.order.StandingOrder.Kind;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

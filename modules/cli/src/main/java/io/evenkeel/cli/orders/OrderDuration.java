@@ -1,6 +1,6 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.core.decision.DurationLimits;
+import io.evenkeel.core.order.DurationLimits;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

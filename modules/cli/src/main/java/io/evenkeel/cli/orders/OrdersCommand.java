@@ -6,7 +6,7 @@ import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.cli.explain.ReportTimes;
-import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.order.StandingOrder;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;

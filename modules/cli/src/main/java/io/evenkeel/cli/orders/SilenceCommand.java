@@ -1,8 +1,8 @@
 package io.evenkeel.cli.orders;
 
 import io.evenkeel.cli.KafkaSession;
-import io.evenkeel.core.decision.StandingOrder.Kind;
 import io.evenkeel.core.notification.Silences;
+import io.evenkeel.core.order.StandingOrder.Kind;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,7 +1,7 @@
 package io.evenkeel.cli.orders;
 
 import io.evenkeel.cli.KafkaSession;
-import io.evenkeel.core.decision.StandingOrder.Kind;
+import io.evenkeel.core.order.StandingOrder.Kind;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -1,9 +1,9 @@
 package io.evenkeel.cli.simulate;
 
 import io.evenkeel.cli.OutputOption;
-import io.evenkeel.drills.simulator.SeedReport;
-import io.evenkeel.drills.simulator.Simulation;
-import io.evenkeel.drills.simulator.SimulationOptions;
+import io.evenkeel.simulator.SeedReport;
+import io.evenkeel.simulator.Simulation;
+import io.evenkeel.simulator.SimulationOptions;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,8 +1,8 @@
 package io.evenkeel.cli.simulate;
 
-import io.evenkeel.drills.simulator.SeedReport;
-import io.evenkeel.drills.simulator.SimulationOptions;
-import io.evenkeel.drills.simulator.rule.Statistics.Count;
+import io.evenkeel.simulator.SeedReport;
+import io.evenkeel.simulator.SimulationOptions;
+import io.evenkeel.simulator.rule.Statistics.Count;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

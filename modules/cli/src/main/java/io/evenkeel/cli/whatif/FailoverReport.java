@@ -2,8 +2,8 @@ package io.evenkeel.cli.whatif;
 
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.cli.explain.GateTable;
-import io.evenkeel.core.decision.Decision;
 import io.evenkeel.core.decision.FailoverCheck;
+import io.evenkeel.core.decision.event.Decision;
 import java.io.PrintWriter;
 import java.util.List;
 

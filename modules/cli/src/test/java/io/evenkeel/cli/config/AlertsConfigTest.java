@@ -16,7 +16,7 @@ import io.evenkeel.cli.config.ChannelConfig.Sns;
 import io.evenkeel.cli.config.ChannelConfig.Webhook;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.DecisionPolicy;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.notification.Inhibition;
 import io.evenkeel.core.notification.LinkTemplate;
 import io.evenkeel.core.notification.Matcher;

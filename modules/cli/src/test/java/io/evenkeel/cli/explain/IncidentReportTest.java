@@ -2,9 +2,9 @@ package io.evenkeel.cli.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.decision.Decision;
-import io.evenkeel.core.decision.GateAnswer;
-import io.evenkeel.core.decision.GateAnswer.Answer;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateAnswer.Answer;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;

@@ -18,7 +18,7 @@ import io.evenkeel.core.health.ClusterHealth;
 import io.evenkeel.core.health.EvaluationTime;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.HealthOutput;
-import io.evenkeel.core.health.HealthPolicy;
+import io.evenkeel.core.health.policy.HealthPolicy;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.evenkeel.core.health.ProbeResult.NodeProbed;
+import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.events.Topics;
 import io.evenkeel.lab.kafka.SharedKafka;
 import io.evenkeel.lab.process.ChildProcess;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.evenkeel.core.health.NodeTransition;
+import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.events.Topics;
 import io.evenkeel.lab.kafka.SharedKafka;
 import io.evenkeel.lab.process.ChildProcess;

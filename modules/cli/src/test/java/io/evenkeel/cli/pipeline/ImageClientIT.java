@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.github.dockerjava.api.model.Bind;
-import io.evenkeel.core.health.ProbeResult.NodeProbed;
+import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.events.Topics;
 import io.evenkeel.lab.kafka.SharedKafka;
 import java.nio.file.Files;

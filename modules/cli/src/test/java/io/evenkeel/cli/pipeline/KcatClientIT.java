@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.evenkeel.core.health.Evidence;
-import io.evenkeel.core.health.NodeState;
-import io.evenkeel.core.health.NodeTransition;
-import io.evenkeel.core.health.Vote;
+import io.evenkeel.core.health.event.Evidence;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Topics;
 import io.evenkeel.lab.kafka.SharedKafka;

@@ -2,6 +2,8 @@ package io.evenkeel.cli.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.cli.agent.AgentReport;
+import io.evenkeel.cli.agent.ConfigStatus;
 import io.evenkeel.probe.AgentStatus;
 import io.evenkeel.probe.schedule.Lateness;
 import io.evenkeel.topology.metrics.TopologyMeters;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.cli.pipeline.RecordedEvents.Seen;
-import io.evenkeel.core.health.NodeState;
-import io.evenkeel.core.health.NodeTransition;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.events.Topics;
 import io.evenkeel.lab.kafka.SharedKafka;
 import io.evenkeel.lab.process.ChildProcess;

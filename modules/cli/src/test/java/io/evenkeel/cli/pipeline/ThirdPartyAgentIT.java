@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.cli.examples.ProbePublisher;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.health.NodeState;
-import io.evenkeel.core.health.NodeTransition;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.registry.ConfluentAvroSerializer;

@@ -1,8 +1,8 @@
 package io.evenkeel.core.alert;
 
-import io.evenkeel.core.decision.Decision;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.ServiceStatus;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ServiceStatus;
 
 /** The inputs of {@link AlertRules}. */
 public sealed interface AlertInput {

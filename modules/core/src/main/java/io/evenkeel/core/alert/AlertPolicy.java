@@ -1,7 +1,7 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import java.util.List;
 import java.util.Set;
 

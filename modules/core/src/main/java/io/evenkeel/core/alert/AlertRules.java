@@ -2,8 +2,8 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
-import io.evenkeel.core.decision.Decision;
 import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.decision.event.Decision;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.HealthWatermarks;
-import io.evenkeel.core.decision.ServiceStatus;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.state.HealthWatermarks;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
 import java.time.Instant;

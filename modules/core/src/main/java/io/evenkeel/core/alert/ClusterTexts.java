@@ -1,7 +1,7 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.health.ClusterCause;
+import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.text.CommandLine;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.Incidents;
-import io.evenkeel.core.health.ClusterCause;
-import io.evenkeel.core.health.ClusterState;
-import io.evenkeel.core.health.ClusterTransition;
-import io.evenkeel.core.health.Voters;
+import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.health.event.ClusterCause;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.Voters;
 import java.time.Instant;
 
 /**

@@ -1,8 +1,8 @@
 package io.evenkeel.core.alert;
 
-import io.evenkeel.core.decision.Decision;
-import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.decision.GateAnswer;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.GateAnswer;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.cluster.NodeId;
-import io.evenkeel.core.decision.Incidents;
-import io.evenkeel.core.health.Consequence;
-import io.evenkeel.core.health.NodeState;
-import io.evenkeel.core.health.NodeTransition;
-import io.evenkeel.core.health.Voters;
+import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.health.policy.Consequence;
 import java.time.Instant;
 
 /**

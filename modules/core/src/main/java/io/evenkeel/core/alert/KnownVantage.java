@@ -2,7 +2,7 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.health.VantageState;
+import io.evenkeel.core.health.event.VantageState;
 import java.time.Instant;
 
 /** A vantage that has no vote on a cluster now. */

@@ -4,9 +4,9 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.NodeId;
-import io.evenkeel.core.decision.Decision;
-import io.evenkeel.core.health.NodeState;
-import io.evenkeel.core.health.NodeTransition;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
 
 /** The alerts about nodes. A node has one alert, whatever its state. */
 final class NodeAlerts {

@@ -1,7 +1,7 @@
 package io.evenkeel.core.alert;
 
-import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.decision.GateAnswer;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.text.CommandLine;
 import io.evenkeel.core.text.Times;
 import java.time.Instant;

@@ -2,11 +2,11 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.alert.Alert.Severity;
-import io.evenkeel.core.decision.Decision;
-import io.evenkeel.core.decision.Incidents;
-import io.evenkeel.core.health.ClusterState;
-import io.evenkeel.core.health.VantageState;
-import io.evenkeel.core.health.VantageTransition;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.VantageState;
+import io.evenkeel.core.health.event.VantageTransition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

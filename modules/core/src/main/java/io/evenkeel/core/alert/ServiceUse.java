@@ -2,7 +2,7 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.health.ClusterState;
+import io.evenkeel.core.health.event.ClusterState;
 import java.util.Optional;
 
 /**

@@ -2,8 +2,8 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.Decision;
-import io.evenkeel.core.health.NodeState;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.health.event.NodeState;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;

@@ -1,8 +1,8 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.alert.Alert.Severity;
-import io.evenkeel.core.decision.Decision;
-import io.evenkeel.core.decision.Incidents;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Incidents;
 import io.evenkeel.core.facts.TrafficCheck;
 
 /** The alerts about a failover that clients have not followed, and about one that would not work. */

@@ -1,7 +1,7 @@
 package io.evenkeel.core.confirmation;
 
-import io.evenkeel.core.health.FailureReason;
-import io.evenkeel.core.health.HealthDefaults;
+import io.evenkeel.core.health.policy.HealthDefaults;
+import io.evenkeel.core.probe.FailureReason;
 import java.time.Duration;
 
 /** When to probe again after a failure. PROMPT is the more urgent one. */

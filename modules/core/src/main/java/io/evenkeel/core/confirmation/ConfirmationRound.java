@@ -1,6 +1,6 @@
 package io.evenkeel.core.confirmation;
 
-import io.evenkeel.core.health.FailureReason;
+import io.evenkeel.core.probe.FailureReason;
 
 /**
  * The probes that follow one failure, or one dropped connection, and when the next is due. A relaxed round in which a

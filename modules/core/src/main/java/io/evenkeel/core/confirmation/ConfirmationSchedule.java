@@ -1,6 +1,6 @@
 package io.evenkeel.core.confirmation;
 
-import io.evenkeel.core.health.FailureReason;
+import io.evenkeel.core.probe.FailureReason;
 import org.jspecify.annotations.Nullable;
 
 /**

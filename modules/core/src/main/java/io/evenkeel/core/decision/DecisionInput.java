@@ -4,10 +4,12 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.TrafficCheck;
-import io.evenkeel.core.health.ClusterTransition;
-import io.evenkeel.core.health.HealthProgress;
-import io.evenkeel.core.health.NodeTransition;
-import io.evenkeel.core.health.VantageTransition;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.HealthProgress;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.event.VantageTransition;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
 import java.time.Instant;
 import java.util.Optional;
 

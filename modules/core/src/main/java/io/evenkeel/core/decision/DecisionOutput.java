@@ -1,6 +1,9 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.order.StandingOrder;
 
 /** What the decision rules publish. */
 public sealed interface DecisionOutput {

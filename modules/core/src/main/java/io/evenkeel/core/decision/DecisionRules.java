@@ -1,7 +1,11 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.ClusterId;
-import java.time.Duration;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.gate.Gates;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.decision.state.Isolation;
 import java.time.Instant;
 import java.util.List;
 
@@ -27,8 +31,7 @@ import java.util.List;
  */
 public final class DecisionRules {
 
-    /** Older results of HEALTH may have been contradicted since. */
-    static final Duration MAX_INPUT_LAG = Duration.ofSeconds(5);
+    
 
     private DecisionRules() {}
 

@@ -1,8 +1,14 @@
 package io.evenkeel.core.decision;
 
-import io.evenkeel.core.decision.Decision.Action;
-import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.health.Versions;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.decision.state.ServiceSituation;
+import io.evenkeel.core.health.event.Versions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,12 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.decision.SafetyPolicy.Facts.Use;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
+import io.evenkeel.core.decision.state.MissingFacts;
 import io.evenkeel.core.facts.KnownFacts;
-import io.evenkeel.core.health.ClusterState;
+import io.evenkeel.core.health.event.ClusterState;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,18 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.Decision.Action;
-import io.evenkeel.core.decision.DecisionPolicy.Service;
-import io.evenkeel.core.health.ClusterState;
-import io.evenkeel.core.health.ClusterTransition;
-import io.evenkeel.core.health.Vote;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.state.ClusterSituation;
+import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.decision.state.Fault;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.Vote;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;

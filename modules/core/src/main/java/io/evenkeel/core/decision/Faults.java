@@ -1,11 +1,15 @@
 package io.evenkeel.core.decision;
 
-import io.evenkeel.core.decision.Decision.Action;
-import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.decision.GateAnswer.Answer;
-import io.evenkeel.core.health.ClusterState;
-import io.evenkeel.core.health.ClusterTransition;
-import io.evenkeel.core.health.NodeTransition;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateAnswer.Answer;
+import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.state.Fault;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.NodeTransition;
 import java.util.List;
 import java.util.Objects;
 

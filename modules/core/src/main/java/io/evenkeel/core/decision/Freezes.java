@@ -2,10 +2,15 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
-import io.evenkeel.core.decision.Decision.Action;
-import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.decision.Freeze.Kind;
+import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.state.ClusterSituation;
+import io.evenkeel.core.decision.state.Freeze;
+import io.evenkeel.core.decision.state.Freeze.Kind;
+import io.evenkeel.core.decision.state.NodeCount;
+import io.evenkeel.core.decision.state.NodeSituation;
 import io.evenkeel.core.facts.ScalingInstance;
+import io.evenkeel.core.order.OneTimeOrder;
 import java.time.Duration;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -99,7 +104,7 @@ final class Freezes {
                     + "; no node of " + freeze.subject() + " is replaced until "
                     + words(step.policy().safety().storm().coolDown())
                     + " after fewer fail. To replace them now, one by one: "
-                    + OneTimeOrder.resumeCommand(freeze.kind(), freeze.subject()));
+                    + OneTimeOrder.resumeCommand(freeze.orderSubject()));
             case ZONE -> publish(freeze, Verdict.DRY_RUN, "zone impaired: at least " + freeze.numbers() + " in "
                     + freeze.subject() + ", the other zones are healthy; no node there is replaced. "
                     + "Move traffic out of the zone by hand (zonal shift)");
@@ -120,7 +125,7 @@ final class Freezes {
     /** Ends the block. The failing nodes of a storm no longer block one another's replacement. */
     void resume(OneTimeOrder order) {
         step.state().freezes().values().stream()
-                .filter(freeze -> OneTimeOrder.resumed(freeze.kind(), freeze.subject()).equals(order.subject())
+                .filter(freeze -> freeze.orderSubject().equals(order.subject())
                         && !freeze.resumed())
                 .forEach(freeze -> {
                     var resumed = freeze.withResumed(switch (freeze.kind()) {

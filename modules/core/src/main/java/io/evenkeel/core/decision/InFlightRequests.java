@@ -3,8 +3,14 @@ package io.evenkeel.core.decision;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.health.ClusterState;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.state.ClusterCapacity;
+import io.evenkeel.core.decision.state.Fault;
+import io.evenkeel.core.decision.state.InFlightRequest;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.order.StandingOrder;
 import java.util.List;
 import java.util.function.UnaryOperator;
 

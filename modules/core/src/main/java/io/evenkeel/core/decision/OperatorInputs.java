@@ -1,8 +1,10 @@
 package io.evenkeel.core.decision;
 
-import io.evenkeel.core.decision.Decision.Action;
-import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.decision.StandingOrder.Kind;
+import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.StandingOrder.Kind;
 import java.time.Duration;
 
 /** Standing and one-time orders: set, released and expired. */

@@ -1,7 +1,8 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.action.Command.ReplaceInstance;
-import io.evenkeel.core.health.NodeState;
+import io.evenkeel.core.decision.state.ClusterSituation;
+import io.evenkeel.core.health.event.NodeState;
 
 /** How far a replacement has come since AWS accepted it. */
 public enum ReplacementStep {

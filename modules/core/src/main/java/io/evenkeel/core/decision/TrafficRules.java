@@ -1,12 +1,18 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.decision.DecisionPolicy.Service;
-import io.evenkeel.core.decision.FailoverTransition.State;
-import io.evenkeel.core.decision.ServiceSituation.Progress;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.FailoverTransition.State;
+import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.state.KnownTraffic;
+import io.evenkeel.core.decision.state.ServiceSituation;
+import io.evenkeel.core.decision.state.ServiceSituation.Progress;
 import io.evenkeel.core.facts.TrafficCheck;
-import io.evenkeel.core.health.ClusterState;
+import io.evenkeel.core.health.event.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
 

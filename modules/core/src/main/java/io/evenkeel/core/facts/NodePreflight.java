@@ -1,6 +1,6 @@
 package io.evenkeel.core.facts;
 
-import io.evenkeel.core.health.ProbeResult.Outcome;
+import io.evenkeel.core.probe.ProbeResult.Outcome;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package io.evenkeel.core.facts;
 
-import io.evenkeel.core.health.ClusterView;
+import io.evenkeel.core.probe.ClusterView;
 import java.util.Optional;
 
 /**

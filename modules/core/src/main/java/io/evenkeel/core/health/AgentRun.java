@@ -1,5 +1,7 @@
 package io.evenkeel.core.health;
 
+import io.evenkeel.core.probe.ProbeSource;
+
 /**
  * One run of an agent process. All its results share this.
  *

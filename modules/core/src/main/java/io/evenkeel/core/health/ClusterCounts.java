@@ -1,5 +1,9 @@
 package io.evenkeel.core.health;
 
+import io.evenkeel.core.health.policy.HealthDefaults;
+import io.evenkeel.core.probe.ClusterView;
+import io.evenkeel.core.probe.Proof;
+
 /**
  * How many scheduled results of one vantage in a row had each property. A result can have several, such as red and without a master.
  *

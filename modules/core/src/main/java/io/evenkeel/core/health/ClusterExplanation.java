@@ -1,6 +1,11 @@
 package io.evenkeel.core.health;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.VantageState;
+import io.evenkeel.core.health.event.Vote;
+import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.health.policy.ClusterPolicy;
 import java.time.Instant;
 import java.util.List;
 

@@ -3,9 +3,14 @@ package io.evenkeel.core.health;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.SharedParts;
-import io.evenkeel.core.health.ProbeResult.ClusterProbed;
-import io.evenkeel.core.health.ProbeResult.NodeProbed;
-import io.evenkeel.core.health.ProbeResult.NodeReported;
+import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.health.policy.FailureClass;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.health.policy.Threshold;
+import io.evenkeel.core.probe.ProbeResult;
+import io.evenkeel.core.probe.ProbeResult.ClusterProbed;
+import io.evenkeel.core.probe.ProbeResult.NodeProbed;
+import io.evenkeel.core.probe.ProbeResult.NodeReported;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
 import java.time.Duration;
@@ -144,7 +149,7 @@ public final class ClusterHealth {
             put(before.distrusted(trustedFrom));
             return new Step(List.of(), trustedFrom);
         }
-        var transition = ClusterTransition.ofRuleError(before, moment.now(), error, policy.revision());
+        var transition = before.transitionOnRuleError(moment.now(), error, policy.revision());
         put(before.moved(transition).distrusted(trustedFrom));
         return new Step(List.of(new HealthOutput.ClusterChanged(transition)), trustedFrom);
     }

@@ -2,6 +2,12 @@ package io.evenkeel.core.health;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.health.event.ClusterCause;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.Versions;
+import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.health.policy.ClusterPolicy;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -87,5 +93,10 @@ public record ClusterLevelHealth(ClusterId cluster, List<Vantage> vantages, Clus
                     var tally = other.tallies.get(entry.getKey());
                     return tally != null && entry.getValue().survivesAs(tally, policy);
                 });
+    }
+
+    /** To UNKNOWN, because a rule threw. */
+    ClusterTransition transitionOnRuleError(Instant now, String error, String policyRevision) {
+        return new ClusterTransition(cluster, state, ClusterState.UNKNOWN, ClusterCause.NONE, now, Versions.next(version, now), version, now, "a rule threw: " + error, Voters.of(0, 0), List.of(), List.of(), policyRevision, error);
     }
 }

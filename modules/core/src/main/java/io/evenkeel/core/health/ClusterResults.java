@@ -1,7 +1,13 @@
 package io.evenkeel.core.health;
 
 import io.evenkeel.core.health.ClusterTally.Doubt;
-import io.evenkeel.core.health.ProbeResult.ClusterProbed;
+import io.evenkeel.core.health.event.Evidence;
+import io.evenkeel.core.health.event.Vote;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.probe.ClusterView;
+import io.evenkeel.core.probe.ProbeResult;
+import io.evenkeel.core.probe.ProbeResult.ClusterProbed;
+import io.evenkeel.core.probe.Proof;
 
 /** Adds the results of cluster probes to the state of the cluster. */
 final class ClusterResults {

@@ -1,5 +1,15 @@
 package io.evenkeel.core.health;
 
+import io.evenkeel.core.health.event.Ballot;
+import io.evenkeel.core.health.event.ClusterCause;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.Evidence;
+import io.evenkeel.core.health.event.Versions;
+import io.evenkeel.core.health.event.Vote;
+import io.evenkeel.core.health.policy.HealthDefaults;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.probe.Proof;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

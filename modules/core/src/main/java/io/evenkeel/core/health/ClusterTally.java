@@ -1,6 +1,13 @@
 package io.evenkeel.core.health;
 
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.health.event.Evidence;
+import io.evenkeel.core.health.event.Vote;
+import io.evenkeel.core.health.policy.ClusterPolicy;
+import io.evenkeel.core.health.policy.HealthDefaults;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.probe.ClusterView;
+import io.evenkeel.core.probe.ProbeSource;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -1,5 +1,8 @@
 package io.evenkeel.core.health;
 
+import io.evenkeel.core.health.event.Cause;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
 import java.time.Instant;
 
 /**

@@ -1,8 +1,11 @@
 package io.evenkeel.core.health;
 
-import io.evenkeel.core.health.ProbeResult.NodeProbed;
-import io.evenkeel.core.health.ProbeResult.Outcome;
-import io.evenkeel.core.health.ProbeResult.Timing;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.probe.ProbeResult.NodeProbed;
+import io.evenkeel.core.probe.ProbeResult.Outcome;
+import io.evenkeel.core.probe.ProbeResult.Timing;
+import io.evenkeel.core.probe.ProbeSource;
+import io.evenkeel.core.probe.Proof;
 
 /** Whether the failures of an agent count. They do not if the agent itself may be the cause. */
 final class Doubts {

@@ -1,5 +1,7 @@
 package io.evenkeel.core.health;
 
+import io.evenkeel.core.health.event.Evidence;
+import io.evenkeel.core.probe.FailureReason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.evenkeel.core.health;
 
+import io.evenkeel.core.health.policy.Flapping;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -5,6 +5,7 @@ import io.evenkeel.core.cluster.ClusterUuids;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.probe.ProbeResult;
 import java.util.List;
 
 /** Input of the health rules of one cluster. */

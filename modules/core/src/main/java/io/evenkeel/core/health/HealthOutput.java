@@ -1,5 +1,9 @@
 package io.evenkeel.core.health;
 
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.event.VantageTransition;
+
 /** A transition. */
 public sealed interface HealthOutput {
 

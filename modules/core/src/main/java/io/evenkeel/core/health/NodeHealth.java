@@ -1,6 +1,12 @@
 package io.evenkeel.core.health;
 
 import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.health.event.Cause;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.policy.NodePolicy;
+import io.evenkeel.core.health.policy.NodeRole;
+import io.evenkeel.core.probe.Proof;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,18 @@
 package io.evenkeel.core.health;
 
-import io.evenkeel.core.health.ProbeResult.NodeProbed;
+import io.evenkeel.core.health.event.Ballot;
+import io.evenkeel.core.health.event.Cause;
+import io.evenkeel.core.health.event.Evidence;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.event.Versions;
+import io.evenkeel.core.health.event.Vote;
+import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.health.policy.NodePolicy;
+import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.probe.ProbeResult;
+import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +43,7 @@ import java.util.Optional;
  * target RETIRING: any -> DRAINING.   target RETIRED: any -> RETIRED.   A new incarnation starts in JOINING.
  * </pre>
  */
-final class NodeRules {
+public final class NodeRules {
 
     private static final int EVIDENCE_KEPT = 20;
 

@@ -1,8 +1,14 @@
 package io.evenkeel.core.health;
 
-import io.evenkeel.core.health.ProbeResult.NodeProbed;
-import io.evenkeel.core.health.ProbeResult.Outcome;
-import io.evenkeel.core.health.ProbeResult.Purpose;
+import io.evenkeel.core.health.event.Evidence;
+import io.evenkeel.core.health.event.Vote;
+import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.health.policy.NodePolicy;
+import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.probe.ProbeResult.NodeProbed;
+import io.evenkeel.core.probe.ProbeResult.Outcome;
+import io.evenkeel.core.probe.ProbeResult.Purpose;
+import io.evenkeel.core.probe.ProbeSource;
 import java.time.Duration;
 import java.time.Instant;
 

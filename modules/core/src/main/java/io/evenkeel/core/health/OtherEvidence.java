@@ -1,5 +1,6 @@
 package io.evenkeel.core.health;
 
+import io.evenkeel.core.health.policy.NodePolicy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,8 @@ package io.evenkeel.core.health;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.SharedParts;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.probe.ProbeResult;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

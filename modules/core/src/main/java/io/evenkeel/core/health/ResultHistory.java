@@ -1,5 +1,8 @@
 package io.evenkeel.core.health;
 
+import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.health.policy.FailureClass;
+import io.evenkeel.core.probe.FailureReason;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,7 +14,7 @@ import java.util.stream.Collectors;
  * The last {@value Threshold#MAX_WINDOW} scheduled results of one vantage for one node: 4 bits each in a long, the newest in
  * the lowest bits. 0 is no result, 1 a success, otherwise {@link FailureReason#code()}.
  */
-final class ResultHistory {
+public final class ResultHistory {
 
     static final long NONE = 0;
 

@@ -1,6 +1,8 @@
 package io.evenkeel.core.health;
 
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.health.event.VantageState;
+import io.evenkeel.core.health.event.VantageTransition;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -2,6 +2,10 @@ package io.evenkeel.core.health;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.health.event.VantageState;
+import io.evenkeel.core.health.event.VantageTransition;
+import io.evenkeel.core.health.event.Versions;
+import io.evenkeel.core.health.policy.HealthPolicy;
 import java.time.Instant;
 import java.util.Optional;
 

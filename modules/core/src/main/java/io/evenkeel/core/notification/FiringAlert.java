@@ -1,7 +1,7 @@
 package io.evenkeel.core.notification;
 
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.order.StandingOrder;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.AlertPolicy;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.notification.Notification.Kind;
 import java.time.Duration;
 import java.time.Instant;

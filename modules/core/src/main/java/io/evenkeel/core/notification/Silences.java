@@ -4,7 +4,7 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.Subjects;
+import io.evenkeel.core.order.Subjects;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;

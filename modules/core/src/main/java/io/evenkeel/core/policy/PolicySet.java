@@ -1,8 +1,8 @@
 package io.evenkeel.core.policy;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.DecisionPolicy;
-import io.evenkeel.core.health.HealthPolicy;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.health.policy.HealthPolicy;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;

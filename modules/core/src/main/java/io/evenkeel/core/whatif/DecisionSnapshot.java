@@ -1,6 +1,6 @@
 package io.evenkeel.core.whatif;
 
-import io.evenkeel.core.decision.DecisionState;
+import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.policy.PolicySet;
 import java.time.Instant;
 

@@ -1,6 +1,6 @@
 package io.evenkeel.core.whatif;
 
-import io.evenkeel.core.decision.Decision;
+import io.evenkeel.core.decision.event.Decision;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

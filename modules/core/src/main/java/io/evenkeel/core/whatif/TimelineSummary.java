@@ -1,10 +1,10 @@
 package io.evenkeel.core.whatif;
 
-import io.evenkeel.core.decision.Decision;
-import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.decision.DecisionPolicy;
-import io.evenkeel.core.decision.DecisionState;
-import io.evenkeel.core.decision.Fault;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.whatif.Timeline.Decided;
 import io.evenkeel.core.whatif.Timeline.Event;
 import io.evenkeel.core.whatif.Timeline.Moved;

@@ -1,11 +1,11 @@
 package io.evenkeel.core.confirmation;
 
-import static io.evenkeel.core.health.FailureReason.CONNECT_REFUSED;
-import static io.evenkeel.core.health.FailureReason.READ_TIMEOUT;
-import static io.evenkeel.core.health.FailureReason.RESET;
+import static io.evenkeel.core.probe.FailureReason.CONNECT_REFUSED;
+import static io.evenkeel.core.probe.FailureReason.READ_TIMEOUT;
+import static io.evenkeel.core.probe.FailureReason.RESET;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.health.FailureReason;
+import io.evenkeel.core.probe.FailureReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,8 +1,8 @@
 package io.evenkeel.core.confirmation;
 
-import static io.evenkeel.core.health.FailureReason.CONNECT_REFUSED;
-import static io.evenkeel.core.health.FailureReason.READ_TIMEOUT;
-import static io.evenkeel.core.health.FailureReason.RESET;
+import static io.evenkeel.core.probe.FailureReason.CONNECT_REFUSED;
+import static io.evenkeel.core.probe.FailureReason.READ_TIMEOUT;
+import static io.evenkeel.core.probe.FailureReason.RESET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;

@@ -7,9 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.Decision.Action;
-import io.evenkeel.core.health.ClusterState;
-import io.evenkeel.core.health.NodeState;
+import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

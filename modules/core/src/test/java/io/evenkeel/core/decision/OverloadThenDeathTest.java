@@ -2,11 +2,11 @@ package io.evenkeel.core.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.health.Cause;
-import io.evenkeel.core.health.Consequence;
-import io.evenkeel.core.health.FailureReason;
-import io.evenkeel.core.health.NodeState;
-import io.evenkeel.core.health.NodeTransition;
+import io.evenkeel.core.health.event.Cause;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.probe.FailureReason;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

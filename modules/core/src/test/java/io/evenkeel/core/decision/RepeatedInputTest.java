@@ -3,8 +3,8 @@ package io.evenkeel.core.decision;
 import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.health.ClusterState;
-import io.evenkeel.core.health.NodeState;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.NodeState;
 import org.junit.jupiter.api.Test;
 
 /** Inputs that arrive again, as after a reset of a consumer's position. */

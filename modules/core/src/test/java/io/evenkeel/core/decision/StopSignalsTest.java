@@ -9,6 +9,8 @@ import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.gate.StopSignals;
+import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

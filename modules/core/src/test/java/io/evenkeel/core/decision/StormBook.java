@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
-import io.evenkeel.core.decision.Decision.Action;
-import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.health.NodeState;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.health.event.NodeState;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;

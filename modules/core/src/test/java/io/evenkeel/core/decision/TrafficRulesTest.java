@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.decision.FailoverTransition.State;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.FailoverTransition.State;
 import io.evenkeel.core.facts.TrafficCheck;
-import io.evenkeel.core.health.ClusterState;
+import io.evenkeel.core.health.event.ClusterState;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,11 @@ package io.evenkeel.core.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.decision.StandingOrder.Kind;
-import io.evenkeel.core.health.ClusterState;
-import io.evenkeel.core.health.NodeState;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.FailoverPolicy;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.order.StandingOrder.Kind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -12,6 +12,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.event.VantageState;
+import io.evenkeel.core.health.event.VantageTransition;
+import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.health.policy.ClusterPolicy;
+import io.evenkeel.core.health.policy.HealthDefaults;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.probe.ClusterView;
+import io.evenkeel.core.probe.Proof;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

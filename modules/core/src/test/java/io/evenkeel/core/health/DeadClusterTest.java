@@ -6,8 +6,15 @@ import static io.evenkeel.core.health.HealthWorld.VANTAGES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.health.ClusterView.Colour;
-import io.evenkeel.core.health.ClusterView.Master;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.Vote;
+import io.evenkeel.core.probe.ClusterView;
+import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.Master;
+import io.evenkeel.core.probe.ProbeResult;
+import io.evenkeel.core.probe.ProbeSource;
+import io.evenkeel.core.probe.Proof;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

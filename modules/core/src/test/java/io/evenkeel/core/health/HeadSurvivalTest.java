@@ -8,6 +8,11 @@ import static io.evenkeel.core.health.HealthWorld.VANTAGES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.probe.ClusterView;
+import io.evenkeel.core.probe.ProbeResult;
+import io.evenkeel.core.probe.ProbeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

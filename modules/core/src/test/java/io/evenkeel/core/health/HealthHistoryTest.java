@@ -3,6 +3,8 @@ package io.evenkeel.core.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,15 @@
 package io.evenkeel.core.health;
 
-import io.evenkeel.core.health.ProbeResult.NodeProbed;
-import io.evenkeel.core.health.ProbeResult.Outcome;
-import io.evenkeel.core.health.ProbeResult.Purpose;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.Vote;
+import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.health.policy.NodePolicy;
+import io.evenkeel.core.health.policy.NodeRole;
+import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.probe.ProbeResult.NodeProbed;
+import io.evenkeel.core.probe.ProbeResult.Outcome;
+import io.evenkeel.core.probe.ProbeResult.Purpose;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

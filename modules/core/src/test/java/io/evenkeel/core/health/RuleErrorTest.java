@@ -4,6 +4,10 @@ import static io.evenkeel.core.health.HealthWorld.GREEN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.policy.ClusterPolicy;
+import io.evenkeel.core.health.policy.HealthPolicy;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

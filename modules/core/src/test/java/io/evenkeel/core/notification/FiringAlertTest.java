@@ -6,7 +6,7 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.Alert.Status;
 import io.evenkeel.core.alert.AlertName;
-import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.order.StandingOrder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.decision.StandingOrder;
-import io.evenkeel.core.health.ClusterState;
-import io.evenkeel.core.health.NodeState;
-import io.evenkeel.core.health.VantageState;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.notification.Notification.Kind;
+import io.evenkeel.core.order.StandingOrder;
 import java.io.IOException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;

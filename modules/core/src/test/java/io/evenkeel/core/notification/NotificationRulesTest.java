@@ -7,7 +7,7 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.DecisionPolicy;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.notification.Notification.Kind;
 import java.time.DayOfWeek;
 import java.time.Duration;

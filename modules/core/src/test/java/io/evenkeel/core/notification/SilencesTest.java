@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
-import io.evenkeel.core.decision.DurationLimits;
+import io.evenkeel.core.order.DurationLimits;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,11 +4,11 @@ import static io.evenkeel.core.whatif.Fleet.PRIMARY;
 import static io.evenkeel.core.whatif.Fleet.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.decision.Decision.Verdict;
 import io.evenkeel.core.decision.FailoverCheck;
-import io.evenkeel.core.decision.GateAnswer;
-import io.evenkeel.core.health.ClusterState;
-import io.evenkeel.core.health.VantageState;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.VantageState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,11 +1,11 @@
 package io.evenkeel.dashboard.api;
 
-import io.evenkeel.core.decision.DurationLimits;
-import io.evenkeel.core.decision.OneTimeOrder;
-import io.evenkeel.core.decision.StandingOrder;
 import io.evenkeel.core.notification.FiringAlert;
 import io.evenkeel.core.notification.Matcher;
 import io.evenkeel.core.notification.Silences;
+import io.evenkeel.core.order.DurationLimits;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.dashboard.api.RequestInput.Given;
 import io.evenkeel.dashboard.api.RequestInput.Keys;
 import io.evenkeel.dashboard.api.RequestInput.Wrong;

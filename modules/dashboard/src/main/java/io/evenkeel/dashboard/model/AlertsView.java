@@ -2,7 +2,7 @@ package io.evenkeel.dashboard.model;
 
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.NodeTarget;
-import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.order.StandingOrder;
 import java.util.List;
 import java.util.Optional;
 

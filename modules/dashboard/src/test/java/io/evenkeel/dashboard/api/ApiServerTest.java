@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.core.alert.Alert.Severity;
-import io.evenkeel.core.decision.OneTimeOrder;
-import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.kafka.NotAcknowledgedException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest;

@@ -1,10 +1,10 @@
 package io.evenkeel.events.codec;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.health.ClusterCause;
-import io.evenkeel.core.health.ClusterState;
-import io.evenkeel.core.health.ClusterStatus;
-import io.evenkeel.core.health.ClusterTransition;
+import io.evenkeel.core.health.event.ClusterCause;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterStatus;
+import io.evenkeel.core.health.event.ClusterTransition;
 
 /** Transitions and states of clusters. */
 final class ClusterCodec {

@@ -1,7 +1,7 @@
 package io.evenkeel.events.codec;
 
-import io.evenkeel.core.decision.Decision;
-import io.evenkeel.core.decision.GateAnswer;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.events.avro.DecisionAction;
 import io.evenkeel.events.avro.FactAge;
 import io.evenkeel.events.avro.GateVerdict;

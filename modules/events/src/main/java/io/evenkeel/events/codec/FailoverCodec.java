@@ -2,8 +2,8 @@ package io.evenkeel.events.codec;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.FailoverTransition;
-import io.evenkeel.core.decision.ServiceStatus;
+import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.events.avro.FailoverState;
 

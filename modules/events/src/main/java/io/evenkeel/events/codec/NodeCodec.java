@@ -1,8 +1,8 @@
 package io.evenkeel.events.codec;
 
-import io.evenkeel.core.health.NodeState;
-import io.evenkeel.core.health.NodeStatus;
-import io.evenkeel.core.health.NodeTransition;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeStatus;
+import io.evenkeel.core.health.event.NodeTransition;
 
 /** Transitions and states of nodes. */
 final class NodeCodec {

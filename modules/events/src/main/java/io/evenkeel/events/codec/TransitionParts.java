@@ -1,12 +1,12 @@
 package io.evenkeel.events.codec;
 
-import io.evenkeel.core.health.Cause;
-import io.evenkeel.core.health.Consequence;
-import io.evenkeel.core.health.Evidence;
-import io.evenkeel.core.health.FailureReason;
-import io.evenkeel.core.health.ProbeResult;
-import io.evenkeel.core.health.Vote;
-import io.evenkeel.core.health.Voters;
+import io.evenkeel.core.health.event.Cause;
+import io.evenkeel.core.health.event.Evidence;
+import io.evenkeel.core.health.event.Vote;
+import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.avro.AllowedResponse;
 import io.evenkeel.events.avro.ProbePurpose;
 import io.evenkeel.events.avro.ProbeReason;

@@ -2,9 +2,9 @@ package io.evenkeel.events.codec;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.health.VantageState;
-import io.evenkeel.core.health.VantageStatus;
-import io.evenkeel.core.health.VantageTransition;
+import io.evenkeel.core.health.event.VantageState;
+import io.evenkeel.core.health.event.VantageStatus;
+import io.evenkeel.core.health.event.VantageTransition;
 
 /** Transitions and states of vantages. */
 final class VantageCodec {

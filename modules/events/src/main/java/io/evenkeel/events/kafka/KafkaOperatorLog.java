@@ -1,7 +1,7 @@
 package io.evenkeel.events.kafka;
 
-import io.evenkeel.core.decision.OneTimeOrder;
-import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Topics;
 import java.time.Instant;
 import java.util.HashMap;

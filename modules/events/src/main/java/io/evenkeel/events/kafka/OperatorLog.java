@@ -1,7 +1,7 @@
 package io.evenkeel.events.kafka;
 
-import io.evenkeel.core.decision.OneTimeOrder;
-import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
 
 /** Writes the orders of operators. Each method returns when the order is in force. For many threads. */
 public interface OperatorLog {

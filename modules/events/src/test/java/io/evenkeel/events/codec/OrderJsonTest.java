@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.evenkeel.core.decision.OneTimeOrder;
-import io.evenkeel.core.decision.StandingOrder;
-import io.evenkeel.core.decision.StandingOrder.Kind;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.StandingOrder.Kind;
 import io.evenkeel.events.AppendTime;
 import io.evenkeel.events.UndecodableEventException;
 import io.evenkeel.events.serde.EventSerdes;

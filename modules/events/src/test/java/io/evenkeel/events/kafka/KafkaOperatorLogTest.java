@@ -3,8 +3,8 @@ package io.evenkeel.events.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.evenkeel.core.decision.OneTimeOrder;
-import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Topics;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -34,13 +34,13 @@ public final class ElasticsearchDistribution {
     /**
      * Unpacks the server, 110 MB in about a second.
      *
-     * @param home holds elasticsearch/elasticsearch.zip and elasticsearch/evenkeel-elasticsearch-plugin.jar
+     * @param home holds elasticsearch/elasticsearch.zip and elasticsearch/evenkeel-lab-plugin.jar
      * @param labFolder the lab's folder; must exist
      * @throws LabException if a file is missing or, as root, the server could not run as another user
      */
     public static ElasticsearchDistribution unpack(Path home, Path labFolder) {
         var archive = required(home.resolve("elasticsearch/elasticsearch.zip"));
-        var plugin = required(home.resolve("elasticsearch/evenkeel-elasticsearch-plugin.jar"));
+        var plugin = required(home.resolve("elasticsearch/evenkeel-lab-plugin.jar"));
         try {
             var above = readable(labFolder.toAbsolutePath().normalize(), true);
             var folder = readable(Files.createDirectories(above.resolve("elasticsearch")), true);

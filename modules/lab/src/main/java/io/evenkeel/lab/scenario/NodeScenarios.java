@@ -5,10 +5,10 @@ import static io.evenkeel.lab.scenario.Replacement.DETECTED_WITHIN;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.decision.Decision;
-import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.health.NodeState;
-import io.evenkeel.core.health.NodeTransition;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
 import java.time.Duration;

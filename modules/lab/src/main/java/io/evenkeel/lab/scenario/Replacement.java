@@ -2,10 +2,10 @@ package io.evenkeel.lab.scenario;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.decision.Decision;
-import io.evenkeel.core.decision.Decision.Verdict;
-import io.evenkeel.core.health.NodeState;
-import io.evenkeel.core.health.NodeTransition;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.lab.elasticsearch.ElasticsearchHealth;
 import io.evenkeel.lab.process.LabException;

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.evenkeel.actions.InstanceHealth.PreState;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
-import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.kafka.DeadLetters;
 import io.evenkeel.lab.RealParts;

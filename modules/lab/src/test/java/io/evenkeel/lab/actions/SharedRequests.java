@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.ActionRequest;
-import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.order.StandingOrder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -12,7 +12,7 @@ import io.evenkeel.actions.aws.AwsAdapters;
 import io.evenkeel.actions.testing.InMemoryPreflight;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.lab.aws.AwsEndpoint;
 import io.evenkeel.lab.aws.AwsEndpointSettings;

@@ -3,7 +3,7 @@ package io.evenkeel.lab.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.evenkeel.core.health.HealthProgress;
+import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.events.PolicyRecord;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.Topics;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.evenkeel.core.decision.StandingOrder;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.kafka.TopicReader;
 import io.evenkeel.lab.RealParts;
 import io.evenkeel.lab.kafka.SharedKafka;

@@ -3,9 +3,9 @@ package io.evenkeel.lab.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.DecisionPolicy;
-import io.evenkeel.core.health.ClusterPolicy;
-import io.evenkeel.core.health.HealthPolicy;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.health.policy.ClusterPolicy;
+import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;

@@ -2,12 +2,12 @@ package io.evenkeel.probe.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.evenkeel.core.health.ClusterView;
-import io.evenkeel.core.health.ClusterView.Colour;
-import io.evenkeel.core.health.ClusterView.Master;
-import io.evenkeel.core.health.ClusterView.Members;
-import io.evenkeel.core.health.FailureReason;
-import io.evenkeel.core.health.Proof;
+import io.evenkeel.core.probe.ClusterView;
+import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.Master;
+import io.evenkeel.core.probe.ClusterView.Members;
+import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.probe.Proof;
 import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.ClusterIdentity.Origin;
 import io.evenkeel.probe.http.Elasticsearch;

@@ -1,9 +1,9 @@
 package io.evenkeel.probe.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.evenkeel.core.health.ClusterView.Colour;
-import io.evenkeel.core.health.ClusterView.Master;
-import io.evenkeel.core.health.Proof;
+import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.Master;
+import io.evenkeel.core.probe.Proof;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.ClusterIdentity.Origin;

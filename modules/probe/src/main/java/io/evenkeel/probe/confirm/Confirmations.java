@@ -4,7 +4,7 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.confirmation.Cadence;
 import io.evenkeel.core.confirmation.ConfirmationRound;
 import io.evenkeel.core.confirmation.ConfirmationSchedule;
-import io.evenkeel.core.health.ProbeResult.Outcome;
+import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.probe.http.ProbeHttp;
 import java.time.Duration;
 import java.util.Map;

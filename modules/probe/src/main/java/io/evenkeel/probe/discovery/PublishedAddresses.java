@@ -1,7 +1,7 @@
 package io.evenkeel.probe.discovery;
 
 import io.evenkeel.core.cluster.NodeTarget;
-import io.evenkeel.core.health.FailureReason;
+import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.probe.node.NodeProbe;
 import io.evenkeel.probe.node.NodeProbe.Identity;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.evenkeel.probe.doubt;
 
-import io.evenkeel.core.health.FailureReason;
+import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;

@@ -1,9 +1,9 @@
 package io.evenkeel.probe.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.evenkeel.core.health.ClusterView.Colour;
-import io.evenkeel.core.health.ClusterView.Master;
-import io.evenkeel.core.health.Proof;
+import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.Master;
+import io.evenkeel.core.probe.Proof;
 import io.evenkeel.events.json.Json;
 import java.net.URI;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.evenkeel.probe.http;
 
-import io.evenkeel.core.health.FailureReason;
+import io.evenkeel.core.probe.FailureReason;
 
 /** An HTTP response with any status, or the reason why there is none. */
 public sealed interface ProbeResponse {

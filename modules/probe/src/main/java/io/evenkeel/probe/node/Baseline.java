@@ -1,7 +1,7 @@
 package io.evenkeel.probe.node;
 
-import io.evenkeel.core.health.FailureReason;
-import io.evenkeel.core.health.ProbeResult.Outcome;
+import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.probe.ProbeResult.Outcome;
 import java.time.Duration;
 
 /**

@@ -2,7 +2,7 @@ package io.evenkeel.probe.node;
 
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
-import io.evenkeel.core.health.ProbeResult.Outcome;
+import io.evenkeel.core.probe.ProbeResult.Outcome;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

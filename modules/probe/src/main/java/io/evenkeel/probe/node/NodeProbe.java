@@ -1,8 +1,8 @@
 package io.evenkeel.probe.node;
 
-import io.evenkeel.core.health.FailureReason;
-import io.evenkeel.core.health.ProbeResult.Outcome;
-import io.evenkeel.core.health.Proof;
+import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.probe.ProbeResult.Outcome;
+import io.evenkeel.core.probe.Proof;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.Elasticsearch;

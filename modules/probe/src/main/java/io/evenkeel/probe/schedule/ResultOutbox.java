@@ -1,6 +1,6 @@
 package io.evenkeel.probe.schedule;
 
-import io.evenkeel.core.health.ProbeResult;
+import io.evenkeel.core.probe.ProbeResult;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;

@@ -3,7 +3,7 @@ package io.evenkeel.probe.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.alert.Alert.Severity;
-import io.evenkeel.core.health.ClusterState;
+import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.probe.testing.FakeElasticsearch;
 import io.evenkeel.probe.testing.RawServer;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert.Severity;
-import io.evenkeel.core.health.ClusterState;
+import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.probe.testing.FakeElasticsearch;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ClusterUuids;
-import io.evenkeel.core.health.ClusterView;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
+import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.probe.discovery.TargetBook;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.ProbeHttp;

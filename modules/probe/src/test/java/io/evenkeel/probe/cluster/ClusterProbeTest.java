@@ -2,11 +2,11 @@ package io.evenkeel.probe.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.health.ClusterView;
-import io.evenkeel.core.health.ClusterView.Colour;
-import io.evenkeel.core.health.ClusterView.Master;
-import io.evenkeel.core.health.ClusterView.Members;
-import io.evenkeel.core.health.Proof;
+import io.evenkeel.core.probe.ClusterView;
+import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.Master;
+import io.evenkeel.core.probe.ClusterView.Members;
+import io.evenkeel.core.probe.Proof;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.testing.FakeElasticsearch;

@@ -2,8 +2,8 @@ package io.evenkeel.probe.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.health.FailureReason;
-import io.evenkeel.core.health.Proof;
+import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.probe.Proof;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.evenkeel.probe.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.evenkeel.core.health.FailureReason;
+import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.probe.testing.FullBacklog;
 import io.evenkeel.probe.testing.RawServer;
 import java.net.InetAddress;

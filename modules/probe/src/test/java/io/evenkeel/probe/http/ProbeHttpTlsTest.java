@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.evenkeel.core.health.FailureReason;
+import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.probe.testing.Certificate;
 import io.evenkeel.probe.testing.RawServer;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.evenkeel.probe.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.evenkeel.core.health.FailureReason;
-import io.evenkeel.core.health.ProbeResult.Outcome;
+import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.testing.FullBacklog;

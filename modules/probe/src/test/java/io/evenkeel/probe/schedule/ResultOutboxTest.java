@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.core.cluster.NodeId;
-import io.evenkeel.core.health.ProbeResult;
-import io.evenkeel.core.health.ProbeResult.NodeProbed;
-import io.evenkeel.core.health.ProbeResult.Outcome;
-import io.evenkeel.core.health.ProbeResult.Purpose;
-import io.evenkeel.core.health.ProbeResult.Timing;
-import io.evenkeel.core.health.ProbeSource;
+import io.evenkeel.core.probe.ProbeResult;
+import io.evenkeel.core.probe.ProbeResult.NodeProbed;
+import io.evenkeel.core.probe.ProbeResult.Outcome;
+import io.evenkeel.core.probe.ProbeResult.Purpose;
+import io.evenkeel.core.probe.ProbeResult.Timing;
+import io.evenkeel.core.probe.ProbeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

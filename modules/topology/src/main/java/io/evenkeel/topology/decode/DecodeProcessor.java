@@ -2,7 +2,7 @@ package io.evenkeel.topology.decode;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.evenkeel.core.health.ProbeResult;
+import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.AppendTime;
 import io.evenkeel.events.Keys;
 import io.evenkeel.events.Partitioning;

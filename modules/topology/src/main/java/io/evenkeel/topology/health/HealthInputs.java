@@ -4,7 +4,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.health.HealthInput;
-import io.evenkeel.core.health.ProbeResult;
+import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.Tick;
 import io.evenkeel.topology.decode.Tombstone;
 import java.util.List;

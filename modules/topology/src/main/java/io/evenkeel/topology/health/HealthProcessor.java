@@ -1,13 +1,13 @@
 package io.evenkeel.topology.health;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.health.ClusterStatus;
 import io.evenkeel.core.health.HealthOutput;
-import io.evenkeel.core.health.HealthProgress;
-import io.evenkeel.core.health.NodeStatus;
 import io.evenkeel.core.health.PartitionHealth;
-import io.evenkeel.core.health.ProbeResult;
-import io.evenkeel.core.health.VantageStatus;
+import io.evenkeel.core.health.event.ClusterStatus;
+import io.evenkeel.core.health.event.HealthProgress;
+import io.evenkeel.core.health.event.NodeStatus;
+import io.evenkeel.core.health.event.VantageStatus;
+import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.Keys;
 import io.evenkeel.events.Tick;
 import io.evenkeel.topology.commit.PromptCommits;

@@ -2,8 +2,8 @@ package io.evenkeel.topology.policy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.evenkeel.core.decision.DecisionPolicy;
-import io.evenkeel.core.health.HealthPolicy;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.PolicyRecord;
 import io.evenkeel.topology.state.StateJson;

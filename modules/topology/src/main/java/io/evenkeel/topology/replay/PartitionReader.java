@@ -2,7 +2,7 @@ package io.evenkeel.topology.replay;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.evenkeel.core.health.ProbeResult;
+import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.AppendTime;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.TopicSpec;

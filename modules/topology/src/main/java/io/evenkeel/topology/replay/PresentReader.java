@@ -1,7 +1,7 @@
 package io.evenkeel.topology.replay;
 
-import io.evenkeel.core.decision.DecisionState;
-import io.evenkeel.core.health.HealthProgress;
+import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Topics;

@@ -3,8 +3,8 @@ package io.evenkeel.topology.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.alert.KnownDecision;
-import io.evenkeel.core.decision.Decision;
-import io.evenkeel.core.decision.GateAnswer;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.topology.state.StateJson;
 import java.time.Instant;
 import java.util.List;

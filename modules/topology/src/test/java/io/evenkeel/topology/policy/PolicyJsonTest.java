@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.DecisionPolicy;
-import io.evenkeel.core.decision.FailoverPolicy;
-import io.evenkeel.core.health.HealthPolicy;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.FailoverPolicy;
+import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.policy.PolicySet;
 import java.time.Duration;
 import java.util.List;

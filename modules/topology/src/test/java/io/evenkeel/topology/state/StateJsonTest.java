@@ -7,7 +7,7 @@ import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.InFlightRequest;
+import io.evenkeel.core.decision.state.InFlightRequest;
 import java.time.Instant;
 import java.util.List;
 import java.util.TreeSet;

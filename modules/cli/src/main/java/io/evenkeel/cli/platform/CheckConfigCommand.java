@@ -1,0 +1,62 @@
+package io.evenkeel.cli.platform;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.cli.ConfigOption;
+import io.evenkeel.cli.OutputOption;
+import io.evenkeel.cli.run.OneTimeRehearsal;
+import io.evenkeel.core.facts.TrafficCheck;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+@Command(name = "check-config", header = "Check a configuration file and list all its errors", description = """
+        Each error names the file, the line, the key and the rule.""", footer = """
+        evenkeel check-config --config evenkeel.yaml
+        evenkeel check-config --live""")
+public final class CheckConfigCommand implements Callable<Integer> {
+
+    @Mixin
+    private ConfigOption config = new ConfigOption();
+    @Option(names = "--live", description = "also check on AWS whether each service could fail over; changes nothing")
+    private boolean live;
+    @Mixin
+    private OutputOption output = new OutputOption();
+    @Spec
+    private CommandSpec spec;
+
+    /** @param rehearsals empty without {@code --live} */
+    record Summary(String file, String revision, int clusters, int services, int vantages, boolean armed,
+            List<TrafficCheck> rehearsals) {}
+
+    @Override
+    public Integer call() throws InterruptedException, JsonProcessingException {
+        var read = config.read();
+        var summary = new Summary(config.file().toString(), read.policies().revision(), read.clusters().size(),
+                read.services().size(), read.vantages().size(), read.policies().decision().armed(),
+                live ? OneTimeRehearsal.of(read) : List.of());
+        if (output.isJson()) {
+            output.printJson(summary);
+        } else {
+            print(summary);
+        }
+        return summary.rehearsals().stream().allMatch(check -> check.problems().isEmpty()) ? 0 : 1;
+    }
+
+    private void print(Summary summary) {
+        var out = spec.commandLine().getOut();
+        out.println(summary.file() + " is valid: revision " + summary.revision() + ", " + summary.clusters()
+                + " clusters, " + summary.services() + " services, " + summary.vantages() + " vantages, "
+                + (summary.armed() ? "ARMED" : "dry-run"));
+        for (var check : summary.rehearsals()) {
+            out.println(check.service() + ": " + (check.problems().isEmpty()
+                    ? "could fail over, it is on " + check.record()
+                    : "could not fail over"));
+            check.problems().forEach(problem -> out.println("  problem: " + problem));
+            check.notChecked().forEach(part -> out.println("  not checked: " + part));
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.evenkeel.cli.process;
+
+import io.evenkeel.cli.config.EvenkeelConfig;
+import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.probe.AgentSettings;
+import io.evenkeel.probe.ClusterSettings;
+import io.evenkeel.probe.discovery.DiscoverySettings;
+import io.evenkeel.probe.discovery.StaticNode;
+import io.evenkeel.probe.endpoint.HealthEndpointSettings;
+import io.evenkeel.probe.http.Credentials;
+import java.net.URI;
+import java.util.HashSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the configuration into settings of an agent. Equal clusters in two files give equal settings. */
+public final class AgentSetup {
+
+    private AgentSetup() {}
+
+    public static AgentSettings agent(EvenkeelConfig read, Vantage own, @Nullable HealthEndpointSettings endpoint) {
+        return new AgentSettings(own, own.name() + "/" + ProcessHandle.current().pid(), clusters(read),
+                read.agent().discoveryInterval(), endpoint, read.agent().references());
+    }
+
+    public static List<ClusterSettings> clusters(EvenkeelConfig read) {
+        return read.clusters().stream().map(cluster -> cluster(cluster, read.vantages())).toList();
+    }
+
+    private static ClusterSettings cluster(EvenkeelConfig.Cluster cluster, List<Vantage> vantages) {
+        var discovery = DiscoverySettings.of(cluster.seeds().stream().map(URI::toString).toList(),
+                cluster.nodes().stream().map(node -> new StaticNode(node.name(), node.url().toString(), node.zone(),
+                        new HashSet<>(node.roles()))).toList(),
+                cluster.autoScalingGroups()).in(cluster.aws());
+        return new ClusterSettings(cluster.id(), cluster.clusterName(), discovery, cluster.canaryIndex(),
+                cluster.pace(), cluster.roles(), vantages, access(cluster));
+    }
+
+    private static Credentials access(EvenkeelConfig.Cluster cluster) {
+        return new Credentials(cluster.login(), cluster.caCertificate().orElse(null));
+    }
+
+    /** The credentials of the cluster that lists the node, or of the only cluster. */
+    public static Credentials accessTo(URI node, EvenkeelConfig read) {
+        return read.clusters().stream()
+                .filter(cluster -> read.clusters().size() == 1 || cluster.seeds().contains(node)
+                        || cluster.nodes().stream().anyMatch(listed -> listed.url().equals(node)))
+                .findFirst().map(AgentSetup::access).orElse(Credentials.NONE);
+    }
+}

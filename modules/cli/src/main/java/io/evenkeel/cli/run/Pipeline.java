@@ -1,0 +1,321 @@
+package io.evenkeel.cli.run;
+
+import io.evenkeel.actions.ActionConsumer;
+import io.evenkeel.actions.ActionHandlers;
+import io.evenkeel.actions.DnsStrategy;
+import io.evenkeel.actions.FailoverRehearsal;
+import io.evenkeel.actions.NameLookup;
+import io.evenkeel.actions.PreflightCheck;
+import io.evenkeel.actions.RehearsalLoop;
+import io.evenkeel.actions.TrafficSwitch;
+import io.evenkeel.actions.aws.AwsAdapters;
+import io.evenkeel.channels.delivery.Deliverer;
+import io.evenkeel.cli.ShutdownSignal;
+import io.evenkeel.cli.alerts.ChannelAdapters;
+import io.evenkeel.cli.config.ConfigException;
+import io.evenkeel.cli.config.EvenkeelConfig;
+import io.evenkeel.cli.process.AccessWatch;
+import io.evenkeel.cli.process.AgentSetup;
+import io.evenkeel.cli.process.Groups;
+import io.evenkeel.cli.process.MetricsEndpoint;
+import io.evenkeel.cli.process.Readiness;
+import io.evenkeel.cli.process.Schemas;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.cluster.AwsPlace;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.gate.StopSignals;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.facts.PreflightProbe;
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.RestartingWorker;
+import io.evenkeel.events.kafka.TopicBootstrap;
+import io.evenkeel.events.kafka.TopicReader;
+import io.evenkeel.events.rights.Rights;
+import io.evenkeel.events.rights.Role;
+import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.probe.ElasticsearchPreflight;
+import io.evenkeel.topology.alert.AlertTopology;
+import io.evenkeel.topology.decision.DecisionTopology;
+import io.evenkeel.topology.health.HealthTopology;
+import io.evenkeel.topology.metrics.TopologyMeters;
+import io.evenkeel.topology.policy.PolicyTable;
+import io.evenkeel.topology.replay.PartitionReader;
+import io.evenkeel.topology.run.Changelogs;
+import io.evenkeel.topology.run.StreamsRunner;
+import io.evenkeel.topology.run.StreamsSettings;
+import io.evenkeel.topology.run.TickWriter;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.streams.Topology;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts the parts of {@code evenkeel run} in the order in which they need each other, and stops them in reverse. */
+final class Pipeline implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Pipeline.class);
+    private static final Duration KAFKA_WITHIN = Duration.ofMinutes(2);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final String TOPICS = "topics";
+
+    private final EvenkeelConfig config;
+    private final Path file;
+    private final ShutdownSignal signal;
+    private final Topics topics;
+    private final KafkaSettings kafka;
+    private final EventSerdes serdes;
+    private final Readiness readiness = new Readiness();
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final TopologyMeters meters = new TopologyMeters(registry);
+    private final Deque<AutoCloseable> started = new ArrayDeque<>();
+    private final AtomicInteger exitCode = new AtomicInteger();
+    private final String instance = ProcessHandle.current().pid() + "-" + UUID.randomUUID();
+
+    /** @param file that the configuration was read from */
+    Pipeline(EvenkeelConfig config, Path file, ShutdownSignal signal) {
+        this.config = config;
+        this.file = file;
+        this.signal = signal;
+        topics = new Topics(config.kafka().topicPrefix());
+        kafka = new KafkaSettings(config.kafka().clientSettings());
+        serdes = started(new EventSerdes(config.registry().settings()));
+    }
+
+    private <T extends AutoCloseable> T started(T part) {
+        started.push(part);
+        return part;
+    }
+
+    void start() throws InterruptedException {
+        var aws = openAws(config.actions().times().callTimeout());
+        serveMetrics();
+        var access = watchAccess();
+        createTopics();
+        Schemas.await(config, serdes, topics, topics.all(), readiness);
+        var publisher = started(new EventPublisher(kafka, "evenkeel-run-" + instance, serdes.serializer()));
+        var policies = started(PolicyTable.start(kafka, "evenkeel-policies-" + instance, topics, serdes,
+                config.policies()));
+        var own = policies(publisher, policies);
+        var ticks = started(new TickWriter(publisher, List.of(topics.probeResults(), topics.decisionInputs()),
+                "run-" + instance, policies::newest));
+        ticks.start();
+        stream("health", new HealthTopology(topics, serdes, policies, meters).get());
+        stream(DecisionTopology.NAME, new DecisionTopology(topics, serdes, own.source()).get());
+        stream("alert", new AlertTopology(topics, serdes, config.alerts().policy()).get());
+        startActions(policies, publisher, aws);
+        startChannels();
+        own.watch(this::alerts);
+        access.report(new RightsAlert(publisher, topics, host(), this::alerts));
+        readiness.started();
+        LOG.atInfo().addKeyValue("revision", policies.newest().revision())
+                .addKeyValue("armed", config.policies().decision().armed())
+                .addKeyValue("clusters", config.clusters().size())
+                .addKeyValue("kafka", config.kafka().bootstrapServers()).log("pipeline runs");
+    }
+
+    /** Before anything else, so that a process that waits for Kafka can be monitored. */
+    private void serveMetrics() {
+        if (config.metrics().enabled()) {
+            MetricsEndpoint.open(config.metrics(), registry, readiness).ifPresent(this::started);
+        }
+    }
+
+    private void createTopics() throws InterruptedException {
+        try (var admin = Admin.create(kafka.admin("evenkeel-bootstrap-" + instance))) {
+            TopicBootstrap.ensure(admin, topics.all(), (short) config.kafka().replicationFactor(),
+                    TopicBootstrap.NO_LIMIT, line -> readiness.set(TOPICS, line));
+        }
+        readiness.clear(TOPICS);
+    }
+
+
+
+    private FilePolicy policies(EventPublisher publisher, PolicyTable table) throws InterruptedException {
+        awaitRead(topics.policies(), () -> table.awaitCaughtUp(KAFKA_WITHIN));
+        var own = started(new FilePolicy(config.policies(), file, host(), table, publisher, topics));
+        publish(own);
+        awaitRead(topics.policies(), () -> table.awaitCaughtUp(KAFKA_WITHIN));
+        return own;
+    }
+
+    private List<Alert> alerts() {
+        try (var reader = new PartitionReader(kafka, topics, serdes, "evenkeel-run-" + instance)) {
+            return reader.current(topics.alerts(), Alert.class);
+        }
+    }
+
+    private static String host() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException _) {
+            return "unknown-host";
+        }
+    }
+
+    /** Tries again until Kafka takes it. */
+    private void publish(FilePolicy own) throws InterruptedException {
+        while (true) {
+            try {
+                own.start();
+                readiness.clear(TOPICS);
+                return;
+            } catch (CompletionException failed) {
+                if (!KafkaFailures.isOutage(failed)) {
+                    throw failed;
+                }
+                readiness.set(TOPICS, KafkaFailures.text(failed));
+                Thread.sleep(PAUSE);
+            }
+        }
+    }
+
+    private interface Reading {
+
+        boolean isComplete() throws InterruptedException;
+    }
+
+    /** Waits as long as it takes. */
+    private void awaitRead(TopicSpec topic, Reading reading) throws InterruptedException {
+        while (!reading.isComplete()) {
+            readiness.set(TOPICS, "topic " + topic.name() + " can't be read yet");
+            Thread.sleep(PAUSE);
+        }
+        readiness.clear(TOPICS);
+    }
+
+    private AccessWatch watchAccess() {
+        var groups = new ArrayList<>(List.of("health", DecisionTopology.NAME, "alert", "actions"));
+        config.alerts().channels().keySet().forEach(name -> groups.add("channel-" + name));
+        return started(new AccessWatch(kafka, Rights.of(Role.RUN, topics),
+                Stream.concat(topics.all().stream(), Changelogs.of(topics).stream()).map(TopicSpec::name).toList(),
+                groups.stream().map(name -> topics.prefix() + name).toList(), readiness)).start();
+    }
+
+    private void stream(String name, Topology topology) {
+        var settings = new StreamsSettings(config.kafka().topicPrefix() + name,
+                config.kafka().stateFolder().resolve(instance).toString(), config.kafka().replicationFactor(),
+                config.kafka().clientSettings(), topics.deadLetters(), meters);
+        var runner = started(new StreamsRunner(topology, settings, this::fail));
+        readiness.check(name, runner::problem);
+        (config.metrics().enabled() ? runner.measuredBy(registry) : runner).start();
+    }
+
+    /** Called before anything else, so that a missing Region is reported at once. */
+    private static AwsAdapters openAws(Duration callTimeout) {
+        try {
+            return AwsAdapters.open(callTimeout);
+        } catch (RuntimeException failed) {
+            throw new ConfigException(List.of(AwsAdapters.text(failed)));
+        }
+    }
+
+    private void startActions(PolicyTable policies, EventPublisher publisher, AwsAdapters aws)
+            throws InterruptedException {
+        var times = config.actions().times();
+        var groups = started(Groups.over(aws, times.callTimeout()));
+        var traffic = new HashMap<ServiceId, TrafficSwitch>();
+        config.services().forEach(service -> traffic.put(service.id(), traffic(service, aws)));
+        var probe = preflightProbe(groups);
+        var preflight = new PreflightCheck(probe, revision -> policies.revision(revision)
+                .map(policy -> policy.decision().safety().facts()));
+        var signals = new StopSignals(System::nanoTime, config.policies().decision().armed());
+        var consumer = started(new ActionConsumer(kafka, topics, serdes,
+                new ActionHandlers(cluster -> aws.in(place(cluster)).instanceHealth(), traffic, preflight), times,
+                config.actions().home(), signals));
+        consumer.start();
+        readiness.check("actions", () -> signals.nowForClaims().isPresent()
+                ? ""
+                : "no action starts, because the newest orders can't be read");
+        var rehearsals = config.services().stream()
+                .map(service -> rehearsal(service, aws, probe, times.callTimeout())).toList();
+        if (!rehearsals.isEmpty()) {
+            started(new RestartingWorker("traffic-checks",
+                    () -> new RehearsalLoop(kafka, topics, publisher, serdes.deserializer(), rehearsals))).start();
+        }
+    }
+
+    static FailoverRehearsal rehearsal(EvenkeelConfig.Service service, AwsAdapters aws, PreflightProbe probe,
+            Duration timeout) {
+        return new FailoverRehearsal(new DecisionPolicy.Service(service.id(), service.primary(), service.standby()),
+                traffic(service, aws), new NameLookup(service.resolver()), probe, timeout);
+    }
+
+    private void startChannels() {
+        if (!config.alerts().channels().isEmpty()) {
+            started(new Deliverer(kafka, topics, serdes, ChannelAdapters.all(config.alerts()),
+                    ChannelAdapters.CALL_TIMEOUT)).start();
+        }
+    }
+
+    /** Reads clusters for pre-flight checks. It needs {@code targets} for the addresses of nodes, so it waits for them. */
+    private PreflightProbe preflightProbe(Groups groups) throws InterruptedException {
+        var probe = started(new ElasticsearchPreflight(AgentSetup.clusters(config), groups));
+        var targets = started(TopicReader.fromBeginning(kafka, "evenkeel-targets-" + instance, serdes.deserializer()));
+        targets.follow(topics.targets(), Object.class,
+                entry -> probe.targetChanged(entry.key(), entry.value(), entry.appendedAt())).start();
+        awaitRead(topics.targets(), () -> targets.awaitCaughtUp(KAFKA_WITHIN));
+        return probe;
+    }
+
+    private AwsPlace place(ClusterId id) {
+        return config.clusters().stream().filter(cluster -> cluster.id().equals(id)).findFirst()
+                .map(EvenkeelConfig.Cluster::aws).orElse(AwsPlace.OWN);
+    }
+
+    private static TrafficSwitch traffic(EvenkeelConfig.Service service, AwsAdapters aws) {
+        return aws.in(new AwsPlace("", service.role())).trafficSwitch(strategy(service));
+    }
+
+    private static DnsStrategy strategy(EvenkeelConfig.Service service) {
+        return switch (service.dns()) {
+            case EvenkeelConfig.Dns.HealthCheck(var id, var zone, var name) ->
+                new DnsStrategy.HealthCheck(id, service.primary(), service.standby(), zone, name);
+            case EvenkeelConfig.Dns.RecordSet record -> new DnsStrategy.RecordSet(record.hostedZoneId(),
+                    record.recordName(), record.type(), record.ttl(), record.values());
+        };
+    }
+
+    private void fail(Throwable error) {
+        LOG.atError().addKeyValue("error", error.toString()).log("pipeline failed");
+        exitCode.set(1);
+        signal.raise();
+    }
+
+    /** 1 after a failure, otherwise 0. */
+    int exitCode() {
+        return exitCode.get();
+    }
+
+    @Override
+    public void close() {
+        LOG.info("pipeline stops");
+        while (!started.isEmpty()) {
+            var part = started.pop();
+            try {
+                part.close();
+            } catch (Exception failed) {
+                LOG.atWarn().addKeyValue("part", part.getClass().getSimpleName())
+                        .addKeyValue("error", failed.toString()).log("failed to stop a part cleanly");
+            }
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.evenkeel.cli.run;
+
+import io.evenkeel.cli.ConfigOption;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.topology.policy.PolicyPublisher;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+@Command(name = "publish-policy", header = "Make all 'run' processes use the policy of a file", description = """
+        It takes effect within 2 s. A 'run' process publishes a new policy itself when it starts. Use this command to \
+        return to an older one, or to end the dry run.""", footer = """
+        evenkeel publish-policy --config evenkeel.yaml""")
+public final class PublishPolicyCommand implements Callable<Integer> {
+
+    private static final int ACKNOWLEDGED_WITHIN_SECONDS = 10;
+
+    @Mixin
+    private ConfigOption config = new ConfigOption();
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var read = config.read();
+        var topics = new Topics(read.kafka().topicPrefix());
+        try (var serdes = new EventSerdes(read.registry().settings());
+                var publisher = new EventPublisher(new KafkaSettings(read.kafka().clientSettings()), "evenkeel-cli",
+                        serdes.serializer())) {
+            new PolicyPublisher(publisher, topics).publish(read.policies(), "evenkeel publish-policy")
+                    .get(ACKNOWLEDGED_WITHIN_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException failed) {
+            throw new IllegalStateException(
+                    "it is unknown whether the policy has changed. Run the command again. Kafka did not acknowledge it: "
+                            + (failed.getCause() == null
+                                    ? "no answer within " + ACKNOWLEDGED_WITHIN_SECONDS + " s"
+                                    : KafkaFailures.text(failed.getCause())),
+                    failed);
+        }
+        spec.commandLine().getOut().println("policy " + read.policies().revision() + " is in force, "
+                + (read.policies().decision().armed() ? "ARMED" : "dry-run"));
+        return 0;
+    }
+}

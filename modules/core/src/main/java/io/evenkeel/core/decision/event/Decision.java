@@ -1,0 +1,88 @@
+package io.evenkeel.core.decision.event;
+
+import io.evenkeel.core.action.Command;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * What was decided about an incident and why, also when nothing is done.
+ *
+ * @param incident the incident; key of the {@code decisions} topic
+ * @param subject {@code cluster/node} or cluster id or service id
+ * @param reason one line for people: the gate that decided, and what it found
+ * @param gates every gate's answer, in order
+ * @param requestId the request that it caused; empty when none
+ * @param at append time of the record that caused it
+ * @param nextCheckAt when time alone may change the deciding gate's answer; equals {@code at} when only new data or a person
+ *     can
+ * @param transitionVersion version of the transition that opened the fault
+ * @param factAges ages of the cluster's facts
+ */
+public record Decision(String incident, String subject, Action action, Verdict verdict, String reason,
+        List<GateAnswer> gates, String requestId, Instant at, Instant nextCheckAt, long transitionVersion,
+        String policyRevision, List<FactAge> factAges) {
+
+    public enum Action {
+        REPLACE_INSTANCE,
+        FAIL_OVER,
+        /** Move traffic out of a zone that fails. Evenkeel does not do this yet, it only pages. */
+        ZONAL_SHIFT,
+        /** Stop acting on a cluster, or at all: storm, brake or rule error. */
+        FREEZE;
+
+        public static Action of(Command command) {
+            return switch (command) {
+                case Command.ReplaceInstance _ -> REPLACE_INSTANCE;
+                case Command.FailOver _ -> FAIL_OVER;
+            };
+        }
+
+        /** The name on the command line. */
+        public String label() {
+            return switch (this) {
+                case REPLACE_INSTANCE -> "replace";
+                case FAIL_OVER -> "failover";
+                case ZONAL_SHIFT -> "zonal-shift";
+                case FREEZE -> "freeze";
+            };
+        }
+    }
+
+    /** @param group name of a {@link io.evenkeel.core.facts.FactGroup} */
+    public record FactAge(String group, Duration age) {}
+
+    public enum Verdict {
+        ACT,
+        /** All other gates passed, but the cluster or service is not armed. */
+        DRY_RUN,
+        WAIT,
+        REFUSE,
+        /** The fault has ended, and needs no action any more. */
+        CLOSED,
+        /** AWS has accepted the action, and it has not worked yet. */
+        IN_PROGRESS,
+        /** The action should have worked by now. A person must look. */
+        OVERDUE,
+        /** The action has worked, or a person has ended it. */
+        DONE
+    }
+
+    public Decision {
+        gates = List.copyOf(gates);
+        factAges = List.copyOf(factAges);
+    }
+
+    /** Without facts. */
+    public Decision(String incident, String subject, Action action, Verdict verdict, String reason,
+            List<GateAnswer> gates, String requestId, Instant at, Instant nextCheckAt, long transitionVersion,
+            String policyRevision) {
+        this(incident, subject, action, verdict, reason, gates, requestId, at, nextCheckAt, transitionVersion,
+                policyRevision, List.of());
+    }
+
+    /** The first gate that did not pass; empty when all passed, or none was asked. */
+    public String decidedBy() {
+        return gates.stream().filter(gate -> !gate.isYes()).map(GateAnswer::gate).findFirst().orElse("");
+    }
+}

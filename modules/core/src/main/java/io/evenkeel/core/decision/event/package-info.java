@@ -1,0 +1,5 @@
+/** What DECISION publishes: decisions with the answers of their gates, and the states of services. */
+@NullMarked
+package io.evenkeel.core.decision.event;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,149 @@
+package io.evenkeel.core.decision.gate;
+
+import static io.evenkeel.core.decision.event.GateAnswer.no;
+import static io.evenkeel.core.decision.event.GateAnswer.notYet;
+import static io.evenkeel.core.decision.event.GateAnswer.waitUntil;
+import static io.evenkeel.core.decision.event.GateAnswer.yes;
+
+import io.evenkeel.core.action.Command.ReplaceInstance;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.state.Freeze;
+import io.evenkeel.core.decision.state.InFlightRequest;
+import io.evenkeel.core.decision.state.NodeSituation;
+import io.evenkeel.core.decision.state.RecentAction;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.text.CommandLine;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Do too many nodes fail or get replaced already? A node that is being replaced counts as not UP. */
+final class BlastRadiusGates {
+
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private BlastRadiusGates() {}
+
+    static GateAnswer zone(GateContext.Replacement context) {
+        String zone = context.node().target().zone();
+        var impaired = context.state().freeze(Freeze.Kind.ZONE, zone)
+                .filter(freeze -> !freeze.resumed());
+        return impaired.map(freeze -> no("zone", "zone impaired: " + freeze.numbers() + " in " + zone + " since "
+                + freeze.since()).endedBy(OneTimeOrder.resumeCommand(freeze.orderSubject())))
+                .orElseGet(() -> yes("zone", zone.isEmpty() ? "unknown" : zone + " is not impaired"));
+    }
+
+    static GateAnswer storm(GateContext.Replacement context) {
+        var storm = context.state().freeze(Freeze.Kind.STORM, context.fault().cluster().value())
+                .filter(freeze -> !freeze.resumed());
+        return storm.map(freeze -> waitUntil(freeze.overAt(context.safety().storm().coolDown()), "storm",
+                freeze.numbers() + " since " + freeze.since()
+                        + (freeze.isCalm() ? ", fewer since " + freeze.calmSince() : ""))
+                .endedBy(OneTimeOrder.resumeCommand(freeze.orderSubject())))
+                .orElseGet(() -> yes("storm", "none"));
+    }
+
+    static GateAnswer clusterState(GateContext.Replacement context) {
+        var state = context.cluster().state();
+        return state == ClusterState.HEALTHY || state == ClusterState.DEGRADED
+                ? yes("cluster-state", state.name())
+                : notYet("cluster-state", "the cluster is " + state);
+    }
+
+    static GateAnswer otherDataNodes(GateContext.Replacement context) {
+        var excused = context.excused();
+        var others = context.otherDataNodes().stream()
+                .filter(other -> !excused.contains(other.target().node().name())).toList();
+        long up = up(context, others);
+        String numbers = up + " of " + others.size() + " other data nodes UP" + (excused.isEmpty()
+                ? ""
+                : ", not counting the resumed storm: " + String.join(", ", excused));
+        return up == others.size() && up > 0 ? yes("other-data-nodes", numbers) : notYet("other-data-nodes", numbers);
+    }
+
+    static GateAnswer floor(GateContext.Replacement context) {
+        int floor = context.safety().limits().floor();
+        long up = up(context, context.otherDataNodes());
+        String numbers = up + " other data nodes UP, " + floor + " needed";
+        return up >= floor ? yes("floor", numbers) : notYet("floor", numbers);
+    }
+
+    private static long up(GateContext.Replacement context, List<NodeSituation> nodes) {
+        return nodes.stream().filter(node -> node.state() == NodeState.UP)
+                .filter(node -> replacements(context).noneMatch(
+                        request -> ((ReplaceInstance) request.request().command()).node().equals(node.target().node())))
+                .count();
+    }
+
+    static GateAnswer inFlight(GateContext.Replacement context) {
+        return replacements(context).filter(request -> request.cluster().equals(context.fault().cluster())).findFirst()
+                .map(request -> {
+                    String numbers = request.request().command().describe() + ", "
+                            + context.cluster().dataNodesUp(request.excused()) + " of " + request.dataNodes()
+                            + " data nodes UP";
+                    return request.isOverdue(context.now())
+                            ? no("in-flight", "overdue: " + numbers + ". If " + request.cluster()
+                                    + " needs no new node, hold and release it").endedBy(
+                                            CommandLine.evenkeel("hold", request.cluster().value()) + " "
+                                                    + CommandLine.REASON + " && "
+                                                    + CommandLine.evenkeel("release", request.cluster().value()))
+                            : notYet("in-flight", "in progress: " + numbers);
+                })
+                .orElseGet(() -> yes("in-flight", "none"));
+    }
+
+    static GateAnswer atOnce(GateContext.Replacement context) {
+        int limit = context.safety().limits().atOnce();
+        long inProgress = replacements(context).count();
+        return answer("at-once", inProgress < limit,
+                inProgress + " replacements in progress in all clusters, at most " + limit);
+    }
+
+    static GateAnswer perZone(GateContext.Replacement context) {
+        int limit = context.safety().limits().perZone();
+        String zone = context.node().target().zone();
+        long inProgress = replacements(context).filter(request -> zoneOf(context, request).equals(zone)).count();
+        return answer("per-zone", inProgress < limit,
+                inProgress + " replacements in progress in zone " + zone + ", at most " + limit);
+    }
+
+    private static String zoneOf(GateContext.Replacement context, InFlightRequest request) {
+        var replace = (ReplaceInstance) request.request().command();
+        return Optional.ofNullable(context.state().cluster(request.cluster()).nodes().get(replace.node().name()))
+                .map(node -> node.target().zone()).orElse("");
+    }
+
+    static GateAnswer perHour(GateContext.Replacement context) {
+        int limit = context.safety().limits().perHour();
+        var recent = context.state().recentActions().values().stream()
+                .filter(action -> action.isReplacementIn(context.fault().cluster()))
+                .map(RecentAction::at).filter(at -> at.plus(HOUR).isAfter(context.now()))
+                .sorted(Comparator.naturalOrder()).toList();
+        String numbers = recent.size() + " replacements in the last hour, at most " + limit;
+        return recent.size() < limit
+                ? yes("per-hour", numbers)
+                : waitUntil(freeAgain(recent, limit), "per-hour", numbers);
+    }
+
+    /** When the oldest of the replacements that count is an hour old. */
+    private static Instant freeAgain(List<Instant> recent, int limit) {
+        return Objects.requireNonNull(recent.get(recent.size() - limit)).plus(HOUR);
+    }
+
+    private static GateAnswer answer(String gate, boolean allowed, String numbers) {
+        return allowed ? yes(gate, numbers) : notYet(gate, numbers);
+    }
+
+    /** Without an earlier request for the same node whose effect is unknown: the next one reads it from AWS. */
+    private static Stream<InFlightRequest> replacements(GateContext.Replacement context) {
+        return context.state().inFlight().values().stream()
+                .filter(request -> !request.faultKey().equals(context.fault().key()))
+                .filter(request -> request.request().command() instanceof ReplaceInstance);
+    }
+}

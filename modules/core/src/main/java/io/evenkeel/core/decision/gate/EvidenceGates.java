@@ -1,0 +1,123 @@
+package io.evenkeel.core.decision.gate;
+
+import static io.evenkeel.core.decision.event.GateAnswer.no;
+import static io.evenkeel.core.decision.event.GateAnswer.notYet;
+import static io.evenkeel.core.decision.event.GateAnswer.yes;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.health.event.Ballot;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.VantageState;
+import io.evenkeel.core.health.event.Vote;
+import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.text.CommandLine;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Is it still broken, and does a majority of trusted vantages agree? */
+final class EvidenceGates {
+
+    private static final Set<VantageState> MUTE = EnumSet.of(VantageState.UNRELIABLE, VantageState.SILENT);
+
+    /** Older results of HEALTH may have been contradicted since. */
+    private static final Duration MAX_INPUT_LAG = Duration.ofSeconds(5);
+
+    private EvidenceGates() {}
+
+    static GateAnswer nodeIsDown(GateContext.Replacement context) {
+        var node = context.node();
+        return node.state() == NodeState.DOWN
+                ? yes("evidence", "DOWN since " + node.since())
+                : notYet("evidence", "the node is " + node.state() + ", not DOWN");
+    }
+
+    static GateAnswer clusterHasFailed(GateContext.Failover context) {
+        var cluster = context.cluster();
+        return switch (cluster.state()) {
+            case FAILED -> yes("evidence", "FAILED since " + cluster.since());
+            case QUORUM_LOST -> context.policy().failover().onQuorumLost()
+                    ? yes("evidence",
+                            "QUORUM_LOST since " + cluster.since() + ", and decision.failOverOnQuorumLost is set")
+                    : no("evidence", "master quorum lost: " + cluster.voters()
+                            + "; searches still work, and decision.failOverOnQuorumLost is not set");
+            case OVERLOADED -> context.policy().failover().onOverload()
+                    ? yes("evidence",
+                            "OVERLOADED since " + cluster.since() + ", and decision.failOverOnOverload is set")
+                    : no("evidence", "the cluster rejects searches with 429, and " + context.service().standby()
+                            + " would be overloaded next; decision.failOverOnOverload is not set");
+            case HEALTHY, DEGRADED, UNKNOWN, RETIRED ->
+                notYet("evidence", "the cluster is " + cluster.state() + ", not FAILED");
+        };
+    }
+
+    /** Overload, a full disk or a wrong certificate do not justify a replacement: the process may be healthy. */
+    static GateAnswer failureClass(GateContext.Replacement context) {
+        var cause = context.node().cause();
+        String seen = cause.reasons().stream().map(Enum::name).collect(Collectors.joining(", "))
+                + (cause.confirmed() ? ", confirmed" : "");
+        return cause.mayFollow() == Consequence.REPLACE
+                ? yes("failure-class", seen)
+                : no("failure-class", seen + " does not prove that the node is dead");
+    }
+
+    static GateAnswer nodeVotes(GateContext.Replacement context) {
+        return votes(context.node().votes(), context.cluster().vantages());
+    }
+
+    /** HEALTH decides on QUORUM_LOST by other votes: vantages that see no master. */
+    static GateAnswer clusterVotes(GateContext.Failover context) {
+        var cluster = context.cluster();
+        return cluster.state() == ClusterState.FAILED || cluster.state() == ClusterState.OVERLOADED
+                ? votes(cluster.votes(), cluster.vantages())
+                : yes("votes", "not needed while the cluster is " + cluster.state());
+    }
+
+    /** The votes of HEALTH's transition, without vantages that have become SILENT or UNRELIABLE since. */
+    private static GateAnswer votes(List<Vote> votes, Map<String, VantageState> vantages) {
+        var ballot = Ballot.of(votes);
+        var muted = votes.stream().map(Vote::vantage).filter(vantage -> MUTE.contains(
+                vantages.getOrDefault(vantage, VantageState.VOTING))).toList();
+        Predicate<Vote> down = vote -> Ballot.DOWN.contains(vote.state()) && !muted.contains(vote.vantage());
+        String numbers = votes.stream().filter(down).count() + " of " + votes.size() + " vantages see it DOWN, "
+                + ballot.quorum() + " needed; from " + votes.stream().filter(down).map(Vote::zone).distinct().count()
+                + " zones, " + ballot.zonesNeeded() + " needed"
+                + (muted.isEmpty() ? "" : "; not counted, silent or unreliable: " + String.join(", ", muted));
+        return ballot.decides(down) ? yes("votes", numbers) : notYet("votes", numbers);
+    }
+
+    /** An input that HEALTH has not processed yet may show a recovery. */
+    static GateAnswer inputLag(GateContext context) {
+        return context.clusters().stream().map(cluster -> inputLag(context, cluster))
+                .filter(answer -> !answer.isYes()).findFirst().orElseGet(() -> yes("input-lag", "up to date"));
+    }
+
+    private static GateAnswer inputLag(GateContext context, ClusterId cluster) {
+        var upTo = context.state().watermarks().of(cluster);
+        if (upTo.isEmpty()) {
+            return notYet("input-lag", "the probe results of " + cluster + " have not been evaluated yet");
+        }
+        var lag = Duration.between(upTo.get(), context.now());
+        return lag.compareTo(MAX_INPUT_LAG) > 0
+                ? notYet("input-lag", "health of " + cluster + " is " + lag.toSeconds() + " s old, from "
+                        + upTo.get().truncatedTo(ChronoUnit.SECONDS) + "; at most "
+                        + MAX_INPUT_LAG.toSeconds() + " s are allowed")
+                : yes("input-lag", "up to date");
+    }
+
+    static GateAnswer ruleError(GateContext context) {
+        return context.clusters().stream().map(cluster -> context.state().isolations().get(cluster.value()))
+                .filter(Objects::nonNull).findFirst()
+                .map(isolation -> no("rule-error", "a rule of Evenkeel failed for " + isolation.cluster() + ": "
+                        + isolation.error()).endedBy(CommandLine.evenkeel("release", isolation.cluster().value())))
+                .orElseGet(() -> yes("rule-error", "none"));
+    }
+}

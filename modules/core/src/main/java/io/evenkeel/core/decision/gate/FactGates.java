@@ -1,0 +1,224 @@
+package io.evenkeel.core.decision.gate;
+
+import static io.evenkeel.core.decision.event.GateAnswer.no;
+import static io.evenkeel.core.decision.event.GateAnswer.notYet;
+import static io.evenkeel.core.decision.event.GateAnswer.yes;
+
+import io.evenkeel.core.action.Command.ReplaceInstance;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.policy.SafetyPolicy;
+import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
+import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.facts.ClusterFacts.Copies;
+import io.evenkeel.core.facts.FactGroup;
+import io.evenkeel.core.facts.KnownFacts;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The gates on facts about one node. A fact that is missing or too old blocks, or is skipped while facts are optional.
+ *
+ * @param command the replacement of the node
+ * @param now broker time
+ */
+record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance command, Instant now) {
+
+    /** Processes of the Auto Scaling group without which no replacement starts. If one is suspended, someone is at work. */
+    private static final Set<String> HANDS_OFF = Set.of("Launch", "Terminate", "HealthCheck", "ReplaceUnhealthy");
+
+    /** For facts read right before the call: they are never too old. */
+    static FactGates justRead(ClusterFacts read, SafetyPolicy.Facts policy, ReplaceInstance command) {
+        var readAt = new TreeMap<FactGroup, Instant>();
+        read.ages().keySet().forEach(group -> readAt.put(group, Instant.EPOCH));
+        return new FactGates(new KnownFacts(read, readAt), policy, command, Instant.EPOCH);
+    }
+
+    private String node() {
+        return command.node().name();
+    }
+
+    private String autoScalingGroup() {
+        return command.autoScalingGroup();
+    }
+
+    /** Another tool is at work: a node shutdown in Elasticsearch, an instance refresh, or suspended processes. */
+    GateAnswer foreignOperation() {
+        var shutdown = answer("foreign-operation", FactGroup.SHUTDOWNS, this::noShutdown);
+        if (!shutdown.isYes() || autoScalingGroup().isEmpty()) {
+            return shutdown;
+        }
+        return answer("foreign-operation", FactGroup.SCALING, this::groupAtRest);
+    }
+
+    private GateAnswer noShutdown(ClusterFacts facts) {
+        return facts.shutdowns().entrySet().stream().findFirst()
+                .map(entry -> notYet("foreign-operation",
+                        entry.getKey() + " has a shutdown registered in Elasticsearch: "
+                                + entry.getValue().type() + ", " + entry.getValue().reason()))
+                .orElseGet(() -> yes("foreign-operation", "none"));
+    }
+
+    private GateAnswer groupAtRest(ClusterFacts facts) {
+        var group = facts.scalingGroups().get(autoScalingGroup());
+        if (group == null) {
+            return notYet("foreign-operation", "AWS does not list the Auto Scaling group " + autoScalingGroup());
+        }
+        var suspended = group.suspended().stream().filter(HANDS_OFF::contains).toList();
+        if (!suspended.isEmpty()) {
+            return notYet("foreign-operation",
+                    autoScalingGroup() + " has " + String.join(", ", suspended) + " suspended");
+        }
+        return facts.scalingGroups().entrySet().stream().filter(entry -> !entry.getValue().instanceRefresh().isEmpty())
+                .findFirst()
+                .map(entry -> notYet("foreign-operation",
+                        entry.getKey() + " has an instance refresh: " + entry.getValue().instanceRefresh()))
+                .orElseGet(() -> yes("foreign-operation", "none"));
+    }
+
+    /** AWS would end the whole machine, so nothing else may run on it. */
+    GateAnswer machine() {
+        var inGroup = answer("instance", FactGroup.SCALING, this::inService);
+        return inGroup.isYes() ? answer("instance", FactGroup.MEMBERSHIP, this::aloneOnMachine) : inGroup;
+    }
+
+    private GateAnswer inService(ClusterFacts facts) {
+        String instance = command.instanceId();
+        return facts.instance(instance)
+                .map(known -> known.lifecycleState().equals("InService")
+                        ? yes("instance", instance + " is InService")
+                        : notYet("instance", instance + " is " + known.lifecycleState() + " in its Auto Scaling group"))
+                .orElseGet(() -> notYet("instance", "no Auto Scaling group lists " + instance));
+    }
+
+    private GateAnswer aloneOnMachine(ClusterFacts facts) {
+        var others = facts.membership().on(command.instanceId()).stream().filter(name -> !name.equals(node()))
+                .toList();
+        return others.isEmpty()
+                ? yes("instance", "no other member runs on " + command.instanceId())
+                : notYet("instance", command.instanceId() + " also runs " + String.join(", ", others)
+                        + ", which the elected master lists as members");
+    }
+
+    /** A group that cannot start instances would not replace this one. While a group shrinks, AWS ends another node. */
+    GateAnswer capacity() {
+        return answer("capacity", FactGroup.SCALING, facts -> {
+            var groups = facts.scalingGroups();
+            String numbers = groups.entrySet().stream().map(entry -> entry.getKey() + " has "
+                    + entry.getValue().capacity()).collect(Collectors.joining(", "));
+            var incomplete = groups.entrySet().stream()
+                    .filter(entry -> !entry.getValue().isComplete()).findFirst();
+            if (incomplete.isEmpty()) {
+                return yes("capacity", numbers);
+            }
+            String failure = incomplete.get().getValue().launchFailure();
+            String why = incomplete.get().getKey() + " has " + incomplete.get().getValue().capacity()
+                    + (failure.isEmpty() ? "" : ", and its last launch failed: " + failure);
+            return command.overridden().equals("capacity")
+                    ? yes("capacity", why + "; an operator has overridden this gate")
+                    : notYet("capacity", why);
+        });
+    }
+
+    /** A member of the cluster is alive, whatever the probes say. */
+    GateAnswer membership() {
+        return answer("membership", FactGroup.MEMBERSHIP, facts -> facts.membership().members().contains(node())
+                ? notYet("membership", "the elected master still lists the node as a member")
+                : yes("membership", "not a member"));
+    }
+
+    /** A node that votes in master elections is never replaced, whatever its roles are. */
+    GateAnswer votingConfiguration() {
+        return answer("voting-configuration", FactGroup.MEMBERSHIP,
+                facts -> facts.membership().voters().contains(node())
+                        ? no("voting-configuration",
+                                "the node is one of " + facts.membership().voters().size() + " voters")
+                        : yes("voting-configuration", "not one of " + facts.membership().voters().size() + " voters"));
+    }
+
+    /** @param neighbours names of nodes that ran on the same machine, and may have left the cluster too */
+    GateAnswer lastCopy(Collection<String> neighbours) {
+        return answer("last-copy", FactGroup.COPIES, facts -> {
+            var leaving = facts.leaving();
+            leaving.retainAll(facts.membership().machines().values());
+            leaving.removeAll(facts.copies().leaving());
+            if (!leaving.isEmpty()) {
+                return notYet("last-copy", "waiting for a new list of shard copies. Instances that are leaving: "
+                        + String.join(", ", leaving));
+            }
+            var holders = new TreeSet<>(facts.membership().on(command.instanceId()));
+            holders.addAll(neighbours);
+            holders.addAll(List.of(node(), ""));
+            return holders.stream().filter(holder -> facts.copies().lastOn().containsKey(holder)).findFirst()
+                    .map(holder -> lastCopies(holder, facts.copies()))
+                    .orElseGet(() -> yes("last-copy", "every shard has a copy on another instance"));
+        });
+    }
+
+    private GateAnswer lastCopies(String holder, Copies copies) {
+        var last = Objects.requireNonNull(copies.lastOn().get(holder));
+        return no("last-copy", (holder.isEmpty()
+                ? "it is unknown which node had the last copy of "
+                : holder.equals(node())
+                        ? "the node holds the last copy of "
+                        : holder + " on the same instance holds the last copy of ")
+                + last.shards() + " shards, such as "
+                + String.join(", ", last.examples())
+                + (copies.leaving().isEmpty()
+                        ? ""
+                        : ", not counting copies on " + String.join(", ", copies.leaving())
+                                + " (being removed from service)"));
+    }
+
+    /** Elasticsearch delays the allocation of shards while it waits for the node to come back. */
+    GateAnswer allocation() {
+        return answer("allocation", FactGroup.ALLOCATION, facts -> {
+            var shards = facts.allocation();
+            String numbers = shards.delayed() + " delayed, " + shards.relocating() + " relocating, "
+                    + shards.initializing() + " initializing, " + shards.unassigned() + " unassigned";
+            return shards.delayed() > 0 ? notYet("allocation", numbers) : yes("allocation", numbers);
+        });
+    }
+
+    /** The other nodes must be able to hold the node's data, in case no new node starts. */
+    GateAnswer diskHeadroom() {
+        return answer("disk-headroom", FactGroup.DISKS, facts -> {
+            long room = facts.disks().entrySet().stream().filter(entry -> !entry.getKey().equals(node()))
+                    .mapToLong(entry -> entry.getValue().availableBytes()).sum();
+            var own = facts.disks().get(node());
+            long needed = own == null ? 1 : own.usedBytes();
+            String numbers = "the other nodes have " + gibibytes(room) + " free below the high watermark"
+                    + (own == null ? "" : ", " + gibibytes(needed) + " needed");
+            return room >= needed ? yes("disk-headroom", numbers) : notYet("disk-headroom", numbers);
+        });
+    }
+
+    private static String gibibytes(long bytes) {
+        return (bytes >> 30) + " GiB";
+    }
+
+    private GateAnswer answer(String gate, FactGroup group, Function<ClusterFacts, GateAnswer> fresh) {
+        var age = known.age(group, now);
+        if (policy.use() != Use.OFF && age.isPresent() && age.get().compareTo(policy.maxAge()) <= 0) {
+            return fresh.apply(known.facts());
+        }
+        String why = age.map(old -> "facts are " + old.toSeconds() + " s old, at most " + policy.maxAge().toSeconds()
+                + " s are allowed").orElse("no agent has read these facts");
+        return unknown(gate, why, policy.use());
+    }
+
+    /** Without data the gate blocks, or is skipped while facts are optional. */
+    static GateAnswer unknown(String gate, String why, Use use) {
+        return switch (use) {
+            case REQUIRED -> notYet(gate, "no data: " + why);
+            case OPTIONAL -> GateAnswer.skipped(gate, why);
+            case OFF -> yes(gate, "skipped: facts are off");
+        };
+    }
+}

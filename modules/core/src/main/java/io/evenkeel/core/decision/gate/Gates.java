@@ -1,0 +1,115 @@
+package io.evenkeel.core.decision.gate;
+
+import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Command.ReplaceInstance;
+import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.policy.SafetyPolicy;
+import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
+import io.evenkeel.core.facts.NodePreflight;
+import io.evenkeel.core.facts.SearchPreflight;
+import io.evenkeel.core.order.OrdersInForce;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.StandingOrder.Kind;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The gates of each action, in fixed order (docs/understand/gates.md). The first that does not pass decides; the published decision has
+ * the answers of all. The gates on orders and facts, and the deadline, are asked again right before the call to AWS, on
+ * what was read just then.
+ */
+public final class Gates {
+
+    private static final List<Gate<GateContext.Replacement>> REPLACEMENT = List.of(
+            OrderGates.on(Kind.BRAKE), OrderGates.on(Kind.HOLD), OrderGates.on(Kind.MAINTENANCE),
+            EvidenceGates::nodeIsDown, EvidenceGates::failureClass, EvidenceGates::nodeVotes, EvidenceGates::inputLag,
+            NodeGates::role, NodeGates::group, NodeGates::masterQuorum,
+            BlastRadiusGates::zone, BlastRadiusGates::storm, BlastRadiusGates::clusterState,
+            BlastRadiusGates::otherDataNodes, BlastRadiusGates::floor, BlastRadiusGates::inFlight,
+            BlastRadiusGates::atOnce, BlastRadiusGates::perZone, BlastRadiusGates::perHour,
+            node -> node.facts().foreignOperation(), node -> node.facts().membership(),
+            node -> node.facts().votingConfiguration(), NodeGates::machine, node -> node.facts().capacity(),
+            NodeGates::lastCopy, node -> node.facts().allocation(), node -> node.facts().diskHeadroom(),
+            PaceGates::attempts, PaceGates::actAfter, PaceGates::blockPeriod,
+            ModeGates::approval, ModeGates::armed);
+
+    private static final List<Gate<GateContext.Failover>> FAILOVER = List.of(
+            OrderGates.on(Kind.BRAKE), OrderGates.on(Kind.HOLD), OrderGates.on(Kind.MAINTENANCE),
+            EvidenceGates::clusterHasFailed, EvidenceGates::clusterVotes, EvidenceGates::inputLag,
+            ServiceGates::latch, ServiceGates::standby,
+            PaceGates::attempts, PaceGates::failOverAfter, PaceGates::coolDown,
+            ModeGates::approval, ModeGates::armed);
+
+    private Gates() {}
+
+    /** After a rule error no other gate is asked: what they look at can't be trusted. */
+    public static List<GateAnswer> answers(GateContext context) {
+        var ruleError = EvidenceGates.ruleError(context);
+        return ruleError.isYes()
+                ? Stream.concat(Stream.of(ruleError), others(context)).toList()
+                : List.of(ruleError);
+    }
+
+    /** The first that does not pass. Skips those after it: a storm has thousands of faults to evaluate each second. */
+    public static Optional<GateAnswer> deciding(GateContext context) {
+        return Stream.concat(Stream.of(EvidenceGates.ruleError(context)), others(context))
+                .filter(answer -> !answer.isYes()).findFirst();
+    }
+
+    private static Stream<GateAnswer> others(GateContext context) {
+        return switch (context) {
+            case GateContext.Replacement node -> REPLACEMENT.stream().map(gate -> gate.ask(node));
+            case GateContext.Failover service -> FAILOVER.stream().map(gate -> gate.ask(service));
+        };
+    }
+
+    /**
+     * Right before any call to AWS.
+     *
+     * @param standingOrders as read just now
+     * @param now broker time
+     */
+    public static List<GateAnswer> beforeTheCall(ActionRequest request, Collection<StandingOrder> standingOrders,
+            Instant now) {
+        var orders = new OrdersInForce(standingOrders, now);
+        var action = Action.of(request.command());
+        return Stream.concat(Stream.of(Kind.BRAKE, Kind.HOLD, Kind.MAINTENANCE, Kind.DISARM)
+                .map(kind -> OrderGates.check(kind, orders, action, request.command().names())),
+                Stream.of(deadline(request, now)))
+                .toList();
+    }
+
+    /**
+     * Right before a node is replaced.
+     *
+     * @param policy the policy that the request was decided with
+     */
+    public static List<GateAnswer> preflight(ReplaceInstance command, NodePreflight seen, SafetyPolicy.Facts policy) {
+        var facts = FactGates.justRead(seen.facts(), policy, command);
+        return List.of(facts.foreignOperation(), PreflightGates.noSignOfLife(seen.node(), policy.use()),
+                facts.membership(), facts.votingConfiguration(), facts.lastCopy(List.of()), facts.allocation(),
+                facts.diskHeadroom(), facts.machine(), facts.capacity());
+    }
+
+    /**
+     * Right before a service fails over. A cluster that can't be read does not block, whatever replacements need: the agents
+     * have judged both.
+     *
+     * @param active the cluster that has failed
+     */
+    public static List<GateAnswer> preflight(SearchPreflight active, SearchPreflight standby,
+            SafetyPolicy.Facts policy) {
+        var use = policy.use() == Use.OFF ? Use.OFF : Use.OPTIONAL;
+        return List.of(PreflightGates.stillFailed(active.view(), use), PreflightGates.standby(standby.view(), use));
+    }
+
+    private static GateAnswer deadline(ActionRequest request, Instant now) {
+        return now.isAfter(request.expiresAt())
+                ? GateAnswer.no("deadline", "the request expired at " + request.expiresAt() + ", it is " + now)
+                : GateAnswer.yes("deadline", "expires at " + request.expiresAt());
+    }
+}

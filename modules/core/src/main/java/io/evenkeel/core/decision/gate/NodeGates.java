@@ -1,0 +1,64 @@
+package io.evenkeel.core.decision.gate;
+
+import static io.evenkeel.core.decision.event.GateAnswer.no;
+import static io.evenkeel.core.decision.event.GateAnswer.notYet;
+import static io.evenkeel.core.decision.event.GateAnswer.yes;
+
+import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.health.event.NodeState;
+
+/** May a node like this be replaced at all? */
+final class NodeGates {
+
+    private NodeGates() {}
+
+    static GateAnswer role(GateContext.Replacement context) {
+        var target = context.node().target();
+        if (target.masterEligible()) {
+            return no("role",
+                    "master-eligible nodes are never replaced automatically; " + context.voters());
+        }
+        if (target.hasUnknownRole()) {
+            return no("role", "Evenkeel does not know all of its roles: " + String.join(",", target.roles()));
+        }
+        return target.holdsData() || target.roles().contains("ingest")
+                ? yes("role", String.join(",", target.roles()))
+                : no("role", "neither a data nor an ingest node: " + String.join(",", target.roles()));
+    }
+
+    static GateAnswer group(GateContext.Replacement context) {
+        String group = context.node().target().autoScalingGroup();
+        return group.isEmpty()
+                ? no("group", "the node is in no Auto Scaling group that could replace it")
+                : yes("group", group);
+    }
+
+    /** Without a quorum of masters every other node must stay. */
+    static GateAnswer masterQuorum(GateContext.Replacement context) {
+        var voters = context.voters();
+        return voters.expected() == 0 || voters.up() >= voters.needed()
+                ? yes("master-quorum", voters.toString())
+                : notYet("master-quorum", voters.toString());
+    }
+
+    static GateAnswer lastCopy(GateContext.Replacement context) {
+        return context.facts().lastCopy(context.neighbours().stream().map(node -> node.target().node())
+                .filter(node -> node.cluster().equals(context.fault().cluster())).map(NodeId::name).toList());
+    }
+
+    /** AWS ends the whole machine, so every node on it must be lost already, whatever cluster it belongs to. */
+    static GateAnswer machine(GateContext.Replacement context) {
+        String instance = context.node().target().incarnation();
+        for (var other : context.neighbours()) {
+            if (other.target().masterEligible()) {
+                return no("instance", instance + " also runs " + other.target().node() + ", which is master-eligible");
+            }
+            if (other.state() != NodeState.DOWN) {
+                return notYet("instance", instance + " also runs " + other.target().node() + ", which is "
+                        + other.state() + ", not DOWN");
+            }
+        }
+        return context.facts().machine();
+    }
+}

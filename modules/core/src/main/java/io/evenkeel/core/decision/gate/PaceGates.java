@@ -1,0 +1,110 @@
+package io.evenkeel.core.decision.gate;
+
+import static io.evenkeel.core.decision.event.GateAnswer.no;
+import static io.evenkeel.core.decision.event.GateAnswer.waitUntil;
+import static io.evenkeel.core.decision.event.GateAnswer.yes;
+
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.state.RecentAction;
+import io.evenkeel.core.facts.ScalingInstance;
+import io.evenkeel.core.facts.ScalingInstance.Machine;
+import io.evenkeel.core.order.OneTimeOrder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+
+/** Has enough time passed since the first failure, the last attempt and the last action? */
+final class PaceGates {
+
+    /** How long Evenkeel tries again while AWS refuses for now. */
+    private static final Duration RETRY_FOR = Duration.ofHours(1);
+    /** A machine that EC2 reports as lost does not come back from a reboot. */
+    private static final Duration MACHINE_LOST = Duration.ofSeconds(60);
+
+    private static final String STOP_ENDED = "the end of a hold, a maintenance or the brake";
+
+    private PaceGates() {}
+
+    static GateAnswer attempts(GateContext context) {
+        var requests = context.fault().requests();
+        var delay = requests.delay();
+        int limit = context.policy().maxAttempts();
+        if (requests.failed() >= limit) {
+            return no("attempts", requests.failed() + " of " + limit + " attempts failed")
+                    .endedBy(ModeGates.approve(context.fault()));
+        }
+        if (delay.requests() > 0 && !context.now().isBefore(delay.since().plus(RETRY_FOR))) {
+            return no("attempts", "tried for " + RETRY_FOR.toMinutes() + " min: " + delay.cause())
+                    .endedBy(ModeGates.approve(context.fault()));
+        }
+        return context.now().isBefore(requests.notBefore())
+                ? waitUntil(requests.notBefore(), "attempts", "next attempt not before " + requests.notBefore())
+                : yes("attempts", requests.failed() + " of " + limit + " attempts failed");
+    }
+
+    static GateAnswer actAfter(GateContext.Replacement context) {
+        var begun = context.failingSince();
+        var machine = context.instance(context.node().target().incarnation()).map(ScalingInstance::machine)
+                .orElse(Machine.UNKNOWN);
+        var needed = context.policy().actAfter();
+        if (machine.hasFailed() && needed.compareTo(MACHINE_LOST) > 0) {
+            needed = MACHINE_LOST;
+        }
+        var due = begun.plus(needed);
+        String failing = Duration.between(begun, context.now()).toSeconds() + " s of " + needed.toSeconds()
+                + " s since " + (begun.equals(context.fault().firstFailureAt())
+                        ? "the first failure"
+                        : STOP_ENDED)
+                + (machine == Machine.UNKNOWN ? "" : "; the instance is " + machine);
+        return context.now().isBefore(due) ? waitUntil(due, "act-after", failing) : yes("act-after", failing);
+    }
+
+    /** Counts from the first probe that found the cluster unusable. Time in DEGRADED does not count. */
+    static GateAnswer failOverAfter(GateContext.Failover context) {
+        var begun = context.failingSince();
+        var after = context.policy().failover().after();
+        String failing = Duration.between(begun, context.now()).toSeconds() + " s of " + after.toSeconds()
+                + " s since " + (begun.equals(context.fault().firstFailureAt())
+                        ? "clients cannot use " + context.fault().cluster()
+                        : STOP_ENDED);
+        return context.now().isBefore(begun.plus(after))
+                ? waitUntil(begun.plus(after), "fail-over-after", failing)
+                : yes("fail-over-after", failing);
+    }
+
+    /** Time between two replacements in a cluster. A person can end it with {@code resume}. */
+    static GateAnswer blockPeriod(GateContext.Replacement context) {
+        var last = context.state().recentActions().values().stream()
+                .filter(action -> action.isReplacementIn(context.fault().cluster())
+                        && !action.incident().equals(context.fault().incident()))
+                .max(Comparator.comparing(RecentAction::at));
+        if (last.isEmpty()) {
+            return yes("block-period", "no recent replacement in this cluster");
+        }
+        var action = last.get();
+        var over = action.at().plus(context.safety().blockPeriod());
+        if (!context.now().isBefore(over)) {
+            return yes("block-period", "last replacement at " + action.at());
+        }
+        String cluster = context.fault().cluster().value();
+        return context.state().order(OneTimeOrder.Kind.RESUME, "", cluster)
+                .filter(order -> order.givenAt().isAfter(action.at()))
+                .map(order -> yes("block-period", "resumed by " + order.by() + ": " + order.reason()))
+                .orElseGet(() -> waitUntil(over, "block-period", "last replacement in this cluster at " + action.at()
+                        + ", the next one not before " + over)
+                        .endedBy(OneTimeOrder.resumeCommand(cluster)));
+    }
+
+    static GateAnswer coolDown(GateContext.Failover context) {
+        var situation = context.state().services().get(context.service().id().value());
+        var last = situation == null ? Instant.EPOCH : situation.lastFailoverAt();
+        if (last.equals(Instant.EPOCH)) {
+            return yes("cool-down", "never failed over");
+        }
+        var over = last.plus(context.policy().coolDown());
+        return context.now().isBefore(over)
+                ? waitUntil(over, "cool-down",
+                        "last failover at " + last + ", the next one not before " + over)
+                : yes("cool-down", "last failover at " + last);
+    }
+}

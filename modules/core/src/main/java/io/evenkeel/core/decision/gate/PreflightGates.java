@@ -1,0 +1,63 @@
+package io.evenkeel.core.decision.gate;
+
+import static io.evenkeel.core.decision.event.GateAnswer.notYet;
+import static io.evenkeel.core.decision.event.GateAnswer.yes;
+import static io.evenkeel.core.decision.gate.FactGates.unknown;
+
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
+import io.evenkeel.core.probe.ClusterView;
+import io.evenkeel.core.probe.ClusterView.Master;
+import io.evenkeel.core.probe.ProbeResult.Outcome;
+import io.evenkeel.core.probe.Proof;
+import java.util.Optional;
+
+/** Gates on what the node or the standby answers right before the call to AWS. */
+final class PreflightGates {
+
+    private PreflightGates() {}
+
+    /** @param answer the node's answer to a probe from here; empty when it could not be probed */
+    static GateAnswer noSignOfLife(Optional<Outcome> answer, Use use) {
+        return answer.filter(_ -> use != Use.OFF).map(PreflightGates::silence)
+                .orElseGet(() -> unknown("evidence", "the node could not be probed", use));
+    }
+
+    private static GateAnswer silence(Outcome answer) {
+        return switch (answer) {
+            case Outcome.Success() -> notYet("evidence", "the node answers now");
+            case Outcome.Failure(var reason, var detail) -> Proof.of(reason).isDeath()
+                    ? yes("evidence", "still failing: " + reason + ", " + detail)
+                    : notYet("evidence", "the node may be alive: " + reason + ", " + detail);
+        };
+    }
+
+    /**
+     * Stops a failover whose reason is gone. Whether a cluster without a master or one that answers with 429 may fail over was
+     * decided by the policy.
+     *
+     * @param seen empty when the failed cluster could not be probed
+     */
+    static GateAnswer stillFailed(Optional<ClusterView> seen, Use use) {
+        if (seen.isEmpty() || use == Use.OFF) {
+            return unknown("evidence", "the failed cluster could not be probed", use);
+        }
+        var view = seen.get();
+        boolean usable = view.canary() == Proof.SERVED || view.canary() == Proof.ALIVE;
+        return usable && view.master() != Master.ABSENT
+                ? notYet("evidence", "the cluster answers again: " + view.summary())
+                : yes("evidence", "still failing: " + view.summary());
+    }
+
+    /** @param seen empty when the standby could not be probed */
+    static GateAnswer standby(Optional<ClusterView> seen, Use use) {
+        if (seen.isEmpty() || use == Use.OFF) {
+            return unknown("standby", "the standby could not be probed", use);
+        }
+        var view = seen.get();
+        if (view.canary().isOutage() || view.canary() == Proof.OVERLOADED || view.master() == Master.ABSENT) {
+            return notYet("standby", view.summary());
+        }
+        return view.canary() == Proof.SERVED ? yes("standby", view.summary()) : unknown("standby", view.summary(), use);
+    }
+}

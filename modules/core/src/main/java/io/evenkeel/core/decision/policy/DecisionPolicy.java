@@ -1,0 +1,96 @@
+package io.evenkeel.core.decision.policy;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The section of the configuration about decisions.
+ *
+ * @param revision hash of the whole policy; every decision names it
+ * @param armed false for a dry run: decisions are published, but no requests
+ * @param actAfter minimum time from a node's first failure to its replacement
+ * @param standbyProof how long a standby must have been HEALTHY before traffic may move to it
+ * @param coolDown minimum time between two failovers of a service
+ * @param actWithin time until a request expires, from the append time of the record that caused it
+ * @param replaceWithin time until a replacement is overdue if the cluster does not have its data nodes again
+ * @param retryAfter pause after a failed or refused request
+ * @param maxAttempts requests for each incident and action; then a person must act
+ */
+public record DecisionPolicy(String revision, boolean armed, Duration actAfter, Duration standbyProof,
+        Duration coolDown, Duration actWithin, Duration replaceWithin, Duration retryAfter, int maxAttempts,
+        FailoverPolicy failover, List<Service> services, SafetyPolicy safety) {
+
+    /** A reboot takes less. A replacement costs the instance its disk. */
+    public static final Duration ACT_AFTER = Duration.ofMinutes(5);
+
+    /** A service has one primary and one standby cluster. */
+    public record Service(ServiceId id, ClusterId primary, ClusterId standby) {
+        public Service {
+            if (primary.equals(standby)) {
+                throw new IllegalArgumentException("service " + id + ": standby must be another cluster than primary");
+            }
+        }
+
+        public boolean uses(ClusterId cluster) {
+            return primary.equals(cluster) || standby.equals(cluster);
+        }
+
+        /** The cluster that the service can move to from this one. */
+        public ClusterId other(ClusterId cluster) {
+            return primary.equals(cluster) ? standby : primary;
+        }
+    }
+
+    public DecisionPolicy {
+        requirePositive("decision.actWithin", actWithin);
+        requirePositive("decision.replaceWithin", replaceWithin);
+        requirePositive("decision.retryAfter", retryAfter);
+        if (maxAttempts < 1) {
+            throw new IllegalArgumentException("decision.maxAttempts must be >= 1, was " + maxAttempts);
+        }
+        services = List.copyOf(services);
+    }
+
+    /** With the default safety limits. */
+    public DecisionPolicy(String revision, boolean armed, Duration actAfter, Duration standbyProof, Duration coolDown,
+            Duration actWithin, Duration replaceWithin, Duration retryAfter, int maxAttempts,
+            FailoverPolicy failover, List<Service> services) {
+        this(revision, armed, actAfter, standbyProof, coolDown, actWithin, replaceWithin, retryAfter, maxAttempts,
+                failover, services, SafetyPolicy.defaults());
+    }
+
+    /** The defaults, in dry run. */
+    public static DecisionPolicy defaults(String revision, List<Service> services) {
+        return new DecisionPolicy(revision, false, ACT_AFTER, Duration.ofSeconds(60),
+                Duration.ofMinutes(30), Duration.ofMinutes(5), Duration.ofMinutes(15), Duration.ofSeconds(30), 3,
+                FailoverPolicy.DEFAULT, services);
+    }
+
+    public DecisionPolicy withRevision(String next) {
+        return new DecisionPolicy(next, armed, actAfter, standbyProof, coolDown, actWithin, replaceWithin, retryAfter,
+                maxAttempts, failover, services, safety);
+    }
+
+    public DecisionPolicy withArmed(boolean next) {
+        return new DecisionPolicy(revision, next, actAfter, standbyProof, coolDown, actWithin, replaceWithin,
+                retryAfter, maxAttempts, failover, services, safety);
+    }
+
+    public DecisionPolicy with(SafetyPolicy next) {
+        return new DecisionPolicy(revision, armed, actAfter, standbyProof, coolDown, actWithin, replaceWithin,
+                retryAfter, maxAttempts, failover, services, next);
+    }
+
+    public DecisionPolicy with(FailoverPolicy next) {
+        return new DecisionPolicy(revision, armed, actAfter, standbyProof, coolDown, actWithin, replaceWithin,
+                retryAfter, maxAttempts, next, services, safety);
+    }
+
+    private static void requirePositive(String key, Duration value) {
+        if (value.isNegative() || value.isZero()) {
+            throw new IllegalArgumentException(key + " must be longer than 0, was " + value);
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package io.evenkeel.core.decision.policy;
+
+import io.evenkeel.core.decision.event.Decision.Action;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Limits on all actions. docs/understand/gates.md lists them with their gates.
+ *
+ * @param blockPeriod pause between two replacements in a cluster, unless a person resumes; may be zero
+ * @param approval actions that a person must approve each time
+ */
+public record SafetyPolicy(Limits limits, Storm storm, Zone zone, Brake brake, Facts facts, Duration blockPeriod,
+        SortedSet<Action> approval) {
+
+    /**
+     * Limits on replacements. Each is at least 1, so that a limit never means "off".
+     *
+     * @param atOnce in progress over all clusters
+     * @param perHour requested in one cluster within an hour
+     * @param perZone in progress in one zone, over all clusters
+     * @param floor minimum number of other data nodes in the cluster that are UP
+     */
+    public record Limits(int atOnce, int perHour, int perZone, int floor) {
+        public Limits {
+            atLeastOne("limits.atOnce", atOnce);
+            atLeastOne("limits.perHour", perHour);
+            atLeastOne("limits.perZone", perZone);
+            atLeastOne("limits.floor", floor);
+        }
+    }
+
+    /**
+     * When many nodes of a cluster fail together, none is replaced.
+     *
+     * @param nodes minimum number of failing nodes
+     * @param percent minimum share of the nodes expected in the cluster
+     * @param window time within which the nodes must have started to fail
+     * @param coolDown pause until the next replacement, once fewer nodes fail
+     */
+    public record Storm(int nodes, int percent, Duration window, Duration coolDown) {
+        public Storm {
+            atLeastOne("storm.nodes", nodes);
+            percentage("storm.percent", percent);
+            notNegative("storm.window", window);
+            notNegative("storm.coolDown", coolDown);
+        }
+
+        public int threshold(int expected) {
+            return Math.max(nodes, (expected * percent + 99) / 100);
+        }
+    }
+
+    /**
+     * When a zone fails over all clusters, no node in it is replaced.
+     *
+     * @param targets minimum number of nodes in the zone
+     * @param percent minimum share of them that fail
+     * @param othersBelow less than this share of the nodes in other zones may fail; there must be some
+     */
+    public record Zone(int targets, int percent, int othersBelow) {
+        public Zone {
+            atLeastOne("zone.targets", targets);
+            percentage("zone.percent", percent);
+            percentage("zone.othersBelow", othersBelow);
+        }
+    }
+
+    /**
+     * The brake stops all actions over all clusters until a person releases it.
+     *
+     * @param incidents with an action within the window, at most; the next one trips the brake
+     */
+    public record Brake(int incidents, Duration window) {
+        public Brake {
+            atLeastOne("brake.incidents", incidents);
+            notNegative("brake.window", window);
+        }
+    }
+
+    /** @param maxAge older facts count as missing */
+    public record Facts(Use use, Duration maxAge) {
+
+        /** What happens when a fact is missing or too old. */
+        public enum Use {
+            /** Its gate blocks. */
+            REQUIRED,
+            /** Its gate is skipped. A fresh fact still counts. */
+            OPTIONAL,
+            /** All gates on facts are skipped, always. */
+            OFF
+        }
+
+        public Facts {
+            notNegative("facts.maxAge", maxAge);
+        }
+    }
+
+    public SafetyPolicy {
+        notNegative("blockPeriod", blockPeriod);
+        approval = Collections.unmodifiableSortedSet(new TreeSet<>(approval));
+    }
+
+    public static SafetyPolicy defaults() {
+        return new SafetyPolicy(new Limits(3, 3, 1, 1),
+                new Storm(2, 30, Duration.ofMinutes(5), Duration.ofMinutes(10)), new Zone(3, 60, 20),
+                new Brake(5, Duration.ofMinutes(10)), new Facts(Facts.Use.REQUIRED, Duration.ofSeconds(60)),
+                Duration.ofMinutes(10), new TreeSet<>());
+    }
+
+    public SafetyPolicy with(Limits next) {
+        return new SafetyPolicy(next, storm, zone, brake, facts, blockPeriod, approval);
+    }
+
+    public SafetyPolicy with(Storm next) {
+        return new SafetyPolicy(limits, next, zone, brake, facts, blockPeriod, approval);
+    }
+
+    public SafetyPolicy with(Brake next) {
+        return new SafetyPolicy(limits, storm, zone, next, facts, blockPeriod, approval);
+    }
+
+    public SafetyPolicy with(Facts next) {
+        return new SafetyPolicy(limits, storm, zone, brake, next, blockPeriod, approval);
+    }
+
+    public SafetyPolicy withBlockPeriod(Duration next) {
+        return new SafetyPolicy(limits, storm, zone, brake, facts, next, approval);
+    }
+
+    public SafetyPolicy withApproval(Set<Action> next) {
+        return new SafetyPolicy(limits, storm, zone, brake, facts, blockPeriod, new TreeSet<>(next));
+    }
+
+    /** Actions that Evenkeel can carry out, so that they can be approved and armed. */
+    public static Set<Action> doable() {
+        return EnumSet.of(Action.REPLACE_INSTANCE, Action.FAIL_OVER);
+    }
+
+    private static void atLeastOne(String key, int value) {
+        if (value < 1) {
+            throw new IllegalArgumentException("decision." + key + " must be >= 1, was " + value);
+        }
+    }
+
+    private static void percentage(String key, int value) {
+        if (value < 1 || value > 100) {
+            throw new IllegalArgumentException("decision." + key + " must be 1 to 100, was " + value);
+        }
+    }
+
+    private static void notNegative(String key, Duration value) {
+        if (value.isNegative()) {
+            throw new IllegalArgumentException("decision." + key + " must not be negative, was " + value);
+        }
+    }
+}

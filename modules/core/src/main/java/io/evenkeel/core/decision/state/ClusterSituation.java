@@ -1,0 +1,113 @@
+package io.evenkeel.core.decision.state;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.health.event.ClusterCause;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.event.VantageState;
+import io.evenkeel.core.health.event.VantageTransition;
+import io.evenkeel.core.health.event.Vote;
+import io.evenkeel.core.health.event.Voters;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The current state of a cluster, its nodes and its vantages, as their newest transitions reported it.
+ *
+ * @param cause of the state
+ * @param votes of the vantages on the cluster as a whole
+ * @param nodes by name
+ * @param vantages by name
+ * @param zones nodes counted by zone, since a failing node needs the counts of all clusters
+ */
+public record ClusterSituation(ClusterId cluster, ClusterState state, ClusterCause cause, Instant since, long version,
+        List<Vote> votes, SortedMap<String, NodeSituation> nodes, SortedMap<String, VantageState> vantages,
+        SortedMap<String, NodeCount> zones) {
+
+    private static final Duration KEEP_RETIRED = Duration.ofDays(1);
+
+    public ClusterSituation {
+        votes = List.copyOf(votes);
+        nodes = Collections.unmodifiableSortedMap(nodes);
+        vantages = Collections.unmodifiableSortedMap(vantages);
+        zones = Collections.unmodifiableSortedMap(zones);
+    }
+
+    static ClusterSituation unknown(ClusterId cluster) {
+        return new ClusterSituation(cluster, ClusterState.UNKNOWN, ClusterCause.NONE, Instant.EPOCH, 0, List.of(),
+                new TreeMap<>(),
+                new TreeMap<>(), new TreeMap<>());
+    }
+
+    public ClusterSituation with(NodeTransition transition) {
+        String name = transition.node().name();
+        var next = new TreeMap<>(nodes);
+        var node = NodeSituation.after(nodes.get(name), transition);
+        next.put(name, node);
+        // A repeated transition of a node that is gone must not bring it back, so it is kept for a while.
+        next.values().removeIf(old -> old.state() == NodeState.RETIRED
+                && old.since().plus(KEEP_RETIRED).isBefore(transition.at()));
+        return new ClusterSituation(cluster, state, cause, since, version, votes, next, vantages, counted(node));
+    }
+
+    private SortedMap<String, NodeCount> counted(NodeSituation next) {
+        var counts = new TreeMap<>(zones);
+        var before = nodes.get(next.target().node().name());
+        if (before != null) {
+            counts.computeIfPresent(before.target().zone(), (_, count) -> count.without(before));
+        }
+        counts.merge(next.target().zone(), NodeCount.NONE.with(next), NodeCount::plus);
+        return counts;
+    }
+
+    public ClusterSituation with(ClusterTransition transition) {
+        if (transition.to() == ClusterState.RETIRED) {
+            return new ClusterSituation(cluster, transition.to(), transition.cause(), transition.at(),
+                    transition.version(), List.of(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        }
+        return new ClusterSituation(cluster, transition.to(), transition.cause(), transition.at(), transition.version(),
+                transition.votes(), nodes, vantages, zones);
+    }
+
+    public ClusterSituation with(VantageTransition transition) {
+        var next = new TreeMap<>(vantages);
+        next.put(transition.vantage().name(), transition.to());
+        return new ClusterSituation(cluster, state, cause, since, version, votes, nodes, next, zones);
+    }
+
+    /** Healthy, or only its status is unknown, for example because its licence has expired. */
+    public boolean servesSearches() {
+        return state == ClusterState.HEALTHY
+                || (state == ClusterState.DEGRADED && cause == ClusterCause.STATUS_REFUSED);
+    }
+
+    /** The vantages that probe its nodes, by name. */
+    public List<Vantage> expectedVantages() {
+        var byName = new TreeMap<String, Vantage>();
+        nodes.values().stream().filter(NodeSituation::expected).flatMap(node -> node.target().vantages().stream())
+                .forEach(vantage -> byName.putIfAbsent(vantage.name(), vantage));
+        return List.copyOf(byName.values());
+    }
+
+    public int dataNodesExpected() {
+        return (int) nodes.values().stream().filter(node -> node.expected() && node.target().holdsData()).count();
+    }
+
+    /** @param besides names of nodes that do not count */
+    public int dataNodesUp(Set<String> besides) {
+        return (int) nodes.values().stream().filter(NodeSituation::holdsDataUp)
+                .filter(node -> !besides.contains(node.target().node().name())).count();
+    }
+
+    public Voters voters() {
+        return Voters.count(nodes.values().stream().filter(node -> node.target().isVoter()).map(NodeSituation::state));
+    }
+}

@@ -1,0 +1,222 @@
+package io.evenkeel.core.decision.state;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.facts.KnownFacts;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.state.Table;
+import io.evenkeel.core.state.Tables;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/** Everything that the decision rules remember. {@code DecisionRules} changes it. */
+public final class DecisionState {
+
+    private static final String DONE = "done/";
+
+    private final Tables tables = new Tables();
+    private final Table<ClusterSituation> clusters = tables.table("cluster", ClusterSituation.class);
+    private final Table<ServiceSituation> services = tables.table("service", ServiceSituation.class);
+    private final Table<StandingOrder> standingOrders = tables.table("standing-order", StandingOrder.class);
+    private final Table<Fault> faults = tables.table("fault", Fault.class);
+    private final Table<InFlightRequest> inFlight = tables.table("in-flight", InFlightRequest.class);
+    private final Table<KnownFacts> facts = tables.table("facts", KnownFacts.class);
+    private final Table<RecentAction> recentActions = tables.table("asked", RecentAction.class);
+    private final Table<Freeze> freezes = tables.table("freeze", Freeze.class);
+    private final Table<OneTimeOrder> oneTimeOrders = tables.table("one-time-order", OneTimeOrder.class);
+    private final Table<DryRuns> dryRuns = tables.table("dry-run", DryRuns.class);
+    private final Table<Isolation> isolations = tables.table("isolated", Isolation.class);
+    private final Table<KnownTraffic> traffic = tables.table("traffic", KnownTraffic.class);
+    private final Table<EndedStop> endedStops = tables.table("ended-stop", EndedStop.class);
+    private final Table<MissingFacts> missingFacts = tables.table("missing-facts", MissingFacts.class);
+    private final HealthWatermarks watermarks;
+
+    /** @param partitions the partition of HEALTH that judges a cluster */
+    public DecisionState(ToIntFunction<ClusterId> partitions) {
+        watermarks = new HealthWatermarks(tables, partitions);
+    }
+
+    public DecisionState copy() {
+        var copy = new DecisionState(watermarks.partitions());
+        copy.tables.copyFrom(tables);
+        return copy;
+    }
+
+    /** All tables, to store and load them. */
+    public Tables tables() {
+        return tables;
+    }
+
+    /** By cluster id. */
+    public Table<ClusterSituation> clusters() {
+        return clusters;
+    }
+
+    public ClusterSituation cluster(ClusterId id) {
+        var known = clusters.get(id.value());
+        return known == null ? ClusterSituation.unknown(id) : known;
+    }
+
+    public void put(ClusterSituation cluster) {
+        clusters.put(cluster.cluster().value(), cluster);
+    }
+
+    /** By service id. */
+    public Table<ServiceSituation> services() {
+        return services;
+    }
+
+    public void put(ServiceSituation service) {
+        services.put(service.status().service().value(), service);
+    }
+
+    /** By service id. */
+    public Table<KnownTraffic> traffic() {
+        return traffic;
+    }
+
+    public void put(KnownTraffic known) {
+        traffic.put(known.check().service().value(), known);
+    }
+
+    /** By {@link StandingOrder#key()}. */
+    public Table<StandingOrder> standingOrders() {
+        return standingOrders;
+    }
+
+    public void put(StandingOrder order) {
+        standingOrders.put(order.key(), order);
+    }
+
+    /** By subject. */
+    public Table<EndedStop> endedStops() {
+        return endedStops;
+    }
+
+    /** The order stops nothing from this time on. */
+    public void end(StandingOrder stop, Instant at) {
+        if (stop.kind().stops()) {
+            endedStops.put(stop.subject(), new EndedStop(stop.subject(), at));
+        }
+    }
+
+    /** When the newest stop on one of these subjects ended; {@link Instant#EPOCH} if there was none. */
+    public Instant lastStopEnded(List<String> subjects) {
+        return Stream.concat(subjects.stream(), Stream.of(StandingOrder.EVERYTHING)).map(endedStops::get)
+                .filter(Objects::nonNull).map(EndedStop::at).max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
+    }
+
+    /** Open faults, by {@link Fault#key()}. */
+    public Table<Fault> faults() {
+        return faults;
+    }
+
+    public void put(Fault fault) {
+        faults.put(fault.key(), fault);
+    }
+
+    /** By request id. */
+    public Table<InFlightRequest> inFlight() {
+        return inFlight;
+    }
+
+    public void put(InFlightRequest request) {
+        inFlight.put(request.request().id(), request);
+    }
+
+    public KnownFacts facts(ClusterId cluster) {
+        var known = facts.get(cluster.value());
+        return known == null ? KnownFacts.none(cluster) : known;
+    }
+
+    public void put(KnownFacts next) {
+        facts.put(next.facts().cluster().value(), next);
+    }
+
+    /** By request id. */
+    public Table<RecentAction> recentActions() {
+        return recentActions;
+    }
+
+    public void put(RecentAction action) {
+        recentActions.put(action.request(), action);
+    }
+
+    /** By {@code kind/subject}. */
+    public Table<Freeze> freezes() {
+        return freezes;
+    }
+
+    public Optional<Freeze> freeze(Freeze.Kind kind, String subject) {
+        return Optional.ofNullable(freezes.get(Freeze.key(kind, subject)));
+    }
+
+    public void put(Freeze freeze) {
+        freezes.put(freeze.key(), freeze);
+    }
+
+    /** By {@code kind/incident/subject}. Approvals that were used, or replaced by newer ones, by {@code done/id}. */
+    public Table<OneTimeOrder> oneTimeOrders() {
+        return oneTimeOrders;
+    }
+
+    public Optional<OneTimeOrder> order(OneTimeOrder.Kind kind, String incident, String subject) {
+        return Optional.ofNullable(oneTimeOrders.get(OneTimeOrder.key(kind, incident, subject)));
+    }
+
+    /** Replaces an older order of the same kind about the same incident and subject, which is then done too. */
+    public void put(OneTimeOrder order) {
+        order(order.kind(), order.incident(), order.subject()).filter(known -> !known.id().equals(order.id()))
+                .ifPresent(this::finish);
+        oneTimeOrders.put(order.key(), order);
+    }
+
+    /** Remembers an approval until it expires: a record may arrive twice, and must not approve two actions. */
+    public void finish(OneTimeOrder order) {
+        oneTimeOrders.remove(order.key());
+        if (order.kind() == OneTimeOrder.Kind.APPROVE) {
+            oneTimeOrders.put(DONE + order.id(), order);
+        }
+    }
+
+    public boolean isDone(OneTimeOrder order) {
+        return oneTimeOrders.contains(DONE + order.id());
+    }
+
+    public DryRuns dryRuns(Fault fault) {
+        var known = dryRuns.get(dryRunKey(fault));
+        return known == null ? DryRuns.NONE : known;
+    }
+
+    public void put(Fault fault, DryRuns next) {
+        dryRuns.put(dryRunKey(fault), next);
+    }
+
+    private static String dryRunKey(Fault fault) {
+        return fault.dryRunSubject() + "/" + fault.action();
+    }
+
+    /** By cluster id. */
+    public Table<Isolation> isolations() {
+        return isolations;
+    }
+
+    /** By cluster id. */
+    public Table<MissingFacts> missingFacts() {
+        return missingFacts;
+    }
+
+    public HealthWatermarks watermarks() {
+        return watermarks;
+    }
+
+    @Override
+    public String toString() {
+        return tables.toString();
+    }
+}

@@ -1,0 +1,168 @@
+package io.evenkeel.core.decision.state;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * A node that is DOWN or a cluster that has failed, and the action that may answer it. Stays open until it recovers.
+ *
+ * @param action the action that the gates decide on
+ * @param name the node's name, or the service's id
+ * @param firstFailureAt {@code actAfter} runs from here
+ * @param version version of the transition that opened it
+ */
+public record Fault(String incident, Action action, ClusterId cluster, String name, Instant firstFailureAt,
+        long version, Requests requests, Judgement judgement) {
+
+    /**
+     * Requests for the action.
+     *
+     * @param failed of those made, how many AWS refused permanently
+     * @param refused of those made, how many a gate refused right before the call
+     * @param notBefore when the next one may be made
+     * @param delay of AWS; {@link Delay#NONE} if the newest request was not postponed
+     */
+    public record Requests(int made, int failed, int refused, Instant notBefore, Delay delay) {
+
+        private Requests plusOne() {
+            return new Requests(made + 1, failed, refused, notBefore, delay);
+        }
+
+        private Requests from(Instant time) {
+            return new Requests(made, failed, refused, time, Delay.NONE);
+        }
+    }
+
+    /**
+     * AWS refuses for now, or does not answer. Such requests use up no attempt, but end after an hour.
+     *
+     * @param requests postponed one after the other
+     * @param since when the first of them was postponed
+     * @param cause what AWS answered last
+     */
+    public record Delay(int requests, Instant since, String cause) {
+
+        static final Delay NONE = new Delay(0, Instant.MAX, "");
+
+        private Delay plus(Instant now, String nextCause) {
+            return new Delay(requests + 1, requests == 0 ? now : since, nextCause);
+        }
+
+        /** 10 s, then longer up to 60 s. */
+        private Duration pause() {
+            return Duration.ofSeconds(Math.min(10L * requests, 60));
+        }
+    }
+
+    /**
+     * What the gates decided last.
+     *
+     * @param gate what blocked; empty for ACT
+     * @param dryRun whether this fault was counted as a dry run
+     * @param overridden the gate that a person has overridden for the next request; empty when none
+     */
+    public record Judgement(Verdict verdict, String gate, boolean dryRun, String overridden) {
+
+        private Judgement next(Verdict verdict, String gate) {
+            return new Judgement(verdict, gate, dryRun || verdict == Verdict.DRY_RUN, overridden);
+        }
+
+        /** No verdict: the next evaluation is published whatever it is. */
+        private Judgement cleared() {
+            return next(Verdict.CLOSED, "");
+        }
+    }
+
+    /** Pauses between refused requests grow from 30 s to 16 min. */
+    private static final int MAX_DOUBLINGS = 5;
+
+    public static Fault opened(String incident, Action action, ClusterId cluster, String name, Instant at,
+            Instant firstFailureAt, long version) {
+        return new Fault(incident, action, cluster, name, firstFailureAt, version,
+                new Requests(0, 0, 0, at, Delay.NONE),
+                new Judgement(Verdict.CLOSED, "", false, ""));
+    }
+
+    /** Unique among open faults: one failed cluster is a fault for each service that uses it. */
+    public String key() {
+        return incident + "/" + action + "/" + name;
+    }
+
+    public String subject() {
+        return action == Action.REPLACE_INSTANCE ? cluster + "/" + name : name;
+    }
+
+    /** What dry runs are counted for: the cluster, or the service. */
+    public String dryRunSubject() {
+        return action == Action.FAIL_OVER ? name : cluster.value();
+    }
+
+    /** Whether a change of this cluster can change what the gates decide. */
+    public boolean concerns(ClusterId other, DecisionPolicy policy) {
+        return cluster.equals(other) || (action == Action.FAIL_OVER && policy.services().stream()
+                .anyMatch(service -> service.id().value().equals(name) && service.uses(other)));
+    }
+
+    private Fault with(Requests nextRequests, Judgement nextJudgement) {
+        return new Fault(incident, action, cluster, name, firstFailureAt, version, nextRequests, nextJudgement);
+    }
+
+    public Fault judged(Verdict verdict, String gate) {
+        return with(requests, judgement.next(verdict, gate));
+    }
+
+    public Fault requested() {
+        return with(requests.plusOne(), new Judgement(Verdict.ACT, "", judgement.dryRun(), ""));
+    }
+
+    /** The new failure may justify more than the old one did, so {@code actAfter} starts again. */
+    public Fault worsened(Instant at) {
+        return new Fault(incident, action, cluster, name, at, version, requests, judgement.cleared());
+    }
+
+    /** The next evaluation is published whatever it is. */
+    public Fault undecided() {
+        return with(requests, judgement.cleared());
+    }
+
+    /** The gates decide again from that time on. */
+    public Fault retried(Instant from) {
+        return with(requests.from(from), judgement.cleared());
+    }
+
+    /** AWS refused the request permanently. */
+    public Fault failed(Instant retryAt) {
+        return with(new Requests(requests.made(), requests.failed() + 1, requests.refused(), retryAt, Delay.NONE),
+                judgement.cleared());
+    }
+
+    /** A gate refused the request right before the call: the gates decide again after a pause that doubles each time. */
+    public Fault refused(Instant now, Duration retryAfter) {
+        var pause = retryAfter.multipliedBy(1L << Math.min(requests.refused(), MAX_DOUBLINGS));
+        return with(new Requests(requests.made(), requests.failed(), requests.refused() + 1, now.plus(pause),
+                requests.delay()), judgement.cleared());
+    }
+
+    /** AWS refused the request for now. */
+    public Fault postponed(Instant now, String cause) {
+        var delay = requests.delay().plus(now, cause);
+        return with(
+                new Requests(requests.made(), requests.failed(), requests.refused(), now.plus(delay.pause()), delay),
+                judgement.cleared());
+    }
+
+    /** A person allows all attempts again, and overrides {@code capacity} for one request if that gate blocks now. */
+    public Fault approved(Instant now) {
+        var cleared = judgement.cleared();
+        return judgement.verdict() == Verdict.ACT
+                ? this
+                : with(new Requests(requests.made(), 0, requests.refused(), now, Delay.NONE),
+                        judgement.gate().equals("capacity")
+                                ? new Judgement(cleared.verdict(), "", cleared.dryRun(), judgement.gate())
+                                : cleared);
+    }
+}

@@ -1,0 +1,102 @@
+package io.evenkeel.core.decision.state;
+
+import io.evenkeel.core.decision.event.Incidents;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * So many nodes fail together that replacing them one by one is wrong. Blocks replacements until it ends or a person
+ * resumes.
+ *
+ * @param subject cluster id, or name of the zone
+ * @param worst the largest number of failing nodes so far, and of nodes expected then
+ * @param calmSince since when few enough nodes fail; {@link Instant#MAX} while too many do
+ * @param resumed whether a person has resumed it: it blocks nothing any more
+ * @param nodes of a resumed storm, the names of nodes that failed then and have not recovered. They no longer block
+ *     one another's replacement (docs/decisions/0021)
+ */
+public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, Instant calmSince,
+        boolean resumed, SortedSet<String> nodes) {
+
+    public enum Kind {
+        /** Many nodes of one cluster. */
+        STORM,
+        /** Most nodes of one zone, over all clusters. */
+        ZONE
+    }
+
+    public Freeze {
+        nodes = Collections.unmodifiableSortedSet(nodes);
+    }
+
+    public static Freeze begun(Kind kind, String subject, Instant now, NodeCount count) {
+        return new Freeze(kind, subject, now, count, Instant.MAX, false, new TreeSet<>());
+    }
+
+    static String key(Kind kind, String subject) {
+        return kind.name().toLowerCase(Locale.ROOT) + "/" + subject;
+    }
+
+    public String key() {
+        return key(kind, subject);
+    }
+
+    public String incident() {
+        return Incidents.of(key(), since);
+    }
+
+    /** Subject of its decisions and alerts. No node, cluster or service can have this name. */
+    public String decisionSubject() {
+        return switch (kind) {
+            case STORM -> subject + "/*";
+            case ZONE -> "*/zone/" + subject;
+        };
+    }
+
+    public boolean isCalm() {
+        return calmSince.isBefore(Instant.MAX);
+    }
+
+    /** When it ends if nothing else fails; EPOCH while too many nodes fail. */
+    public Instant overAt(Duration coolDown) {
+        return isCalm() ? calmSince.plus(coolDown) : Instant.EPOCH;
+    }
+
+    public String numbers() {
+        return worst.bad() + " of " + worst.total() + " nodes are DOWN or UNREACHABLE";
+    }
+
+    public Freeze lasting(NodeCount count) {
+        return new Freeze(kind, subject, since, new NodeCount(Math.max(worst.bad(), count.bad()), count.total()),
+                Instant.MAX, resumed, nodes);
+    }
+
+    public Freeze calm(Instant now) {
+        return isCalm() ? this : new Freeze(kind, subject, since, worst, now, resumed, nodes);
+    }
+
+    /** @param failing names of the nodes whose replacement the person allows */
+    public Freeze withResumed(SortedSet<String> failing) {
+        return new Freeze(kind, subject, since, worst, calmSince, true, failing);
+    }
+
+    public Freeze without(String node) {
+        var left = new TreeSet<>(nodes);
+        left.remove(node);
+        return new Freeze(kind, subject, since, worst, calmSince, resumed, left);
+    }
+
+    /** It neither blocks nor allows anything any more. */
+    public boolean isOver(Duration coolDown, Instant now) {
+        return isCalm() && nodes.isEmpty() && !now.isBefore(overAt(coolDown));
+    }
+
+    /** The subject of the order that resumes it. */
+    public String orderSubject() {
+        return kind == Kind.ZONE ? "zone:" + subject : subject;
+    }
+}

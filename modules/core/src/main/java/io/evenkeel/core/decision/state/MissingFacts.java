@@ -1,0 +1,26 @@
+package io.evenkeel.core.decision.state;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.Incidents;
+import java.time.Instant;
+
+/**
+ * Facts about a cluster that no agent can read.
+ *
+ * @param problem one line for people: what failed, such as a missing right or a wrong address
+ * @param reported whether there is an alert
+ */
+public record MissingFacts(ClusterId cluster, Instant since, String problem, boolean reported) {
+
+    public MissingFacts with(String next, boolean nowReported) {
+        return new MissingFacts(cluster, since, next, nowReported);
+    }
+
+    public String incident() {
+        return Incidents.of("facts/" + cluster, since);
+    }
+
+    public String decisionSubject() {
+        return cluster + "/*/facts";
+    }
+}

@@ -1,0 +1,92 @@
+package io.evenkeel.core.health.event;
+
+import io.evenkeel.core.health.event.Vote.State;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The votes of all expected vantages on one target.
+ *
+ * @param votes one for each expected vantage; SILENT if it has not reported
+ * @param quorum votes that are needed for a decision
+ * @param zonesNeeded zones that these must come from: two if the vantages are in two or more
+ */
+public record Ballot(List<Vote> votes, int quorum, int zonesNeeded) {
+
+    public static final Set<State> DOWN = EnumSet.of(State.DOWN, State.CONFIRMED_DOWN);
+    public static final Set<State> FAILING = EnumSet.of(State.FAILING, State.DOWN, State.CONFIRMED_DOWN);
+    public static final Set<State> UP = EnumSet.of(State.UP);
+    public static final Set<State> ANSWERING = EnumSet.of(State.UP, State.RECOVERING);
+    static final Set<State> MUTE = EnumSet.of(State.SILENT, State.UNRELIABLE, State.CANNOT_JUDGE);
+
+    /** @param votes one per expected vantage */
+    public static Ballot of(List<Vote> votes) {
+        long zones = votes.stream().map(Vote::zone).distinct().count();
+        int quorum = HealthPolicy.quorum(votes.size());
+        return new Ballot(List.copyOf(votes), quorum, quorum > 1 && zones > 1 ? 2 : 1);
+    }
+
+    public int count(Set<State> wanted) {
+        return (int) votes.stream().filter(vote -> wanted.contains(vote.state())).count();
+    }
+
+    /** Votes that are neither silent nor doubted. */
+    public int live() {
+        return votes.size() - count(MUTE);
+    }
+
+    public boolean liveQuorum() {
+        return !votes.isEmpty() && live() >= quorum;
+    }
+
+    /**
+     * Since when a quorum sees the failure, or the first vantage if there is no quorum. So one vantage that has been cut off
+     * for hours does not date a failure that all see now.
+     *
+     * @param begun start of the failure for each vantage that sees it, sorted
+     */
+    public Optional<Instant> sinceQuorum(List<Instant> begun) {
+        if (begun.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(begun.size() < quorum ? begun.getFirst() : begun.get(quorum - 1));
+    }
+
+    /** Whether a quorum has one of these votes. */
+    public boolean decides(Set<State> wanted) {
+        return decides(vote -> wanted.contains(vote.state()));
+    }
+
+    /** The one rule for majorities: enough vantages, from enough zones. */
+    public boolean decides(Predicate<Vote> wanted) {
+        var zones = new HashSet<String>();
+        int count = 0;
+        for (var vote : votes) {
+            if (wanted.test(vote)) {
+                count++;
+                zones.add(vote.zone());
+            }
+        }
+        return count >= quorum && zones.size() >= zonesNeeded;
+    }
+
+    /** Such as {@code 2 of 3 vantages DOWN}. */
+    public String tally(Set<State> wanted, String called) {
+        return count(wanted) + " of " + votes.size() + " vantages " + called;
+    }
+
+    /** Such as {@code 1 of 3 vantages report, 2 needed}. */
+    public String reporting() {
+        int doubted = count(EnumSet.of(State.UNRELIABLE));
+        int blind = count(EnumSet.of(State.CANNOT_JUDGE));
+        return live() + " of " + votes.size() + " vantages report, " + quorum + " needed"
+                + (doubted == 0 ? "" : "; " + doubted + " unreliable")
+                + (blind == 0 ? "" : "; " + blind + " cannot judge it");
+    }
+}

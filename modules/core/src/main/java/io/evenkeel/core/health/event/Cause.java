@@ -1,0 +1,22 @@
+package io.evenkeel.core.health.event;
+
+import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.health.policy.FailureClass;
+import io.evenkeel.core.probe.FailureReason;
+import java.util.List;
+
+/**
+ * Why a node is DOWN or UNREACHABLE.
+ *
+ * @param reasons the last failures of the vantages that vote DOWN, each once; empty if nothing failed
+ * @param confirmed a quorum re-probed at once and every connection was refused or reset: the process is gone
+ * @param mayFollow the strongest action that the failures of a quorum allow; see {@link FailureClass}
+ */
+public record Cause(List<FailureReason> reasons, boolean confirmed, Consequence mayFollow) {
+
+    public static final Cause NONE = new Cause(List.of(), false, Consequence.NOTHING);
+
+    public Cause {
+        reasons = List.copyOf(reasons);
+    }
+}

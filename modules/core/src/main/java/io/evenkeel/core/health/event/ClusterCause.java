@@ -1,0 +1,15 @@
+package io.evenkeel.core.health.event;
+
+/** Why a cluster is DEGRADED or UNKNOWN, where the reason decides what people and Evenkeel may do. */
+public enum ClusterCause {
+    /** No reason that matters here. */
+    NONE,
+    /** UNKNOWN: a majority of the vantages cannot judge it. The problem may be theirs, such as an outdated CA file. */
+    OBSERVERS,
+    /** UNKNOWN: no majority of the vantages has ever had an answer from it, for example because of a firewall. */
+    NEVER_ANSWERED,
+    /** DEGRADED: the cluster refuses the test search in its own format, for example because the index is closed. */
+    CANARY_REFUSED,
+    /** DEGRADED: searches work, but the cluster does not report its status, for example with an expired licence. */
+    STATUS_REFUSED
+}

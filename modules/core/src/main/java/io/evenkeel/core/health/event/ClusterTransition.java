@@ -1,0 +1,32 @@
+package io.evenkeel.core.health.event;
+
+import io.evenkeel.core.cluster.ClusterId;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A change of the state of a cluster, or of its cause. Fields as in {@link NodeTransition}.
+ *
+ * @param firstFailureAt if it is FAILED or OVERLOADED: since when clients cannot use it
+ * @param ruleError the exception of a rule; the cluster is UNKNOWN then. Otherwise empty
+ */
+public record ClusterTransition(ClusterId cluster, ClusterState from, ClusterState to, ClusterCause cause, Instant at,
+        long version, long previousVersion, Instant firstFailureAt, String reason, Voters voters, List<Vote> votes,
+        List<Evidence> evidence, String policyRevision, String ruleError) {
+
+    public ClusterTransition {
+        votes = List.copyOf(votes);
+        evidence = List.copyOf(evidence);
+    }
+
+    /** Without a cause and a rule error. */
+    public ClusterTransition(ClusterId cluster, ClusterState from, ClusterState to, Instant at, long version,
+            long previousVersion, Instant firstFailureAt, String reason, Voters voters, List<Vote> votes,
+            List<Evidence> evidence, String policyRevision) {
+        this(cluster, from, to, ClusterCause.NONE, at, version, previousVersion, firstFailureAt, reason, voters, votes,
+                evidence,
+                policyRevision, "");
+    }
+
+
+}

@@ -1,0 +1,13 @@
+package io.evenkeel.core.health.event;
+
+import io.evenkeel.core.health.NodeRules;
+
+/** States of a node. {@link NodeRules} has the table of transitions. */
+public enum NodeState {
+    JOINING, UP, SUSPECT, DOWN, RECOVERING, FLAPPING, UNKNOWN, UNREACHABLE, DRAINING, RETIRED;
+
+    /** Whether the node should be running. */
+    public boolean isExpected() {
+        return this != DRAINING && this != RETIRED;
+    }
+}

@@ -1,0 +1,31 @@
+package io.evenkeel.core.health.event;
+
+import java.util.Collections;
+import java.util.stream.Stream;
+
+/**
+ * Master-eligible nodes.
+ *
+ * @param expected nodes that should run
+ * @param up nodes that are UP
+ * @param needed majority of the expected nodes, without which there is no master
+ */
+public record Voters(int expected, int up, int needed) {
+
+    public static final Voters NONE = new Voters(0, 0, 0);
+
+    public static Voters of(int expected, int up) {
+        return new Voters(expected, up, expected / 2 + 1);
+    }
+
+    /** @param states of all master-eligible nodes */
+    public static Voters count(Stream<NodeState> states) {
+        var expected = states.filter(NodeState::isExpected).toList();
+        return of(expected.size(), Collections.frequency(expected, NodeState.UP));
+    }
+
+    @Override
+    public String toString() {
+        return up + " of " + expected + " masters up, " + needed + " needed";
+    }
+}

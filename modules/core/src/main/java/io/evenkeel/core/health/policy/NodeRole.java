@@ -1,0 +1,20 @@
+package io.evenkeel.core.health.policy;
+
+import io.evenkeel.core.cluster.NodeTarget;
+
+/** Roles that can have different policies. */
+public enum NodeRole {
+    /** Holds shards; may have other roles, too. */
+    DATA,
+    /** Master-eligible without shards. */
+    MASTER,
+    /** Neither: ingest, coordinating, machine learning. */
+    OTHER;
+
+    public static NodeRole of(NodeTarget target) {
+        if (target.holdsData()) {
+            return DATA;
+        }
+        return target.masterEligible() ? MASTER : OTHER;
+    }
+}

@@ -1,0 +1,31 @@
+package io.evenkeel.core.health.policy;
+
+import io.evenkeel.core.health.ResultHistory;
+
+/**
+ * K failures among the last N results. If K equals N, they are in a row.
+ *
+ * @param failures K, 1 to N
+ * @param of N, 1 to {@value #MAX_WINDOW}
+ */
+public record Threshold(int failures, int of) {
+
+    /** {@link ResultHistory} has 16 results: 4 bits each in a long. */
+    public static final int MAX_WINDOW = 16;
+
+    public Threshold {
+        if (failures < 1 || of < failures || of > MAX_WINDOW) {
+            throw new IllegalArgumentException("a threshold must be K of N with 1 <= K <= N <= " + MAX_WINDOW
+                    + ", was " + failures + " of " + of);
+        }
+    }
+
+    public static Threshold inARow(int failures) {
+        return new Threshold(failures, failures);
+    }
+
+    @Override
+    public String toString() {
+        return failures == of ? failures + " in a row" : failures + " of " + of;
+    }
+}

@@ -1,0 +1,24 @@
+package io.evenkeel.core.order;
+
+import io.evenkeel.core.time.Durations;
+import java.time.Duration;
+
+/** Limits on how long a hold, a silence or another order may last. */
+public final class DurationLimits {
+
+    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final Duration LONGEST = Duration.ofDays(30);
+
+    private DurationLimits() {}
+
+    /**
+     * Read from {@code 30s}, {@code 5m}, {@code 2h}, {@code 7d}.
+     *
+     * @throws IllegalArgumentException with the allowed range
+     */
+    public static Duration of(String text) {
+        return Durations.parse(text).filter(d -> d.compareTo(SHORTEST) >= 0 && d.compareTo(LONGEST) <= 0)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "must be a duration from 1s to 30d with one unit, such as 90m, was '" + text + "'"));
+    }
+}

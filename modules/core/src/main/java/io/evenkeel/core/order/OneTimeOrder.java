@@ -1,0 +1,86 @@
+package io.evenkeel.core.order;
+
+import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.text.CommandLine;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+
+/**
+ * An order that is applied once: an operator approves an action, acknowledges an incident, or resumes replacements.
+ *
+ * @param id unique
+ * @param incident empty for RESUME
+ * @param subject of APPROVE the node or the service that may be acted on, of RESUME a cluster or {@code zone:NAME};
+ *     otherwise empty
+ * @param by name of the person; not blank
+ * @param givenAt append time of its record; before that, the sender's clock
+ * @param expiresAt ignored if it arrives later
+ * @param version of APPROVE, the version of the transition that the person saw; 0 for any
+ */
+public record OneTimeOrder(String id, Kind kind, String incident, String subject, String by, String reason,
+        Instant givenAt,
+        Instant expiresAt, long version) {
+
+    public enum Kind {
+        /** Allows one action on one subject, once. */
+        APPROVE,
+        /** Stops reminders. It starts no action and resolves nothing. */
+        ACKNOWLEDGE,
+        /** Lets replacements continue in spite of a storm, an impaired zone or a recent replacement. */
+        RESUME
+    }
+
+    /** Time until an order that has not arrived expires. */
+    private static final Duration TAKEN_WITHIN = Duration.ofMinutes(10);
+    
+
+    public OneTimeOrder {
+        if (by.isBlank()) {
+            throw new IllegalArgumentException("order " + id + " must name the person who gave it");
+        }
+    }
+
+    public static OneTimeOrder acknowledgement(String id, String incident, String by, String reason, Instant now) {
+        return new OneTimeOrder(id, Kind.ACKNOWLEDGE, incident, "", by, reason, now, now.plus(TAKEN_WITHIN), 0);
+    }
+
+    /** @param subject a cluster or {@code zone:NAME} */
+    public static OneTimeOrder resumption(String id, String subject, String by, String reason, Instant now) {
+        return new OneTimeOrder(id, Kind.RESUME, "", subject, by, reason, now, now.plus(TAKEN_WITHIN), 0);
+    }
+
+    /** The command that approves an action. */
+    public static String approveCommand(String incident, Action action, String subject) {
+        // The incident of a node names the node, but a cluster may have several services.
+        return (action == Action.FAIL_OVER
+                ? CommandLine.evenkeel("approve", incident, subject)
+                : CommandLine.evenkeel("approve", incident)) + " " + CommandLine.REASON;
+    }
+
+    /** The command that lets replacements continue. */
+    public static String resumeCommand( String subject) {
+        return CommandLine.evenkeel("resume", subject) + " " + CommandLine.REASON;
+    }
+
+
+
+    /** The same order, which lasts as long from the time at which Kafka has it. The sender's clock may be wrong. */
+    public OneTimeOrder appendedAt(Instant time) {
+        return new OneTimeOrder(id, kind, incident, subject, by, reason, time,
+                time.plus(Duration.between(givenAt, expiresAt)), version);
+    }
+
+    public boolean activeAt(Instant now) {
+        return now.isBefore(expiresAt);
+    }
+
+    /** The newest order of a kind counts for an incident and a subject. */
+    public String key() {
+        return key(kind, incident, subject);
+    }
+
+    public static String key(Kind kind, String incident, String subject) {
+        return kind.name().toLowerCase(Locale.ROOT) + "/" + incident + "/" + subject;
+    }
+}

@@ -1,0 +1,88 @@
+package io.evenkeel.core.order;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.order.StandingOrder.Kind;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * What an order stops and what it does not, for the person who gives it. Asks {@link OrdersInForce}, so the words say what
+ * the rules do.
+ *
+ * @param stopped such as {@code search does not fail over}
+ * @param possible such as {@code nodes of primary may still be replaced}; only what has to do with the subject
+ */
+public record OrderScope(List<String> stopped, List<String> possible) {
+
+    public OrderScope {
+        stopped = List.copyOf(stopped);
+        possible = List.copyOf(possible);
+    }
+
+    private record Line(boolean stopped, String text) {}
+
+    public static OrderScope of(StandingOrder order, Collection<ClusterId> clusters, Collection<Service> services) {
+        String subject = order.armedName();
+        // Conditions on labels, as silences have, can match anything.
+        boolean isEverything = subject.equals(StandingOrder.EVERYTHING) || subject.contains("=");
+        var lines = isEverything ? everything(order) : lines(order, subject, clusters, services);
+        return new OrderScope(texts(lines, true), texts(lines, false));
+    }
+
+    private static List<String> texts(List<Line> lines, boolean stopped) {
+        return lines.stream().filter(line -> line.stopped() == stopped).map(Line::text).toList();
+    }
+
+    private static List<Line> everything(StandingOrder order) {
+        var all = List.of(StandingOrder.EVERYTHING);
+        return List.of(line(order, Action.REPLACE_INSTANCE, all, "no node is replaced", "nodes may still be replaced"),
+                line(order, Action.FAIL_OVER, all, "no service fails over", "services may still fail over"));
+    }
+
+    private static List<Line> lines(StandingOrder order, String subject, Collection<ClusterId> clusters,
+            Collection<Service> services) {
+        var lines = new ArrayList<Line>();
+        boolean isNode = subject.contains("/");
+        if (isNode) {
+            lines.add(line(order, Action.REPLACE_INSTANCE, List.of(subject), subject + " is not replaced",
+                    subject + " may still be replaced"));
+        }
+        var related = related(subject, services);
+        clusters.stream().map(ClusterId::value).filter(related::contains).forEach(cluster -> lines
+                .add(line(order, Action.REPLACE_INSTANCE, List.of(cluster), "no node of " + cluster + " is replaced",
+                        (isNode ? "other nodes of " : "nodes of ") + cluster + " may still be replaced")));
+        for (var service : services) {
+            var names = List.of(service.id().value(), service.primary().value(), service.standby().value());
+            if (names.stream().anyMatch(related::contains)) {
+                lines.add(line(order, Action.FAIL_OVER, names, service.id() + " does not fail over",
+                        service.id() + " may still fail over"));
+            }
+        }
+        return lines;
+    }
+
+    private static Line line(StandingOrder order, Action action, List<String> subjects, String stopped,
+            String possible) {
+        boolean stops = order.kind() != Kind.SILENCE && !new OrdersInForce(List.of(order), order.setAt())
+                .stopping(order.kind(), action, subjects).isEmpty();
+        return new Line(stops, stops ? stopped : possible);
+    }
+
+    /** The clusters that the subject has to do with, and those on the other side of their services. */
+    private static Set<String> related(String subject, Collection<Service> services) {
+        var related = new TreeSet<String>();
+        related.add(subject.contains("/") ? subject.substring(0, subject.indexOf('/')) : subject);
+        if (!subject.contains("/")) {
+            services.stream().filter(service -> service.id().value().equals(subject)
+                    || service.primary().value().equals(subject) || service.standby().value().equals(subject))
+                    .forEach(service -> related
+                            .addAll(List.of(service.primary().value(), service.standby().value())));
+        }
+        return related;
+    }
+}

@@ -1,0 +1,90 @@
+package io.evenkeel.core.probe;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The result of one probe of a cluster.
+ *
+ * @param nodesTried nodes probed, at least 1
+ * @param nodesAnswered nodes that sent any HTTP response
+ * @param canary what the canary query, a search on a configured index, proved on the best of these nodes
+ * @param colour cluster status; UNKNOWN if no node answered
+ * @param master whether a node that answered sees an elected master
+ * @param members nodes in the cluster state of the elected master
+ * @param detail what went wrong, in one line of at most 300 characters; empty if nothing did
+ */
+public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colour colour, Master master,
+        Members members, String detail) {
+
+    /** The members of the cluster, according to a node that sees an elected master. */
+    public sealed interface Members {
+        /** @param nodes node names */
+        record Listed(SortedSet<String> nodes) implements Members {
+            public Listed {
+                nodes = Collections.unmodifiableSortedSet(new TreeSet<>(nodes));
+            }
+        }
+
+        /** No node that sees a master answered. */
+        record Unknown() implements Members {}
+    }
+
+    public enum Colour {
+        GREEN, YELLOW, RED, UNKNOWN
+    }
+
+    public enum Master {
+        SEEN, ABSENT, UNKNOWN
+    }
+
+    /** Without the members. */
+    public ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colour colour, Master master, String detail) {
+        this(nodesTried, nodesAnswered, canary, colour, master, new Members.Unknown(), detail);
+    }
+
+    public ClusterView {
+        if (nodesTried < 1 || nodesAnswered < 0 || nodesAnswered > nodesTried) {
+            throw new IllegalArgumentException("nodesAnswered must be 0 to nodesTried, and nodesTried >= 1, were "
+                    + nodesAnswered + " of " + nodesTried);
+        }
+    }
+
+    /** The canary works, there is a master, and the status is green or yellow. */
+    public boolean healthy() {
+        return canary == Proof.SERVED && master == Master.SEEN && (colour == Colour.GREEN || colour == Colour.YELLOW);
+    }
+
+    /** The canary works, and nothing is known to be missing. The cluster may refuse to report its status. */
+    public boolean servesSearches() {
+        return canary == Proof.SERVED && master != Master.ABSENT && colour != Colour.RED;
+    }
+
+    /** One line for people, such as {@code searches work, status red}. */
+    public String summary() {
+        var findings = new ArrayList<String>();
+        if (canary == Proof.SERVED) {
+            findings.add("searches work");
+        } else if (canary == Proof.ALIVE) {
+            findings.add("test search refused");
+        }
+        if (master == Master.ABSENT) {
+            findings.add("no elected master");
+        }
+        if (colour == Colour.RED) {
+            findings.add("status red");
+        }
+        return Stream.of(String.join(", ", findings), detail).filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(": "));
+    }
+
+    /** A response of the cluster itself, not of a proxy. */
+    public boolean isOwnAnswer() {
+        return canary == Proof.SERVED || canary == Proof.ALIVE || canary == Proof.OVERLOADED
+                || master != Master.UNKNOWN || colour != Colour.UNKNOWN;
+    }
+}

@@ -1,5 +1,0 @@
-/** An Elasticsearch plugin for the lab, with the handler of {@code GET /} that its distribution lacks. */
-@NullMarked
-package io.evenkeel.elasticsearch.plugin;
-
-import org.jspecify.annotations.NullMarked;

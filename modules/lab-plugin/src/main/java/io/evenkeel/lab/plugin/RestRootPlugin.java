@@ -1,0 +1,51 @@
+package io.evenkeel.lab.plugin;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.elasticsearch.cluster.metadata.IndexNameExpressionResolver;
+import org.elasticsearch.cluster.node.DiscoveryNodes;
+import org.elasticsearch.cluster.service.ClusterService;
+import org.elasticsearch.common.io.stream.NamedWriteableRegistry;
+import org.elasticsearch.common.settings.ClusterSettings;
+import org.elasticsearch.common.settings.IndexScopedSettings;
+import org.elasticsearch.common.settings.Settings;
+import org.elasticsearch.common.settings.SettingsFilter;
+import org.elasticsearch.features.NodeFeature;
+import org.elasticsearch.plugins.ActionPlugin;
+import org.elasticsearch.plugins.Plugin;
+import org.elasticsearch.rest.RestController;
+import org.elasticsearch.rest.RestHandler;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds {@code GET /} to Elasticsearch's distribution for integration tests, which lacks it. Most clients send this request
+ * first. The server loads the plugin through {@code plugin-descriptor.properties}. It needs no entitlements.
+ */
+public final class RestRootPlugin extends Plugin implements ActionPlugin {
+
+    private @Nullable ClusterService clusterService;
+
+    /** For the server. */
+    public RestRootPlugin() {}
+
+    @Override
+    public Collection<?> createComponents(PluginServices services) {
+        clusterService = services.clusterService();
+        return List.of();
+    }
+
+    @Override
+    public Collection<RestHandler> getRestHandlers(Settings settings, NamedWriteableRegistry namedWriteables,
+            RestController controller, ClusterSettings clusterSettings, IndexScopedSettings indexScopedSettings,
+            SettingsFilter settingsFilter, IndexNameExpressionResolver resolver,
+            Supplier<DiscoveryNodes> nodesInCluster,
+            Predicate<NodeFeature> clusterSupportsFeature) {
+        var service = clusterService;
+        if (service == null) {
+            throw new IllegalStateException("Elasticsearch has not created the components yet");
+        }
+        return List.of(new RestRootHandler(service));
+    }
+}

@@ -1,0 +1,111 @@
+package io.evenkeel.simulator;
+
+import io.evenkeel.core.action.ActionAttempt;
+import io.evenkeel.core.action.ActionAttempt.Next;
+import io.evenkeel.core.action.ActionAttempt.Preflight;
+import io.evenkeel.core.action.ActionAttempt.Step;
+import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.ActionTimes;
+import io.evenkeel.core.action.AwsResult;
+import io.evenkeel.core.action.Command;
+import io.evenkeel.simulator.rule.PipelineEvent;
+import io.evenkeel.simulator.world.Cloud;
+import io.evenkeel.simulator.world.Cloud.Fate;
+import java.time.Duration;
+import java.util.function.Function;
+
+/** Does the steps of an {@link ActionAttempt} in virtual time. Its process may die or pause between any two of them. */
+final class SimulatedAttempt {
+
+    private final SimulatedActions actions;
+    private final ActionProcess process;
+    private final ActionOutcome claim;
+    private final int boot;
+    private final long began;
+    private final ActionAttempt attempt;
+
+    SimulatedAttempt(SimulatedActions actions, ActionProcess process, ActionOutcome claim) {
+        this.actions = actions;
+        this.process = process;
+        this.claim = claim;
+        this.boot = process.boot();
+        this.began = actions.world.now();
+        this.attempt = new ActionAttempt(ActionTimes.DEFAULT, () -> actions.parts.refusal(claim.request(),
+                process.signals(), process.newestEpoch(claim.request())),
+                () -> actions.world.chance().below(1_000) / 1_000.0);
+    }
+
+    void begin() {
+        then(1, () -> go(ActionAttempt.FIRST));
+    }
+
+    private void then(long delay, Runnable step) {
+        actions.world.timeline().in(delay, () -> process.run(boot, step));
+    }
+
+    private Duration sinceClaim() {
+        return Duration.ofMillis(actions.world.now() - began);
+    }
+
+    private void go(Next next) {
+        switch (next) {
+            case Next.Do(var step, var pause) when pause.isZero() -> go(step);
+            case Next.Do(var step, var pause) -> then(pause.toMillis(), () -> go(step));
+            case Next.End(var status, var detail) -> then(actions.world.chance().between(5, 50),
+                    () -> process.ended(new ActionOutcome(claim.request(), status, claim.owner(), claim.attempt(),
+                            claim.leaseExpiresAt(), process.signals().newestTick().orElse(claim.at()), detail)));
+        }
+    }
+
+    private void go(Step step) {
+        switch (step) {
+            case READ -> read(found -> attempt.afterRead(found, sinceClaim()));
+            case PREFLIGHT -> go(attempt.afterPreflight(Preflight.PASSED, sinceClaim()));
+            case CALL -> call();
+        }
+    }
+
+    private void read(Function<AwsResult, Next> after) {
+        var fate = actions.cloud.fate();
+        then(actions.cloud.latency(fate), () -> go(after.apply(found(fate, isDone()))));
+    }
+
+    private boolean isDone() {
+        return switch (claim.request().command()) {
+            case Command.ReplaceInstance replace ->
+                actions.cloud.instance(replace.node(), replace.instanceId()) != Cloud.Instance.HEALTHY;
+            case Command.FailOver over -> actions.cloud.active(over.service()).equals(over.to());
+        };
+    }
+
+    private static AwsResult found(Fate fate, boolean done) {
+        return switch (fate) {
+            case DONE -> done ? new AwsResult.Done("done") : new AwsResult.NotDone("not done");
+            case THROTTLED -> new AwsResult.TryLater(fate.name());
+            case LOST_BEFORE, LOST_AFTER -> new AwsResult.NoAnswer(fate.name());
+        };
+    }
+
+    private void call() {
+        actions.world.timeline().note(process.owner() + " calls AWS for " + claim.request().id());
+        actions.report(new PipelineEvent.Called(claim));
+        var fate = actions.cloud.fate();
+        long latency = actions.cloud.latency(fate);
+        if (fate.reachesAws()) {
+            // A call that was sent takes effect even if its process dies.
+            actions.world.timeline().in(latency / 2, this::takeEffect);
+        }
+        then(latency, () -> go(attempt.afterCall(found(fate, true), sinceClaim())));
+    }
+
+    private void takeEffect() {
+        boolean changed = switch (claim.request().command()) {
+            case Command.ReplaceInstance replace -> actions.cloud.markUnhealthy(replace.node(), replace.instanceId());
+            case Command.FailOver over -> actions.cloud.switchTo(over.service(), over.to());
+        };
+        if (changed) {
+            actions.world.timeline().note("AWS did " + claim.request().id());
+            actions.report(new PipelineEvent.TookEffect(claim.request()));
+        }
+    }
+}

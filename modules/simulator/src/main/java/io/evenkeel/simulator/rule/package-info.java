@@ -1,0 +1,5 @@
+/** The ten safety rules as invariants that are checked after each event of a simulation. */
+@NullMarked
+package io.evenkeel.simulator.rule;
+
+import org.jspecify.annotations.NullMarked;
