@@ -233,6 +233,12 @@
               <include>src/test/java/**/*.java</include>
             </includes>
             <eclipse><file>${maven.multiModuleProjectDirectory}/.mvn/format.properties</file></eclipse>
+            <replaceRegex>
+              <!-- Eclipse joins the patterns of a case without a space, and never wraps them. -->
+              <name>one pattern on each line</name>
+              <searchRegex>_,([A-Z])(?&lt;=^( {4,24})case .{1,400})</searchRegex>
+              <replacement>_,&#10;$2        $1</replacement>
+            </replaceRegex>
             <trimTrailingWhitespace/>
             <endWithNewline/>
           </java>

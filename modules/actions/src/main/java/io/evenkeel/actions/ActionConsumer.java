@@ -21,13 +21,14 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
 
 /**
- * Carries out {@code action-requests}. It claims each request with a lease, in one transaction with the request's offset. Then
- * it acts, and writes the result to {@code action-outcomes}. Several processes share the partitions in the consumer
- * group {@code <prefix>actions}. When a process dies, the next owner of the partition finishes its requests after the lease
- * has expired, and fences the former owner.
+ * Carries out {@code action-requests}. It claims each request with a lease, in one transaction with the request's
+ * offset. Then it acts, and writes the result to {@code action-outcomes}. Several processes share the partitions in the
+ * consumer group {@code <prefix>actions}. When a process dies, the next owner of the partition finishes its requests
+ * after the lease has expired, and fences the former owner.
  *
- * <p>Exactly-once ends at AWS. A process that stalls between its last check and its call may send the call after its lease has
- * expired, so all calls are idempotent.
+ * <p>
+ * Exactly-once ends at AWS. A process that stalls between its last check and its call may send the call after its lease
+ * has expired, so all calls are idempotent.
  */
 public final class ActionConsumer implements AutoCloseable {
 
@@ -71,7 +72,8 @@ public final class ActionConsumer implements AutoCloseable {
         if (entry.value() instanceof Tick) {
             parts.signals().tick(entry.appendedAt());
             long asked = System.nanoTime();
-            var _ = parts.state().caughtUp(new TopicPartition(parts.topics().standingOrders().name(), 0))
+            var _ = parts.state()
+                    .caughtUp(new TopicPartition(parts.topics().standingOrders().name(), 0))
                     .thenRun(() -> parts.signals().ordersComplete(asked));
         }
     }

@@ -57,8 +57,8 @@ public final class ActionHandlers {
             sinceClaim.pause(pause);
             next = switch (step) {
                 case READ -> attempt.afterRead(effect.read(), sinceClaim.elapsed());
-                case PREFLIGHT -> attempt.afterPreflight(preflight.run(request, times.callTimeout()),
-                        sinceClaim.elapsed());
+                case PREFLIGHT ->
+                    attempt.afterPreflight(preflight.run(request, times.callTimeout()), sinceClaim.elapsed());
                 case CALL -> attempt.afterCall(effect.call(), sinceClaim.elapsed());
             };
         }
@@ -68,10 +68,10 @@ public final class ActionHandlers {
     /** Empty for a service without a switch. */
     private Optional<Effect> effect(Command command) {
         return switch (command) {
-            case ReplaceInstance replace -> Optional.of(new ReplaceInstanceEffect(replace,
-                    instances.apply(replace.node().cluster())));
-            case FailOver over -> Optional.ofNullable(traffic.get(over.service()))
-                    .map(port -> new FailOverEffect(over, port));
+            case ReplaceInstance replace ->
+                Optional.of(new ReplaceInstanceEffect(replace, instances.apply(replace.node().cluster())));
+            case FailOver over ->
+                Optional.ofNullable(traffic.get(over.service())).map(port -> new FailOverEffect(over, port));
         };
     }
 

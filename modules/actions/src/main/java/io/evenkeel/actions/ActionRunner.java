@@ -20,7 +20,10 @@ import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out claimed requests, each on a virtual thread, and writes their ends. Runs one request per serial key at a time. */
+/**
+ * Carries out claimed requests, each on a virtual thread, and writes their ends. Runs one request per serial key at a
+ * time.
+ */
 final class ActionRunner implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ActionRunner.class);
@@ -30,8 +33,8 @@ final class ActionRunner implements AutoCloseable {
     private final ActionTimes times;
     private final StopSignals signals;
     private final StopCheck stopCheck;
-    private final ExecutorService threads = Executors
-            .newThreadPerTaskExecutor(Thread.ofVirtual().name("evenkeel-action-", 0).factory());
+    private final ExecutorService threads =
+            Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("evenkeel-action-", 0).factory());
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
     private final BlockingQueue<Finished> finished = new LinkedBlockingQueue<>();
 
@@ -53,8 +56,8 @@ final class ActionRunner implements AutoCloseable {
     }
 
     /**
-     * Passes on the ends that were written since the last call, and frees their serial keys. So a key is never free before the
-     * claim loop knows its end.
+     * Passes on the ends that were written since the last call, and frees their serial keys. So a key is never free
+     * before the claim loop knows its end.
      */
     void drainEnded(Consumer<ActionOutcome> to) {
         for (var done = finished.poll(); done != null; done = finished.poll()) {
@@ -64,8 +67,8 @@ final class ActionRunner implements AutoCloseable {
     }
 
     /**
-     * Waits up to {@code stopWithin} for the actions in flight. Call this on the thread of {@link #drainEnded} before closing the
-     * claims, because the ends are written with them.
+     * Waits up to {@code stopWithin} for the actions in flight. Call this on the thread of {@link #drainEnded} before
+     * closing the claims, because the ends are written with them.
      */
     void awaitEnds(Claims claims) {
         long until = System.nanoTime() + times.stopWithin().toNanos();
@@ -105,14 +108,15 @@ final class ActionRunner implements AutoCloseable {
     private Optional<ActionOutcome> act(ActionOutcome claim, LongSupplier newestEpoch, Stopwatch sinceClaim,
             Claims claims) {
         var request = claim.request();
-        LOG.atInfo().addKeyValue("request", request.id()).addKeyValue("attempt", claim.attempt())
-                .addKeyValue("action", request.command().describe()).log("action started");
+        LOG.atInfo()
+                .addKeyValue("request", request.id())
+                .addKeyValue("attempt", claim.attempt())
+                .addKeyValue("action", request.command().describe())
+                .log("action started");
         try {
             var end = end(claim, newestEpoch, sinceClaim);
-            return write(
-                    new ActionOutcome(request, end.status(), claim.owner(), claim.attempt(), claim.leaseExpiresAt(),
-                            signals.newestTick().orElse(claim.at()), end.detail()),
-                    claims);
+            return write(new ActionOutcome(request, end.status(), claim.owner(), claim.attempt(),
+                    claim.leaseExpiresAt(), signals.newestTick().orElse(claim.at()), end.detail()), claims);
         } catch (InterruptedException _) {
             // The process stops. The claim stays open, and the next owner reads the state from AWS.
             LOG.atWarn().addKeyValue("request", request.id()).log("action interrupted, the next owner finishes it");
@@ -133,31 +137,38 @@ final class ActionRunner implements AutoCloseable {
     }
 
     /**
-     * Blocks until the end is committed, because only then may the next request of the serial key start. Fails if another process
-     * has taken over the claim and fenced this one.
+     * Blocks until the end is committed, because only then may the next request of the serial key start. Fails if
+     * another process has taken over the claim and fenced this one.
      */
     private static Optional<ActionOutcome> write(ActionOutcome end, Claims claims) {
         try {
             claims.end(end);
-            LOG.atInfo().addKeyValue("request", end.request().id()).addKeyValue("status", end.status())
-                    .addKeyValue("detail", end.detail()).log("action ended");
+            LOG.atInfo()
+                    .addKeyValue("request", end.request().id())
+                    .addKeyValue("status", end.status())
+                    .addKeyValue("detail", end.detail())
+                    .log("action ended");
             return Optional.of(end);
         } catch (KafkaException | IllegalStateException e) {
-            LOG.atError().addKeyValue("request", end.request().id()).addKeyValue("status", end.status())
-                    .addKeyValue("detail", end.detail()).addKeyValue("error", e.toString())
+            LOG.atError()
+                    .addKeyValue("request", end.request().id())
+                    .addKeyValue("status", end.status())
+                    .addKeyValue("detail", end.detail())
+                    .addKeyValue("error", e.toString())
                     .log("failed to publish the outcome, the next attempt reads the state from AWS");
             return Optional.empty();
         }
     }
 
-    /** Interrupts the actions that are still in flight after {@link #awaitEnds}. Their ends can't be written any more. */
+    /**
+     * Interrupts the actions that are still in flight after {@link #awaitEnds}. Their ends can't be written any more.
+     */
     @Override
     public void close() {
         threads.shutdownNow();
         try {
             if (!threads.awaitTermination(times.callTimeout().toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.atWarn().log(
-                        "an action is still running. The next process reads its result from AWS");
+                LOG.atWarn().log("an action is still running. The next process reads its result from AWS");
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

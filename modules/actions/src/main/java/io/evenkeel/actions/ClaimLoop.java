@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One membership in the consumer group of {@code action-requests}. Reads one request at a time from each partition, claims it and
- * passes it to the runner. A partition is paused while its next request must wait:
+ * One membership in the consumer group of {@code action-requests}. Reads one request at a time from each partition,
+ * claims it and passes it to the runner. A partition is paused while its next request must wait:
  *
  * <ul>
  * <li>until all outcomes of the partition are read,
@@ -39,7 +39,8 @@ import org.slf4j.LoggerFactory;
  * <li>while there is no fresh tick, or the orders are not up to date.
  * </ul>
  *
- * <p>A failed claim ends the membership, and the next one starts from the committed state.
+ * <p>
+ * A failed claim ends the membership, and the next one starts from the committed state.
  */
 final class ClaimLoop implements RestartingWorker.Task {
 
@@ -83,8 +84,8 @@ final class ClaimLoop implements RestartingWorker.Task {
 
     ClaimLoop(ActionConsumer.Parts parts) {
         this.parts = parts;
-        this.consumer = parts.clients().member(parts.topics().prefix() + "actions", 1,
-                parts.times().lease().multipliedBy(5), FETCH_WAIT);
+        this.consumer = parts.clients()
+                .member(parts.topics().prefix() + "actions", 1, parts.times().lease().multipliedBy(5), FETCH_WAIT);
         this.ledger = parts.outcomes().current();
         try {
             // Waits until the last transaction of this owner is decided. Only then is the end of the outcomes known.
@@ -134,7 +135,9 @@ final class ClaimLoop implements RestartingWorker.Task {
         if (owned.outcomesRead == null) {
             // Read the position first: Kafka returns it only when no transaction on it is open.
             long offset = consumer.position(owned.partition);
-            LOG.atInfo().addKeyValue("partition", owned.partition.partition()).addKeyValue("offset", offset)
+            LOG.atInfo()
+                    .addKeyValue("partition", owned.partition.partition())
+                    .addKeyValue("offset", offset)
                     .log("action requests assigned");
             owned.outcomesRead = readOutcomes(owned);
         }
@@ -183,9 +186,9 @@ final class ClaimLoop implements RestartingWorker.Task {
     }
 
     /**
-     * Fences the former owner, so that it can't write an end any more. Returns false if that was done before. Otherwise the caller
-     * must wait until the outcomes are read again, because an end may have been written just before. Claims of this process need
-     * no fencing: creating {@link Claims} has fenced them.
+     * Fences the former owner, so that it can't write an end any more. Returns false if that was done before. Otherwise
+     * the caller must wait until the outcomes are read again, because an end may have been written just before. Claims
+     * of this process need no fencing: creating {@link Claims} has fenced them.
      */
     private boolean fenceFormerOwner(OwnedPartition owned, ActionRequest request) {
         var claim = ledger.newest(request.id());
@@ -195,8 +198,10 @@ final class ClaimLoop implements RestartingWorker.Task {
         var owner = claim.get().owner();
         Claims.fence(parts.clients(), parts.topics(), owner);
         owned.outcomesRead = readOutcomes(owned);
-        ledger.unfinished(other -> isIn(owned, other)).forEach(other -> ledger.newest(other.id())
-                .filter(unfinished -> unfinished.owner().equals(owner)).ifPresent(fenced::add));
+        ledger.unfinished(other -> isIn(owned, other))
+                .forEach(other -> ledger.newest(other.id())
+                        .filter(unfinished -> unfinished.owner().equals(owner))
+                        .ifPresent(fenced::add));
         return true;
     }
 
@@ -220,7 +225,8 @@ final class ClaimLoop implements RestartingWorker.Task {
                 LOG.atInfo().addKeyValue("request", request.id()).addKeyValue("reason", reason).log("request skipped");
                 skip(owned, head);
             }
-            case ClaimLedger.Verdict.WaitUntil _,ClaimLedger.Verdict.Recover _ -> {
+            case ClaimLedger.Verdict.WaitUntil _,
+                    ClaimLedger.Verdict.Recover _ -> {
                 // The partition stays paused until the earlier claim has ended.
             }
         }
@@ -239,9 +245,7 @@ final class ClaimLoop implements RestartingWorker.Task {
     }
 
     private long newestEpoch(ActionRequest request) {
-        return request.command() instanceof Command.FailOver over
-                ? ledger.newestEpoch(over.service())
-                : 0;
+        return request.command() instanceof Command.FailOver over ? ledger.newestEpoch(over.service()) : 0;
     }
 
     private long nextOffset(OwnedPartition owned) {
@@ -261,12 +265,18 @@ final class ClaimLoop implements RestartingWorker.Task {
         try {
             owned.request = decoded(owned, head);
         } catch (RegistryUnavailableException e) {
-            LOG.atWarn().addKeyValue("partition", head.partition()).addKeyValue("offset", head.offset())
-                    .addKeyValue("error", e.getMessage()).log("schema registry unavailable, request waits");
+            LOG.atWarn()
+                    .addKeyValue("partition", head.partition())
+                    .addKeyValue("offset", head.offset())
+                    .addKeyValue("error", e.getMessage())
+                    .log("schema registry unavailable, request waits");
             owned.decodeAgainNanos = System.nanoTime() + RETRY_DECODING.toNanos();
         } catch (SerializationException e) {
-            LOG.atError().addKeyValue("partition", head.partition()).addKeyValue("offset", head.offset())
-                    .addKeyValue("error", e.getMessage()).log("request can't be decoded and goes to the dead letters");
+            LOG.atError()
+                    .addKeyValue("partition", head.partition())
+                    .addKeyValue("offset", head.offset())
+                    .addKeyValue("error", e.getMessage())
+                    .log("request can't be decoded and goes to the dead letters");
             claims.commit(parts.deadLetters().of(head, e), owned.partition, head.offset() + 1,
                     consumer.groupMetadata());
             owned.removeHead();

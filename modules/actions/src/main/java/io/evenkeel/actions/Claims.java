@@ -22,11 +22,13 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.serialization.Serializer;
 
 /**
- * Writes each claim in one transaction with the offset of its request. The transaction fails if this process is no longer a
- * member of the consumer group. Also writes the ends of these claims, so that the next owner can {@link #fence} them.
+ * Writes each claim in one transaction with the offset of its request. The transaction fails if this process is no
+ * longer a member of the consumer group. Also writes the ends of these claims, so that the next owner can
+ * {@link #fence} them.
  *
- * <p>After an exception it is unknown whether the transaction was committed. The caller must not act, and must create a new
- * instance, which waits until the old transaction is decided. Thread-safe.
+ * <p>
+ * After an exception it is unknown whether the transaction was committed. The caller must not act, and must create a
+ * new instance, which waits until the old transaction is decided. Thread-safe.
  */
 final class Claims implements AutoCloseable {
 
@@ -52,8 +54,8 @@ final class Claims implements AutoCloseable {
     }
 
     /**
-     * Fences the producer of another owner: from now on it can't write an end for the claims that it has made so far. An end
-     * that it wrote just before may still be in the topic.
+     * Fences the producer of another owner: from now on it can't write an end for the claims that it has made so far.
+     * An end that it wrote just before may still be in the topic.
      */
     static void fence(KafkaClients clients, Topics topics, String owner) {
         try (var admin = clients.admin()) {
@@ -72,8 +74,7 @@ final class Claims implements AutoCloseable {
 
     /** Writes the end of a claim of this instance. */
     synchronized void end(ActionOutcome end) {
-        inTransaction(record(end), () -> {
-        });
+        inTransaction(record(end), () -> {});
     }
 
     synchronized void commit(ProducerRecord<byte[], byte[]> record, TopicPartition source, long nextOffset,
@@ -94,8 +95,7 @@ final class Claims implements AutoCloseable {
         try {
             producer.beginTransaction();
             // No callback needed: a failed send makes the commit fail.
-            var _ = producer.send(record, (_, _) -> {
-            });
+            var _ = producer.send(record, (_, _) -> {});
             withIt.run();
             producer.commitTransaction();
         } catch (RuntimeException e) {

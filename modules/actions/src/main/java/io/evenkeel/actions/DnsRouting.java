@@ -9,7 +9,8 @@ import java.util.Map;
  *
  * @param leadsTo id of the cluster that gets the traffic; empty when unknown
  * @param name the DNS name that clients use; empty when it is not configured
- * @param targets addresses or names that Route 53 answers with for each cluster; a cluster whose targets are unknown is missing
+ * @param targets addresses or names that Route 53 answers with for each cluster; a cluster whose targets are unknown is
+ *     missing
  * @param problems one line each
  * @param notChecked what only a change would prove, one line each
  */

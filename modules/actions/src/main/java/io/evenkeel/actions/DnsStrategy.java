@@ -9,11 +9,12 @@ import java.util.Map;
 public sealed interface DnsStrategy {
 
     /**
-     * Inverts the health check of the PRIMARY failover record. It must be a CALCULATED one with HealthThreshold 0, which is
-     * always healthy. Inverted it is always unhealthy, and Route 53 answers with the SECONDARY record. No record changes.
+     * Inverts the health check of the PRIMARY failover record. It must be a CALCULATED one with HealthThreshold 0,
+     * which is always healthy. Inverted it is always unhealthy, and Route 53 answers with the SECONDARY record. No
+     * record changes.
      *
-     * @param healthCheckId only for this purpose; inverting a health check of an endpoint would send traffic to the primary
-     *     exactly while it is down
+     * @param healthCheckId only for this purpose; inverting a health check of an endpoint would send traffic to the
+     *     primary exactly while it is down
      * @param primary the cluster of the PRIMARY record
      * @param standby the cluster of the SECONDARY record
      * @param hostedZoneId id of the zone with these records, to check them; empty when it is not known
@@ -53,9 +54,8 @@ public sealed interface DnsStrategy {
             }
             values.forEach((cluster, of) -> {
                 if (of.isEmpty() || (type.equals("CNAME") && of.size() != 1)) {
-                    throw new IllegalArgumentException(
-                            "dns.values." + cluster + " must be one name (CNAME) or at least one address (A), was "
-                                    + of);
+                    throw new IllegalArgumentException("dns.values." + cluster
+                            + " must be one name (CNAME) or at least one address (A), was " + of);
                 }
             });
             hostedZoneId = bare(hostedZoneId);

@@ -44,17 +44,23 @@ public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLook
         if (answer.isEmpty()) {
             return "";
         }
-        var reached = route.targets().entrySet().stream()
-                .filter(target -> target.getValue().stream()
-                        .flatMap(value -> addresses(value, problems).stream()).anyMatch(answer::contains))
-                .map(target -> target.getKey().value()).sorted().toList();
+        var reached = route.targets()
+                .entrySet()
+                .stream()
+                .filter(target -> target.getValue()
+                        .stream()
+                        .flatMap(value -> addresses(value, problems).stream())
+                        .anyMatch(answer::contains))
+                .map(target -> target.getKey().value())
+                .sorted()
+                .toList();
         if (reached.size() == 1) {
             return reached.getFirst();
         }
         problems.add(reached.isEmpty()
                 ? elsewhere(route.name(), answer)
-                : route.name() + " leads to " + String.join(" and ", reached) + " at once: "
-                        + String.join(", ", answer) + ". The resolver ignores the failover routing of Route 53");
+                : route.name() + " leads to " + String.join(" and ", reached) + " at once: " + String.join(", ", answer)
+                        + ". The resolver ignores the failover routing of Route 53");
         return "";
     }
 
@@ -75,9 +81,10 @@ public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLook
     /** Why a search there does not work; empty when it does. */
     private List<String> search(ClusterId cluster) throws InterruptedException {
         var seen = clusters.search(cluster, timeout);
-        return seen.view().map(view -> view.servesSearches()
-                ? List.<String>of()
-                : List.of(cluster + " is not ready: " + view.summary()))
+        return seen.view()
+                .map(view -> view.servesSearches()
+                        ? List.<String>of()
+                        : List.of(cluster + " is not ready: " + view.summary()))
                 .orElseGet(() -> List.of(cluster + " cannot be probed: " + seen.trouble()));
     }
 }

@@ -13,8 +13,7 @@ public interface InstanceHealth {
     Marking markUnhealthy(String instanceId);
 
     /** State of an instance. */
-    sealed interface PreState
-            permits PreState.Healthy, PreState.AlreadyUnhealthy, PreState.NotInService, PreState.Gone,
+    sealed interface PreState permits PreState.Healthy, PreState.AlreadyUnhealthy, PreState.NotInService, PreState.Gone,
             PreState.Unlisted, CallFailure {
 
         /** InService and healthy: the only state in which an instance may be marked. */

@@ -58,7 +58,7 @@ public record NameLookup(String resolver) {
             return new ExtendedResolver();
         }
         int colon = resolver.lastIndexOf(':');
-        return new SimpleResolver(new InetSocketAddress(resolver.substring(0, colon),
-                Integer.parseInt(resolver.substring(colon + 1))));
+        return new SimpleResolver(
+                new InetSocketAddress(resolver.substring(0, colon), Integer.parseInt(resolver.substring(colon + 1))));
     }
 }

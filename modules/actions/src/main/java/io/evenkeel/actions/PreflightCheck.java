@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The pre-flight check: reads the cluster again right before a call, and asks DECISION's gates on facts about the result.
- * Whether facts are required is up to the policy of the request: {@code decision.facts.use}. Thread-safe.
+ * The pre-flight check: reads the cluster again right before a call, and asks DECISION's gates on facts about the
+ * result. Whether facts are required is up to the policy of the request: {@code decision.facts.use}. Thread-safe.
  */
 public final class PreflightCheck {
 
@@ -47,9 +47,8 @@ public final class PreflightCheck {
                 var half = timeout.dividedBy(2);
                 var active = probe.search(over.from(), half);
                 var standby = probe.search(over.to(), half);
-                yield result(Gates.preflight(active, standby, policy), active.trouble().isEmpty()
-                        ? standby.trouble()
-                        : active.trouble());
+                yield result(Gates.preflight(active, standby, policy),
+                        active.trouble().isEmpty() ? standby.trouble() : active.trouble());
             }
         };
     }
@@ -60,7 +59,10 @@ public final class PreflightCheck {
         if (blocking.isPresent()) {
             return new Preflight(blocking.map(answer -> answer.gate() + ": " + answer.detail() + because), "");
         }
-        String skipped = answers.stream().filter(GateAnswer::isSkipped).map(GateAnswer::gate).distinct()
+        String skipped = answers.stream()
+                .filter(GateAnswer::isSkipped)
+                .map(GateAnswer::gate)
+                .distinct()
                 .collect(Collectors.joining(", "));
         return new Preflight(Optional.empty(), skipped.isEmpty() ? "" : "skipped, no data: " + skipped + because);
     }

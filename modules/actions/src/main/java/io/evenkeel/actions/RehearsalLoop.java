@@ -24,8 +24,8 @@ import org.apache.kafka.common.serialization.Deserializer;
 
 /**
  * Rehearses the failover of each service every few minutes. The process that owns the one partition of {@code
- * service-states} does it for all, because the whole AWS account shares 5 requests a second to Route 53. It makes at most one
- * call a second, and none while a service fails over.
+ * service-states} does it for all, because the whole AWS account shares 5 requests a second to Route 53. It makes at
+ * most one call a second, and none while a service fails over.
  */
 public final class RehearsalLoop implements RestartingWorker.Task {
 
@@ -81,8 +81,10 @@ public final class RehearsalLoop implements RestartingWorker.Task {
         }
         if (owner && states.values().stream().noneMatch(status -> status.state() == State.FAILING_OVER)) {
             long now = System.nanoTime();
-            rehearsals.stream().filter(rehearsal -> states.containsKey(rehearsal.service().id()))
-                    .filter(rehearsal -> nextNanos.getOrDefault(rehearsal.service().id(), now) - now <= 0).findFirst()
+            rehearsals.stream()
+                    .filter(rehearsal -> states.containsKey(rehearsal.service().id()))
+                    .filter(rehearsal -> nextNanos.getOrDefault(rehearsal.service().id(), now) - now <= 0)
+                    .findFirst()
                     .ifPresent(this::check);
         }
     }

@@ -27,14 +27,11 @@ final class ReplaceInstanceEffect implements Effect {
                 group.equals(command.autoScalingGroup())
                         ? new Done(group + " lists " + command.instanceId() + " as unhealthy, " + lifecycle)
                         : new Blocked(wrongGroup(group));
-            case InstanceHealth.PreState.NotInService(var group, var lifecycle) ->
-                new Blocked(
-                        "lifecycle: " + command.instanceId() + " is " + lifecycle + " in " + group + ", not InService");
-            case InstanceHealth.PreState.Gone() ->
-                new Done("EC2 has terminated " + command.instanceId());
-            case InstanceHealth.PreState.Unlisted(var region) ->
-                new Blocked("region: no Auto Scaling group in " + region + " lists " + command.instanceId()
-                        + ". Check clusters.aws.region and the account");
+            case InstanceHealth.PreState.NotInService(var group, var lifecycle) -> new Blocked(
+                    "lifecycle: " + command.instanceId() + " is " + lifecycle + " in " + group + ", not InService");
+            case InstanceHealth.PreState.Gone() -> new Done("EC2 has terminated " + command.instanceId());
+            case InstanceHealth.PreState.Unlisted(var region) -> new Blocked("region: no Auto Scaling group in "
+                    + region + " lists " + command.instanceId() + ". Check clusters.aws.region and the account");
             case CallFailure failure -> failure.finding();
         };
     }

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * What can stop a call right before it is made. Reads all orders that Kafka has, so that an order counts as soon as its command
- * has returned.
+ * What can stop a call right before it is made. Reads all orders that Kafka has, so that an order counts as soon as its
+ * command has returned.
  *
  * @param readOrders completes when everything that Kafka had before is in the signals
  */

@@ -3,8 +3,8 @@ package io.evenkeel.actions;
 import io.evenkeel.core.cluster.ClusterId;
 
 /**
- * Moves the traffic of one service between its clusters. Calls block up to {@code actions.callTimeout}. They return errors of
- * AWS and never throw them.
+ * Moves the traffic of one service between its clusters. Calls block up to {@code actions.callTimeout}. They return
+ * errors of AWS and never throw them.
  */
 public interface TrafficSwitch {
 

@@ -31,12 +31,12 @@ class ActionHandlersTest {
     private static final CallFailure DENIED = new CallFailure.Denied("AccessDenied: no");
 
     private final ManualStopwatch clock = new ManualStopwatch();
-    private final InMemoryInstanceHealth instances = new InMemoryInstanceHealth().with(INSTANCE_ID,
-            new PreState.Healthy(SCALING_GROUP));
+    private final InMemoryInstanceHealth instances =
+            new InMemoryInstanceHealth().with(INSTANCE_ID, new PreState.Healthy(SCALING_GROUP));
     private final InMemoryTrafficSwitch traffic = new InMemoryTrafficSwitch(PRIMARY);
     private final InMemoryPreflight probe = new InMemoryPreflight();
-    private final PreflightCheck preflight = new PreflightCheck(probe,
-            _ -> Optional.of(SafetyPolicy.defaults().facts()));
+    private final PreflightCheck preflight =
+            new PreflightCheck(probe, _ -> Optional.of(SafetyPolicy.defaults().facts()));
     private Optional<String> refusal = Optional.empty();
 
     @Test
@@ -159,8 +159,8 @@ class ActionHandlersTest {
     @Test
     void trafficIsNotSwitchedTwice() throws InterruptedException {
         assertThat(new ActionHandlers(_ -> instances, Map.of(SERVICE, new InMemoryTrafficSwitch(STANDBY)), preflight)
-                .handle(Requests.failOver(1), () -> refusal, ActionTimes.DEFAULT, clock).status())
-                .isEqualTo(Status.ALREADY_DONE);
+                .handle(Requests.failOver(1), () -> refusal, ActionTimes.DEFAULT, clock)
+                .status()).isEqualTo(Status.ALREADY_DONE);
     }
 
     @Test
@@ -175,8 +175,8 @@ class ActionHandlersTest {
     void aServiceWithoutAStrategyIsRefused() throws InterruptedException {
         var request = Requests.failOver(1);
         assertThat(new ActionHandlers(_ -> instances, Map.of(), preflight)
-                .handle(request, () -> refusal, ActionTimes.DEFAULT, clock).status())
-                .isEqualTo(Status.REFUSED);
+                .handle(request, () -> refusal, ActionTimes.DEFAULT, clock)
+                .status()).isEqualTo(Status.REFUSED);
     }
 
     private Next.End handle(ActionRequest request) throws InterruptedException {

@@ -49,8 +49,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The pre-flight check under each policy for facts. */
 class PreflightCheckTest {
 
-    private final InMemoryInstanceHealth instances = new InMemoryInstanceHealth().with(INSTANCE_ID,
-            new PreState.Healthy(SCALING_GROUP));
+    private final InMemoryInstanceHealth instances =
+            new InMemoryInstanceHealth().with(INSTANCE_ID, new PreState.Healthy(SCALING_GROUP));
     private final InMemoryTrafficSwitch traffic = new InMemoryTrafficSwitch(PRIMARY);
     private final InMemoryPreflight facts = new InMemoryPreflight();
     private final Deque<Optional<String>> gates = new ArrayDeque<>();
@@ -74,18 +74,19 @@ class PreflightCheckTest {
                 new Blocking("evidence: the node answers now", seen -> seen.node(new Outcome.Success())),
                 new Blocking("evidence: the node may be alive: OVERLOADED, HTTP 429",
                         seen -> seen.node(new Outcome.Failure(FailureReason.OVERLOADED, "HTTP 429"))),
-                new Blocking("membership: the elected master still lists the node as a member", seen -> seen
-                        .membership(new Membership(new TreeSet<>(List.of("data-1", "data-2")), new TreeSet<>()))),
-                new Blocking("voting-configuration: the node is one of 1 voters", seen -> seen
-                        .membership(new Membership(new TreeSet<>(), new TreeSet<>(List.of("data-1"))))),
+                new Blocking("membership: the elected master still lists the node as a member",
+                        seen -> seen.membership(
+                                new Membership(new TreeSet<>(List.of("data-1", "data-2")), new TreeSet<>()))),
+                new Blocking("voting-configuration: the node is one of 1 voters",
+                        seen -> seen.membership(new Membership(new TreeSet<>(), new TreeSet<>(List.of("data-1"))))),
                 new Blocking("last-copy: the node holds the last copy of 2 shards, such as a[0], b[1]",
-                        seen -> seen.copies(new Copies(new TreeMap<>(
-                                Map.of("data-1", new LastCopies(2, List.of("a[0]", "b[1]"))))))),
+                        seen -> seen.copies(new Copies(
+                                new TreeMap<>(Map.of("data-1", new LastCopies(2, List.of("a[0]", "b[1]"))))))),
                 new Blocking("allocation: 4 delayed, 0 relocating, 0 initializing, 4 unassigned",
                         seen -> seen.allocation(new Allocation(0, 0, 4, 4))),
                 new Blocking("disk-headroom: the other nodes have 4 GiB free below the high watermark, 5 GiB needed",
-                        seen -> seen.disks(Map.of("data-1", new NodeDisk(5L << 30, 0), "data-2",
-                                new NodeDisk(1, 4L << 30)))));
+                        seen -> seen.disks(
+                                Map.of("data-1", new NodeDisk(5L << 30, 0), "data-2", new NodeDisk(1, 4L << 30)))));
     }
 
     @ParameterizedTest
@@ -129,8 +130,8 @@ class PreflightCheckTest {
     @Test
     void aNodeThatCanNotBeProbedRefusesWhereFactsAreRequired() throws InterruptedException {
         facts.withoutNode("the address of primary/data-1 is unknown");
-        assertThat(handle(Requests.replace(), Use.REQUIRED)).isEqualTo(new Next.End(Status.REFUSED, "evidence: no data:"
-                + " the node could not be probed; the address of primary/data-1 is unknown"));
+        assertThat(handle(Requests.replace(), Use.REQUIRED)).isEqualTo(new Next.End(Status.REFUSED,
+                "evidence: no data:" + " the node could not be probed; the address of primary/data-1 is unknown"));
     }
 
     @Test
@@ -145,8 +146,8 @@ class PreflightCheckTest {
     void anUnknownPolicyRequiresFacts() throws InterruptedException {
         facts.blind("no node answers");
         assertThat(handlers(_ -> Optional.empty())
-                .handle(Requests.replace(), this::gate, ActionTimes.DEFAULT, new ManualStopwatch()).status())
-                .isEqualTo(Status.REFUSED);
+                .handle(Requests.replace(), this::gate, ActionTimes.DEFAULT, new ManualStopwatch())
+                .status()).isEqualTo(Status.REFUSED);
         assertThat(instances.marked()).isEmpty();
     }
 
@@ -180,8 +181,8 @@ class PreflightCheckTest {
     void aCallWithoutAnAnswerAndThenARefusalHasAnUnknownEffect() throws InterruptedException {
         instances.nextMark(new CallFailure.Unavailable("read timed out", new RuntimeException()), false);
         facts.afterCheck(() -> facts.node(new Outcome.Success()));
-        assertThat(handle(Requests.replace(), Use.OPTIONAL)).isEqualTo(new Next.End(Status.UNKNOWN_EFFECT,
-                "a call got no answer, then evidence: the node answers now"));
+        assertThat(handle(Requests.replace(), Use.OPTIONAL)).isEqualTo(
+                new Next.End(Status.UNKNOWN_EFFECT, "a call got no answer, then evidence: the node answers now"));
     }
 
     @Test
@@ -219,18 +220,17 @@ class PreflightCheckTest {
 
     static List<Consumer<InMemoryPreflight>> unknownStandbys() {
         return List.of(seen -> seen.blind("cluster standby is not in this process' configuration"),
-                seen -> seen.standby(
-                        new ClusterView(1, 1, Proof.ALIVE, Colour.GREEN, Master.SEEN, "HTTP 403")));
+                seen -> seen.standby(new ClusterView(1, 1, Proof.ALIVE, Colour.GREEN, Master.SEEN, "HTTP 403")));
     }
 
     @ParameterizedTest
     @MethodSource("unknownStandbys")
-    void aStandbyWithoutDataStopsNoFailover(Consumer<InMemoryPreflight> change)
-            throws InterruptedException {
+    void aStandbyWithoutDataStopsNoFailover(Consumer<InMemoryPreflight> change) throws InterruptedException {
         change.accept(facts);
         var done = handle(Requests.failOver(1), Use.REQUIRED);
         assertThat(done.status()).isEqualTo(Status.SUCCEEDED);
-        assertThat(done.detail()).contains("; skipped, no data: ").contains("standby")
+        assertThat(done.detail()).contains("; skipped, no data: ")
+                .contains("standby")
                 .endsWith("To undo that: back to primary");
     }
 

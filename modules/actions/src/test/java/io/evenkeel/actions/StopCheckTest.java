@@ -24,11 +24,10 @@ class StopCheckTest {
 
     @Test
     void aHoldThatKafkaHasButThisProcessHasNotReadYetStopsTheCall() {
-        var check = check(() -> CompletableFuture.runAsync(() -> signals.put(
-                new StandingOrder(StandingOrder.Kind.HOLD, PRIMARY.value(), "ann", "upgrade", T0,
-                        T0.plusSeconds(600)))));
-        assertThat(check.refusal(replace(), 0)).hasValueSatisfying(
-                refusal -> assertThat(refusal).startsWith("hold: ann holds primary"));
+        var check = check(() -> CompletableFuture.runAsync(() -> signals.put(new StandingOrder(StandingOrder.Kind.HOLD,
+                PRIMARY.value(), "ann", "upgrade", T0, T0.plusSeconds(600)))));
+        assertThat(check.refusal(replace(), 0))
+                .hasValueSatisfying(refusal -> assertThat(refusal).startsWith("hold: ann holds primary"));
     }
 
     @Test

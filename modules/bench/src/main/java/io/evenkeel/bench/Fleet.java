@@ -53,8 +53,8 @@ public record Fleet(int clusters, int nodes) {
         boolean master = node < MASTERS;
         return new NodeTarget(node(cluster, node), incarnation(cluster, node),
                 "http://10.%d.%d.%d:9200".formatted(cluster / 250 % 250, cluster % 250, node % 250), zone,
-                master ? List.of("master") : List.of("data", "ingest"),
-                "search-" + (master ? "masters" : "data"), VANTAGES, NodeTarget.Phase.EXPECTED);
+                master ? List.of("master") : List.of("data", "ingest"), "search-" + (master ? "masters" : "data"),
+                VANTAGES, NodeTarget.Phase.EXPECTED);
     }
 
     private static NodeId node(int cluster, int node) {
@@ -77,9 +77,9 @@ public record Fleet(int clusters, int nodes) {
 
     /** The result of a cluster probe. */
     public static ProbeResult healthyCluster(int cluster, int vantage, long counter) {
-        return new ClusterProbed(cluster(cluster), source(vantage, counter),
-                new ClusterView(MASTERS, MASTERS, Proof.SERVED, ClusterView.Colour.GREEN,
-                        ClusterView.Master.SEEN, new ClusterView.Members.Unknown(), ""),
+        return new ClusterProbed(
+                cluster(cluster), source(vantage, counter), new ClusterView(MASTERS, MASTERS, Proof.SERVED,
+                        ClusterView.Colour.GREEN, ClusterView.Master.SEEN, new ClusterView.Members.Unknown(), ""),
                 timing());
     }
 

@@ -29,13 +29,14 @@ public record Report(String bench, boolean quick, List<Figure> figures) {
     }
 
     private static String line(Figure figure) {
-        String goals = figure.goals().stream().map(goal -> goal.text(figure.unit()))
-                .collect(Collectors.joining(", "));
+        String goals = figure.goals().stream().map(goal -> goal.text(figure.unit())).collect(Collectors.joining(", "));
         String verdict = figure.goals().isEmpty() ? "" : figure.isReached() ? "reached" : "missed";
         boolean beside = figure.reference().isPresent();
-        return FORM.formatted(figure.what(), Numbers.text(figure.value()) + " " + figure.unit(),
-                beside ? Numbers.text(figure.reference().getAsDouble()) + " " + figure.unit() : "",
-                beside ? Numbers.text(figure.ratio()) : "", goals, verdict).stripTrailing();
+        return FORM
+                .formatted(figure.what(), Numbers.text(figure.value()) + " " + figure.unit(),
+                        beside ? Numbers.text(figure.reference().getAsDouble()) + " " + figure.unit() : "",
+                        beside ? Numbers.text(figure.ratio()) : "", goals, verdict)
+                .stripTrailing();
     }
 
     /** The table as JSON. */

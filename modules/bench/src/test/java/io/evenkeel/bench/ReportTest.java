@@ -36,8 +36,8 @@ final class ReportTest {
         var json = new Report("latency", true, List.of(Figure.beside("p50", "ms", 6, 3, Goal.ratioAtMost(2)))).json();
 
         assertThat(json).containsEntry("bench", "latency").containsEntry("quick", true);
-        assertThat(json.get("figures")).isEqualTo(List.of(Map.of("what", "p50", "unit", "ms", "value", 6.0,
-                "reference", 3.0, "ratio", 2.0, "goals", List.of("<= 2.00 x"), "reached", true)));
+        assertThat(json.get("figures")).isEqualTo(List.of(Map.of("what", "p50", "unit", "ms", "value", 6.0, "reference",
+                3.0, "ratio", 2.0, "goals", List.of("<= 2.00 x"), "reached", true)));
     }
 
     @Test

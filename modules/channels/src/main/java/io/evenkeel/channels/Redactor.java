@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Removes secrets from the messages of receivers and libraries, which may quote them. Also removes parts of a secret URL,
- * because some receivers quote only the path, and the Base64 form that SMTP uses for passwords.
+ * Removes secrets from the messages of receivers and libraries, which may quote them. Also removes parts of a secret
+ * URL, because some receivers quote only the path, and the Base64 form that SMTP uses for passwords.
  */
 public final class Redactor {
 
@@ -27,8 +27,12 @@ public final class Redactor {
     }
 
     public static Redactor of(List<String> secrets) {
-        return new Redactor(secrets.stream().filter(secret -> !secret.isBlank()).flatMap(Redactor::forms).distinct()
-                .sorted(Comparator.comparingInt(String::length).reversed()).toList());
+        return new Redactor(secrets.stream()
+                .filter(secret -> !secret.isBlank())
+                .flatMap(Redactor::forms)
+                .distinct()
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .toList());
     }
 
     private static Stream<String> forms(String secret) {

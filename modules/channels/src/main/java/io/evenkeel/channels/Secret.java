@@ -3,8 +3,8 @@ package io.evenkeel.channels;
 import java.util.function.Supplier;
 
 /**
- * A key, a token or a secret URL. It is read at each use, so that a new one counts at once. Messages show its source, never
- * its value.
+ * A key, a token or a secret URL. It is read at each use, so that a new one counts at once. Messages show its source,
+ * never its value.
  *
  * @param source such as {@code environment variable PAGER_KEY}
  * @param reader reads it, or throws an {@link IllegalStateException} that names the source

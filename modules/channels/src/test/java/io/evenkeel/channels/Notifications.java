@@ -24,9 +24,9 @@ public final class Notifications {
 
     private static final Instant NOW = T0.plusSeconds(200);
 
-    private static final List<Link> LINKS = List.of(
-            new Link("Runbook", "https://runbooks.example.org/evenkeel#ClusterFailed"),
-            new Link("Dashboard", "https://grafana.example.org/d/es?var-cluster=primary&from=now-1h"));
+    private static final List<Link> LINKS =
+            List.of(new Link("Runbook", "https://runbooks.example.org/evenkeel#ClusterFailed"),
+                    new Link("Dashboard", "https://grafana.example.org/d/es?var-cluster=primary&from=now-1h"));
 
     private Notifications() {}
 
@@ -38,16 +38,17 @@ public final class Notifications {
             case REMINDER -> notification(3, kind, "", List.of(failedOver, SampleAlerts.down(Status.FIRING)), 2, 0);
             case ESCALATED -> notification(4, kind, "", List.of(failedOver, SampleAlerts.down(Status.RESOLVED)), 1, 1);
             case ACKNOWLEDGED -> notification(5, kind, "ops@example.org", List.of(failedOver), 1, 1);
-            case RESOLVED -> notification(6, kind, "ops@example.org", List.of(
-                    SampleAlerts.failedAndFailedOver(Status.RESOLVED), SampleAlerts.down(Status.RESOLVED)), 0, 2);
+            case RESOLVED -> notification(6, kind, "ops@example.org",
+                    List.of(SampleAlerts.failedAndFailedOver(Status.RESOLVED), SampleAlerts.down(Status.RESOLVED)), 0,
+                    2);
             case TEST -> new Notification("test/pager@1795342503250000", 1, kind, Severity.INFO, List.of("pager"),
                     new TreeMap<>(), "ops@example.org tests channel pager", List.of(), 0, 0, "", List.of(), T0, NOW);
-            case EVENT -> new Notification("event/primary/data-2@1795342503250000/1", 1, kind, Severity.INFO,
-                    List.of("bus"),
-                    new TreeMap<>(Map.of("action", "replace", Labels.CLUSTER, "primary", Labels.NODE, "data-2",
-                            "status", "SUCCEEDED", "detail", "marked unhealthy, its group replaces it")),
-                    "SUCCEEDED: replace instance i-0123456789abcdef0 of primary/data-2", List.of(), 0, 0, "",
-                    List.of(), T0, NOW);
+            case EVENT ->
+                new Notification("event/primary/data-2@1795342503250000/1", 1, kind, Severity.INFO, List.of("bus"),
+                        new TreeMap<>(Map.of("action", "replace", Labels.CLUSTER, "primary", Labels.NODE, "data-2",
+                                "status", "SUCCEEDED", "detail", "marked unhealthy, its group replaces it")),
+                        "SUCCEEDED: replace instance i-0123456789abcdef0 of primary/data-2", List.of(), 0, 0, "",
+                        List.of(), T0, NOW);
             case HEARTBEAT -> new Notification("heartbeat@1795342503250000", 7, kind, Severity.INFO, List.of("switch"),
                     new TreeMap<>(), "Evenkeel is running", List.of(), 0, 0, "", List.of(), T0, NOW);
         };
@@ -63,8 +64,7 @@ public final class Notifications {
     /** As another, but with these alerts. */
     public static Notification with(String incident, int sequence, String title, List<Alert> alerts) {
         return new Notification(incident, sequence, Kind.FIRING, Severity.PAGE, List.of("pager"), labels(), title,
-                alerts,
-                alerts.size(), 0, "", LINKS, T0, NOW);
+                alerts, alerts.size(), 0, "", LINKS, T0, NOW);
     }
 
     private static Notification notification(int sequence, Kind kind, String by, List<Alert> alerts, int firing,

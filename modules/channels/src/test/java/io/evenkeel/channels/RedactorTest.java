@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 
 class RedactorTest {
 
-    private static final Redactor REDACTOR = Redactor
-            .of(List.of("https://hooks.example/services/T0/B0/abcdefghijklmnop", "hunter2hunter2"));
+    private static final Redactor REDACTOR =
+            Redactor.of(List.of("https://hooks.example/services/T0/B0/abcdefghijklmnop", "hunter2hunter2"));
 
     @Test
     void aUrlAndItsLongPartsAreHidden() {

@@ -116,8 +116,8 @@ class SecretsStaySecretTest {
     @Test
     void noSecretAppearsIfTheReceiverQuotesEverything() {
         for (int status : new int[]{200, 302, 400, 403, 500}) {
-            try (var receiver = new Receiver(request -> Answer.of(status,
-                    request.path() + request.headers() + request.text()))) {
+            try (var receiver =
+                    new Receiver(request -> Answer.of(status, request.path() + request.headers() + request.text()))) {
                 nothingShows(receiver.url(""));
             }
         }

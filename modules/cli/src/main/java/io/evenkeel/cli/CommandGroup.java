@@ -36,14 +36,9 @@ import java.util.Set;
 /** The commands, as {@code evenkeel --help} groups them. */
 enum CommandGroup {
     LOOK("Look", "alerts", "why", "can-failover", "what-if", "orders"),
-    DECIDE("Decide", "acknowledge",
-            "approve", "resume", "accept", "silence", "arm",
-            "disarm", "retire"),
+    DECIDE("Decide", "acknowledge", "approve", "resume", "accept", "silence", "arm", "disarm", "retire"),
     STOP("Stop", "hold", "maintenance", "brake", "release"),
-    RUN("Run",
-            "run", "agent", "serve", "check-config",
-            "publish-policy", "doctor", "rights",
-            "topics"),
+    RUN("Run", "run", "agent", "serve", "check-config", "publish-policy", "doctor", "rights", "topics"),
     TRY("Try out", "lab", "simulate", "replay", "bench");
 
     /** Only in a checkout: a release leaves out these commands and their libraries. */

@@ -14,8 +14,9 @@ public final class ConfigOption {
     private static final Path HERE = Path.of("evenkeel.yaml");
     private static final Path INSTALLED = Path.of("/etc/evenkeel/evenkeel.yaml");
 
-    @Option(names = {"-c",
-            "--config"}, paramLabel = "FILE", defaultValue = "${env:EVENKEEL_CONFIG}", scope = ScopeType.INHERIT, description = "configuration file; default: $EVENKEEL_CONFIG, evenkeel.yaml, or /etc/evenkeel/evenkeel.yaml")
+    @Option(names = {"-c", "--config"}, paramLabel = "FILE", defaultValue = "${env:EVENKEEL_CONFIG}",
+            scope = ScopeType.INHERIT,
+            description = "configuration file; default: $EVENKEEL_CONFIG, evenkeel.yaml, or /etc/evenkeel/evenkeel.yaml")
     private @Nullable Path file;
 
     /**

@@ -6,7 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The age of the data behind an answer. Topics keep their last state while {@code run} is down, and it still looks current.
+ * The age of the data behind an answer. Topics keep their last state while {@code run} is down, and it still looks
+ * current.
  *
  * @param asOf up to when the pipeline has processed its input; {@link Instant#EPOCH} if unknown
  */

@@ -19,10 +19,13 @@ import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The executable. */
-@Command(name = "evenkeel", version = "evenkeel 0.1.0-SNAPSHOT", scope = ScopeType.INHERIT, header = "Automatic failover for Elasticsearch on AWS", description = """
-        Watches clusters from several zones, replaces failed nodes, and moves clients to a standby cluster.""", synopsisHeading = "%nUsage: ", descriptionHeading = "%n", parameterListHeading = "%n", optionListHeading = "%n", synopsisSubcommandLabel = "COMMAND", exitCodeListHeading = "%nExit codes:%n", exitCodeList = {
-        " 0:done", " 1:failed", " 2:wrong command line or configuration",
-        " 3:something is missing on this machine"}, footer = """
+@Command(name = "evenkeel", version = "evenkeel 0.1.0-SNAPSHOT", scope = ScopeType.INHERIT,
+        header = "Automatic failover for Elasticsearch on AWS", description = """
+                Watches clusters from several zones, replaces failed nodes, and moves clients to a standby cluster.""",
+        synopsisHeading = "%nUsage: ", descriptionHeading = "%n", parameterListHeading = "%n", optionListHeading = "%n",
+        synopsisSubcommandLabel = "COMMAND", exitCodeListHeading = "%nExit codes:%n", exitCodeList = {" 0:done",
+                " 1:failed", " 2:wrong command line or configuration", " 3:something is missing on this machine"},
+        footer = """
                 evenkeel lab --scenario kill-primary   try it: a failure and the recovery
                 evenkeel why primary                   explain the state of a cluster
                 evenkeel hold '*' --reason "upgrade"   stop all actions""")
@@ -30,8 +33,8 @@ public final class Evenkeel implements Runnable {
 
     @Spec
     private CommandSpec spec;
-    @Option(names = {"-h",
-            "--help"}, usageHelp = true, scope = ScopeType.INHERIT, description = "show this help and exit")
+    @Option(names = {"-h", "--help"}, usageHelp = true, scope = ScopeType.INHERIT,
+            description = "show this help and exit")
     @SuppressWarnings("unused") // picocli acts on the option itself.
     private boolean help;
     @Option(names = {"-V", "--version"}, versionHelp = true, description = "show the version and exit")
@@ -54,14 +57,18 @@ public final class Evenkeel implements Runnable {
     private static CommandLine commandLine(List<String> commands) {
         var evenkeel = new CommandLine(new Evenkeel());
         commands.forEach(name -> evenkeel.addSubcommand(name, CommandGroup.type(name)));
-        return HelpLayout.of(evenkeel).setCaseInsensitiveEnumValuesAllowed(true).setExpandAtFiles(false)
+        return HelpLayout.of(evenkeel)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setExpandAtFiles(false)
                 .registerConverter(Duration.class, Evenkeel::duration)
-                .setParameterExceptionHandler(Evenkeel::correct).setExecutionExceptionHandler(Evenkeel::explain);
+                .setParameterExceptionHandler(Evenkeel::correct)
+                .setExecutionExceptionHandler(Evenkeel::explain);
     }
 
     private static Duration duration(String text) {
-        return Durations.parse(text).orElseThrow(
-                () -> new TypeConversionException("must be a duration such as 30s, 10m or 2h, was '" + text + "'"));
+        return Durations.parse(text)
+                .orElseThrow(() -> new TypeConversionException(
+                        "must be a duration such as 30s, 10m or 2h, was '" + text + "'"));
     }
 
     @Override
@@ -95,10 +102,11 @@ public final class Evenkeel implements Runnable {
     private static int explain(Exception error, CommandLine command, CommandLine.ParseResult parsed) {
         LoggerFactory.getLogger(Evenkeel.class).atDebug().setCause(error).log("command failed");
         String message = error.getMessage() == null ? error.getClass().getSimpleName() : error.getMessage();
-        command.getErr().println(command.getColorScheme()
-                .errorText(error instanceof KafkaException || KafkaFailures.isRefusal(error)
-                        ? KafkaFailures.text(error)
-                        : message));
+        command.getErr()
+                .println(command.getColorScheme()
+                        .errorText(error instanceof KafkaException || KafkaFailures.isRefusal(error)
+                                ? KafkaFailures.text(error)
+                                : message));
         if (error instanceof ConfigException) {
             return 2;
         }

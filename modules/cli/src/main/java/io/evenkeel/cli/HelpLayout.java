@@ -29,8 +29,10 @@ final class HelpLayout {
 
     /** The lines of the footer: each is a command that can be typed. A release has no lab. */
     static List<String> examples(CommandSpec command) {
-        return Arrays.stream(command.usageMessage().footer()).flatMap(String::lines)
-                .filter(line -> CommandGroup.isFromSource() || !line.startsWith("evenkeel lab")).toList();
+        return Arrays.stream(command.usageMessage().footer())
+                .flatMap(String::lines)
+                .filter(line -> CommandGroup.isFromSource() || !line.startsWith("evenkeel lab"))
+                .toList();
     }
 
     private static String footer(Help help) {
@@ -44,8 +46,12 @@ final class HelpLayout {
         for (var group : CommandGroup.values()) {
             var table = Help.TextTable.forColumns(help.colorScheme(), new Column(17, 2, Overflow.SPAN),
                     new Column(help.commandSpec().usageMessage().width() - 17, 0, Overflow.WRAP));
-            group.commands().forEach(name -> table.addRowValues(name,
-                    Objects.requireNonNull(help.subcommands().get(name)).commandSpec().usageMessage().header()[0]));
+            group.commands()
+                    .forEach(name -> table.addRowValues(name,
+                            Objects.requireNonNull(help.subcommands().get(name))
+                                    .commandSpec()
+                                    .usageMessage()
+                                    .header()[0]));
             text.append("%n%s:%n%s".formatted(group.title(), table));
         }
         return text.toString();

@@ -85,8 +85,8 @@ public final class KafkaSession implements AutoCloseable {
                 publisher.send(topic, event).toCompletableFuture().get(ANSWER_WITHIN.toSeconds(), TimeUnit.SECONDS);
             }
         } catch (ExecutionException | TimeoutException failed) {
-            throw new NotAcknowledgedException("Kafka did not acknowledge the change. Run the command again: "
-                    + (failed.getCause() == null
+            throw new NotAcknowledgedException(
+                    "Kafka did not acknowledge the change. Run the command again: " + (failed.getCause() == null
                             ? "no answer within " + ANSWER_WITHIN.toSeconds() + " s"
                             : KafkaFailures.text(failed.getCause())),
                     failed);
@@ -129,8 +129,11 @@ public final class KafkaSession implements AutoCloseable {
 
     /** The age of states and alerts, measured at the slowest partition of HEALTH. */
     public DataAge age() {
-        return new DataAge(reader().last(topics.healthProgress(), HealthProgress.class).stream()
-                .map(HealthProgress::evaluatedUpTo).min(Instant::compareTo).orElse(Instant.EPOCH), Instant.now());
+        return new DataAge(reader().last(topics.healthProgress(), HealthProgress.class)
+                .stream()
+                .map(HealthProgress::evaluatedUpTo)
+                .min(Instant::compareTo)
+                .orElse(Instant.EPOCH), Instant.now());
     }
 
     @Override

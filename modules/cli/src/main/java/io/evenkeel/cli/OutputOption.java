@@ -14,7 +14,8 @@ public final class OutputOption {
         TEXT, JSON
     }
 
-    @Option(names = "--output", paramLabel = "FORMAT", defaultValue = "text", scope = ScopeType.INHERIT, description = "text or json; default: ${DEFAULT-VALUE}")
+    @Option(names = "--output", paramLabel = "FORMAT", defaultValue = "text", scope = ScopeType.INHERIT,
+            description = "text or json; default: ${DEFAULT-VALUE}")
     private Format format = Format.TEXT;
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;

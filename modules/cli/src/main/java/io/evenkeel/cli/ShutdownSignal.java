@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Stops a process at Ctrl-C or TERM through its main thread, which closes all it has opened. Make it the first resource of
- * a try: it is closed last, and lets the JVM exit.
+ * Stops a process at Ctrl-C or TERM through its main thread, which closes all it has opened. Make it the first resource
+ * of a try: it is closed last, and lets the JVM exit.
  */
 public final class ShutdownSignal implements AutoCloseable {
 

@@ -12,10 +12,10 @@ final class AwsLibrariesTest {
 
     @Test
     void clientsOfMskCanLogInByIam() {
-        var settings = new KafkaSettings(Map.of("bootstrap.servers", "127.0.0.1:9098", "security.protocol", "SASL_SSL",
-                "sasl.mechanism", "AWS_MSK_IAM",
-                "sasl.jaas.config", "software.amazon.msk.auth.iam.IAMLoginModule required;",
-                "sasl.client.callback.handler.class", "software.amazon.msk.auth.iam.IAMClientCallbackHandler"));
+        var settings = new KafkaSettings(
+                Map.of("bootstrap.servers", "127.0.0.1:9098", "security.protocol", "SASL_SSL", "sasl.mechanism",
+                        "AWS_MSK_IAM", "sasl.jaas.config", "software.amazon.msk.auth.iam.IAMLoginModule required;",
+                        "sasl.client.callback.handler.class", "software.amazon.msk.auth.iam.IAMClientCallbackHandler"));
         assertThatCode(() -> Admin.create(settings.admin("test")).close()).doesNotThrowAnyException();
     }
 

@@ -48,7 +48,8 @@ class CommandsTest {
     }
 
     private static List<String> words(String line) {
-        return WORD.matcher(line).results()
+        return WORD.matcher(line)
+                .results()
                 .map(word -> word.group(1) != null
                         ? word.group(1)
                         : word.group(2) != null ? word.group(2) : word.group())
@@ -60,7 +61,9 @@ class CommandsTest {
     private static Answer call(String line) {
         var output = new StringWriter();
         var errors = new StringWriter();
-        int code = Evenkeel.commandLine().setOut(new PrintWriter(output)).setErr(new PrintWriter(errors))
+        int code = Evenkeel.commandLine()
+                .setOut(new PrintWriter(output))
+                .setErr(new PrintWriter(errors))
                 .execute(words(line).toArray(String[]::new));
         return new Answer(code, output.toString(), errors.toString());
     }
@@ -70,9 +73,12 @@ class CommandsTest {
         for (var command : all()) {
             String name = command.getCommandSpec().qualifiedName();
             var lines = command.getUsageMessage().lines().toList();
-            assertThat(lines).as(name).allMatch(line -> line.length() <= WIDTH)
-                    .anyMatch(line -> line.contains("--help")).contains("Examples:");
-            assertThat(HelpLayout.examples(command.getCommandSpec())).as(name).isNotEmpty()
+            assertThat(lines).as(name)
+                    .allMatch(line -> line.length() <= WIDTH)
+                    .anyMatch(line -> line.contains("--help"))
+                    .contains("Examples:");
+            assertThat(HelpLayout.examples(command.getCommandSpec())).as(name)
+                    .isNotEmpty()
                     .allMatch(line -> line.length() <= WIDTH - 2);
             assertThat(command.getCommandSpec().usageMessage().header()).as(name).hasSize(1);
         }
@@ -94,9 +100,12 @@ class CommandsTest {
     @Test
     void theOverviewListsEachCommandOnceOnALineOfItsOwn() {
         var lines = Evenkeel.commandLine().getUsageMessage().lines().toList();
-        Evenkeel.commandLine().getSubcommands().forEach((name, command) -> assertThat(lines)
-                .filteredOn(line -> line.startsWith("  " + name + " "))
-                .singleElement().asString().endsWith(command.getCommandSpec().usageMessage().header()[0]));
+        Evenkeel.commandLine()
+                .getSubcommands()
+                .forEach((name, command) -> assertThat(lines).filteredOn(line -> line.startsWith("  " + name + " "))
+                        .singleElement()
+                        .asString()
+                        .endsWith(command.getCommandSpec().usageMessage().header()[0]));
     }
 
     @Test
@@ -124,10 +133,9 @@ class CommandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"maintenance primary/d1 --reason r", "silence primary/d1 --reason r --for 8h",
             "alerts --output json", "orders --output json", "arm * --reason r",
-            "arm primary replace --reason r --by ann",
-            "disarm primary failover", "brake --reason r", "release --brake --by ann --reason r",
-            "release cluster=quiet --silence", "lab --scenario hold --output json --dns-strategy record-set",
-            "lab status --output json",
+            "arm primary replace --reason r --by ann", "disarm primary failover", "brake --reason r",
+            "release --brake --by ann --reason r", "release cluster=quiet --silence",
+            "lab --scenario hold --output json --dns-strategy record-set", "lab status --output json",
             "simulate --seed 1 --seeds 5"})
     void otherCallsAreUnderstood(String line) {
         assertThat(Evenkeel.commandLine().parseArgs(line.split(" ", -1)).subcommand()).isNotNull();
@@ -138,12 +146,13 @@ class CommandsTest {
             "maintenance primary", "silence primary", "brake"})
     void anOrderNeedsAReason(String line) {
         assertThatThrownBy(() -> Evenkeel.commandLine().parseArgs(line.split(" ", -1)))
-                .isInstanceOf(CommandLine.MissingParameterException.class).hasMessageContaining("--reason");
+                .isInstanceOf(CommandLine.MissingParameterException.class)
+                .hasMessageContaining("--reason");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"release --brake --reason r", "release --brake --by ann", "release primary --brake",
-            "release"})
+    @ValueSource(
+            strings = {"release --brake --reason r", "release --brake --by ann", "release primary --brake", "release"})
     void aReleaseThatIsIncompleteChangesNothing(String line) {
         var answer = call(line);
         assertThat(answer.code()).isEqualTo(2);

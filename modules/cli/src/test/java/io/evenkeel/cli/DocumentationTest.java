@@ -35,8 +35,11 @@ class DocumentationTest {
 
     static List<Path> pages() throws IOException {
         try (var docs = Files.walk(ROOT.resolve("docs"))) {
-            return Stream.concat(Stream.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md")
-                    .map(ROOT::resolve), docs.filter(file -> file.toString().endsWith(".md"))).sorted().toList();
+            return Stream
+                    .concat(Stream.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md").map(ROOT::resolve),
+                            docs.filter(file -> file.toString().endsWith(".md")))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -57,15 +60,14 @@ class DocumentationTest {
     @ParameterizedTest
     @MethodSource("pages")
     void everyLinkLeadsToAPageAndAHeading(Path page) {
-        assertThat(links(page).filter(link -> !link.matches("[a-z]+:.*")))
-                .allSatisfy(link -> {
-                    String[] parts = link.split("#", 2);
-                    var target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]).normalize();
-                    assertThat(target).exists();
-                    if (parts.length > 1) {
-                        assertThat(anchors(target)).contains(parts[1]);
-                    }
-                });
+        assertThat(links(page).filter(link -> !link.matches("[a-z]+:.*"))).allSatisfy(link -> {
+            String[] parts = link.split("#", 2);
+            var target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]).normalize();
+            assertThat(target).exists();
+            if (parts.length > 1) {
+                assertThat(anchors(target)).contains(parts[1]);
+            }
+        });
     }
 
     /** In code blocks and in running text, and in every alert; what is only the name of a command must exist. */
@@ -104,8 +106,11 @@ class DocumentationTest {
 
     /** Anchors as GitHub derives them from headings. */
     private static Set<String> anchors(Path page) {
-        return HEADING.matcher(withoutCode(page)).results()
-                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N} _-]", "")
+        return HEADING.matcher(withoutCode(page))
+                .results()
+                .map(heading -> heading.group(1)
+                        .toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\p{L}\\p{N} _-]", "")
                         .replace(' ', '-'))
                 .collect(Collectors.toSet());
     }
@@ -114,14 +119,15 @@ class DocumentationTest {
     void everyPromiseHasATest() throws IOException {
         var rows = text(ROOT.resolve("docs/understand/promises.md")).lines()
                 .filter(line -> line.startsWith("| ") && !line.matches("\\| (Promise|---).*"))
-                .map(line -> line.split("\\|", -1)[2]).toList();
+                .map(line -> line.split("\\|", -1)[2])
+                .toList();
         try (var sources = Files.walk(ROOT.resolve("modules"))) {
             var tests = sources.filter(file -> file.toString().endsWith("IT.java"))
                     .collect(Collectors.toMap(file -> file.getFileName().toString(), DocumentationTest::text));
             assertThat(rows).isNotEmpty().allSatisfy(row -> {
                 assertThat(TEST.matcher(row).results().count() + SCENARIO.matcher(row).results().count()).isPositive();
-                assertThat(TEST.matcher(row).results()).allSatisfy(test -> assertThat(
-                        tests.get(test.group(1) + ".java")).contains(" " + test.group(2) + "("));
+                assertThat(TEST.matcher(row).results()).allSatisfy(
+                        test -> assertThat(tests.get(test.group(1) + ".java")).contains(" " + test.group(2) + "("));
                 assertThat(SCENARIO.matcher(row).results().map(scenario -> scenario.group(1)))
                         .isSubsetOf(Scenario.titles());
             });
@@ -132,10 +138,13 @@ class DocumentationTest {
     void everyClassThatTheArchitectureNamesExists() throws IOException {
         Set<String> classes;
         try (var sources = Files.walk(ROOT.resolve("modules"))) {
-            classes = sources.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(".java"))
-                    .map(name -> name.replace(".java", "")).collect(Collectors.toSet());
+            classes = sources.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".java"))
+                    .map(name -> name.replace(".java", ""))
+                    .collect(Collectors.toSet());
         }
-        assertThat(CLASS.matcher(text(ROOT.resolve("docs/understand/architecture.md"))).results()
+        assertThat(CLASS.matcher(text(ROOT.resolve("docs/understand/architecture.md")))
+                .results()
                 .map(name -> name.group(1))).isNotEmpty().isSubsetOf(classes);
     }
 }

@@ -10,8 +10,8 @@ import picocli.CommandLine.ParseResult;
 public final class PrintedCommands {
 
     /** Behind a prompt, a backtick, variables or {@code $(}; up to a comment, a pipe, the next command or the end. */
-    private static final Pattern COMMAND = Pattern.compile(
-            "(?m)(?:^|[ `(])(?:\\./)?evenkeel +([a-z-][^`|<\\n]*?)(?= *(?:[`|<\\n)]| # | && | {3,}|$))");
+    private static final Pattern COMMAND = Pattern
+            .compile("(?m)(?:^|[ `(])(?:\\./)?evenkeel +([a-z-][^`|<\\n]*?)(?= *(?:[`|<\\n)]| # | && | {3,}|$))");
     private static final Pattern WORD = Pattern.compile("'[^']*'|\"[^\"]*\"|[^ '\"]+");
 
     private PrintedCommands() {}

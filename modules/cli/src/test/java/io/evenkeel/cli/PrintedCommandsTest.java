@@ -63,7 +63,8 @@ class PrintedCommandsTest {
             }
             policy.services().forEach(service -> services.add(service.id()));
             var outputs = PartsUnderTest.super.decide(state, policy, input, now);
-            outputs.stream().filter(DecisionOutput.Decided.class::isInstance)
+            outputs.stream()
+                    .filter(DecisionOutput.Decided.class::isInstance)
                     .forEach(output -> read(((DecisionOutput.Decided) output).decision()));
             return outputs;
         }

@@ -58,26 +58,28 @@ final class RefusedCommandsFaultIT {
 
     /** The first example of each command that a person types and that needs Kafka. */
     private static List<List<String>> commands() {
-        return Stream.of(CommandGroup.LOOK.commands(), CommandGroup.DECIDE.commands(), CommandGroup.STOP.commands(),
-                List.of("publish-policy", "doctor", "topics", "replay")).flatMap(List::stream)
+        return Stream
+                .of(CommandGroup.LOOK.commands(), CommandGroup.DECIDE.commands(), CommandGroup.STOP.commands(),
+                        List.of("publish-policy", "doctor", "topics", "replay"))
+                .flatMap(List::stream)
                 .map(name -> Objects.requireNonNull(Evenkeel.commandLine().getSubcommands().get(name), name))
                 .map(command -> HelpLayout.examples(command.getCommandSpec()).getFirst())
-                .map(example -> PrintedCommands.words(PrintedCommands.in(example).findFirst().orElseThrow())).toList();
+                .map(example -> PrintedCommands.words(PrintedCommands.in(example).findFirst().orElseThrow()))
+                .toList();
     }
 
     private static String configuration(Cause cause) throws Exception {
-        return Files.writeString(folder.resolve(cause + ".yaml"),
-                """
+        return Files
+                .writeString(folder.resolve(cause + ".yaml"), """
                         kafka:
                           bootstrapServers: %s
                           properties: {%s}
                         schemaRegistry: {url: "http://127.0.0.1:1"}
                         vantages: [{name: a, zone: a}]
                         clusters: [{id: primary, seeds: ["http://127.0.0.1:1"]}]
-                        """
-                        .formatted(kafka.listener().bootstrapServers(),
-                                SecuredListener.properties(kafka.listener().clientSettings(
-                                        "ann", cause == Cause.PASSWORD ? "wrong" : "secret",
+                        """.formatted(kafka.listener().bootstrapServers(),
+                        SecuredListener.properties(kafka.listener()
+                                .clientSettings("ann", cause == Cause.PASSWORD ? "wrong" : "secret",
                                         cause == Cause.CERTIFICATE ? another.pem() : kafka.listener().certificate()))))
                 .toString();
     }
@@ -97,7 +99,9 @@ final class RefusedCommandsFaultIT {
             var out = new PrintWriter(printed, true);
             int code = Evenkeel.commandLine().setOut(out).setErr(out).execute(words.toArray(String[]::new));
             all.assertThat(code).as(command.toString()).isEqualTo(1);
-            all.assertThat(printed.toString()).as(command.toString()).contains(cause.text)
+            all.assertThat(printed.toString())
+                    .as(command.toString())
+                    .contains(cause.text)
                     .doesNotContain("Kafka does not answer");
         }
         all.assertAll();

@@ -7,8 +7,8 @@ import io.evenkeel.core.health.event.HealthProgress;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Selects the partition of a record, by the hash that Kafka's Java producer uses for keys. It hashes the cluster id even if
- * the record key is longer, so that all records about a cluster are in one partition.
+ * Selects the partition of a record, by the hash that Kafka's Java producer uses for keys. It hashes the cluster id
+ * even if the record key is longer, so that all records about a cluster are in one partition.
  *
  * @param partitions of the topic
  */
@@ -30,7 +30,10 @@ public record Partitioning(int partitions) {
         return Utils.toPositive(Utils.murmur2(key.getBytes(UTF_8))) % partitions;
     }
 
-    /** Not for ticks, which go to every partition. HEALTH's progress on a partition goes to the partition of that number. */
+    /**
+     * Not for ticks, which go to every partition. HEALTH's progress on a partition goes to the partition of that
+     * number.
+     */
     public static int ofEvent(Object event, int partitions) {
         return event instanceof HealthProgress progress
                 ? progress.partition() % partitions

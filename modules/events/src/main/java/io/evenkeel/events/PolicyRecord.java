@@ -1,7 +1,8 @@
 package io.evenkeel.events;
 
 /**
- * A part of a policy: the thresholds and limits that all rules use. A fleet of hundreds of clusters does not fit in one record.
+ * A part of a policy: the thresholds and limits that all rules use. A fleet of hundreds of clusters does not fit in one
+ * record.
  *
  * @param revision hash of the whole content
  * @param part from 1

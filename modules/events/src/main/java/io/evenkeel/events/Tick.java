@@ -11,8 +11,8 @@ package io.evenkeel.events;
 public record Tick(String writer, long sequence, PolicyPointer policy) {
 
     /**
-     * Refers to a policy. Because ticks carry it, a replay applies each policy from the same record on. The policy with the
-     * highest offset is in force.
+     * Refers to a policy. Because ticks carry it, a replay applies each policy from the same record on. The policy with
+     * the highest offset is in force.
      *
      * @param revision hash of the policy; empty when none is known
      * @param offset of the policy in {@code policies}; -1 when none is known

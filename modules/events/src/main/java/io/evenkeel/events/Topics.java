@@ -15,7 +15,9 @@ public record Topics(String prefix) {
 
     public static final String DEFAULT_PREFIX = "evenkeel.";
 
-    /** Partitions of topics that are partitioned by cluster or by serial key. A change needs a new version of the topic. */
+    /**
+     * Partitions of topics that are partitioned by cluster or by serial key. A change needs a new version of the topic.
+     */
     public static final int SPREAD = 12;
 
     private static final String SUFFIX = ".v1";
@@ -140,18 +142,15 @@ public record Topics(String prefix) {
 
     public List<TopicSpec> all() {
         return List.of(probeResults(), targets(), clusterFacts(), policies(), nodeTransitions(), clusterTransitions(),
-                nodeStates(),
-                clusterStates(), vantageTransitions(), vantageStates(), healthProgress(), failoverTransitions(),
-                serviceStates(),
-                decisionInputs(), decisions(),
-                actionRequests(), actionOutcomes(), alerts(), notifications(), alertDeliveries(), standingOrders(),
-                oneTimeOrders(),
+                nodeStates(), clusterStates(), vantageTransitions(), vantageStates(), healthProgress(),
+                failoverTransitions(), serviceStates(), decisionInputs(), decisions(), actionRequests(),
+                actionOutcomes(), alerts(), notifications(), alertDeliveries(), standingOrders(), oneTimeOrders(),
                 deadLetters());
     }
 
     /**
-     * Whether a topic has several types of records, so that its schema subjects are named by topic and record. Works for
-     * every prefix.
+     * Whether a topic has several types of records, so that its schema subjects are named by topic and record. Works
+     * for every prefix.
      */
     public static boolean carriesSeveralTypes(String topic) {
         return topic.endsWith(PROBE_RESULTS + SUFFIX) || topic.endsWith(DECISION_INPUTS + SUFFIX);

@@ -1,6 +1,6 @@
 /**
- * Topics, keys and partitions, and the events that core does not need. Avro and its generated classes are used only in this
- * module.
+ * Topics, keys and partitions, and the events that core does not need. Avro and its generated classes are used only in
+ * this module.
  */
 @NullMarked
 package io.evenkeel.events;

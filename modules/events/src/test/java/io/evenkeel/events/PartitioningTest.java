@@ -22,7 +22,8 @@ class PartitioningTest {
 
     @Test
     void theHashHasTheKnownValuesOfMurmur2() {
-        // murmur2("foobar") = -790332482 and murmur2("21") = -973932308, as published in Kafka's and librdkafka's tests.
+        // murmur2("foobar") = -790332482 and murmur2("21") = -973932308, as published in Kafka's and librdkafka's
+        // tests.
         assertThat(Partitioning.of("foobar", 12)).isEqualTo((-790332482 & 0x7fffffff) % 12);
         assertThat(Partitioning.of("21", 12)).isEqualTo((-973932308 & 0x7fffffff) % 12);
     }

@@ -57,32 +57,33 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** One event of each type. Every field has a different value, and none its default, so that tests notice swapped fields. */
+/**
+ * One event of each type. Every field has a different value, and none its default, so that tests notice swapped fields.
+ */
 public final class Samples {
 
     public static final Instant T0 = Instant.parse("2026-11-22T10:00:00.123456Z");
     public static final ClusterId CLUSTER = new ClusterId("search-eu");
     public static final NodeId NODE = new NodeId(CLUSTER, "data-1");
 
-    private static final ProbeSource SOURCE = new ProbeSource("vantage-a", "eu-west-1a", "host-7/4711", "boot-9", 42,
-            "paused for 3 s");
+    private static final ProbeSource SOURCE =
+            new ProbeSource("vantage-a", "eu-west-1a", "host-7/4711", "boot-9", 42, "paused for 3 s");
     private static final Timing TIMING = new Timing(Duration.ofNanos(1_234_000), Duration.ofMillis(7),
             Duration.ofSeconds(30), Duration.ofMillis(12));
     private static final NodeTarget TARGET = new NodeTarget(NODE, new Member("id-5", "data 1", "no address"), "i-0abc",
-            "http://10.0.0.7:9200", "eu-west-1b",
-            List.of("data", "ingest"), "asg-data",
+            "http://10.0.0.7:9200", "eu-west-1b", List.of("data", "ingest"), "asg-data",
             List.of(new Vantage("vantage-a", "eu-west-1a"), new Vantage("vantage-b", "eu-west-1b")),
             NodeTarget.Phase.RETIRING);
-    private static final Cause CAUSE = new Cause(List.of(FailureReason.CONNECT_REFUSED, FailureReason.RESET), true,
-            Consequence.REPLACE);
+    private static final Cause CAUSE =
+            new Cause(List.of(FailureReason.CONNECT_REFUSED, FailureReason.RESET), true, Consequence.REPLACE);
     private static final List<Vote> VOTES = List.of(new Vote("vantage-a", "eu-west-1a", Vote.State.DOWN, 3),
             new Vote("vantage-b", "eu-west-1b", Vote.State.RECOVERING, 1));
-    private static final List<Evidence> EVIDENCE = List.of(new Evidence(SOURCE, T0.minusSeconds(3),
-            Purpose.CONFIRMATION, true, "200 OK"));
+    private static final List<Evidence> EVIDENCE =
+            List.of(new Evidence(SOURCE, T0.minusSeconds(3), Purpose.CONFIRMATION, true, "200 OK"));
     private static final Voters VOTERS = new Voters(3, 1, 2);
-    private static final ActionRequest REPLACE = new ActionRequest("req-1", "inc-1",
-            new Command.ReplaceInstance(NODE, "asg-data", "i-0abc", "capacity"), T0, T0.plusSeconds(300), 77, "rev-1",
-            "DOWN for 60 s");
+    private static final ActionRequest REPLACE =
+            new ActionRequest("req-1", "inc-1", new Command.ReplaceInstance(NODE, "asg-data", "i-0abc", "capacity"), T0,
+                    T0.plusSeconds(300), 77, "rev-1", "DOWN for 60 s");
 
     private Samples() {}
 
@@ -125,55 +126,60 @@ public final class Samples {
                         new TreeSet<>(List.of("i-0def"))),
                 new ClusterFacts.Allocation(1, 2, 4, 3),
                 new TreeMap<>(Map.of("data-2", new ClusterFacts.Shutdown("RESTART", "upgrade"))),
-                new TreeMap<>(Map.of("data-1", new ClusterFacts.NodeDisk(11, 12))), new TreeMap<>(
-                        Map.of("asg-data",
-                                new ScalingGroup(3, new TreeMap<>(Map.of("i-1", new ScalingInstance("eu-west-1a",
-                                        "Terminating:Wait", true, 2, ScalingInstance.Machine.ENDED, "10.0.0.7"))),
-                                        List.of("Terminate"), "InProgress", "no capacity"))),
+                new TreeMap<>(Map.of("data-1", new ClusterFacts.NodeDisk(11, 12))),
+                new TreeMap<>(Map.of("asg-data",
+                        new ScalingGroup(3,
+                                new TreeMap<>(Map.of("i-1",
+                                        new ScalingInstance("eu-west-1a", "Terminating:Wait", true, 2,
+                                                ScalingInstance.Machine.ENDED, "10.0.0.7"))),
+                                List.of("Terminate"), "InProgress", "no capacity"))),
                 new TreeMap<>(Map.of(FactGroup.SCALING, "no Auto Scaling group logs")));
     }
 
     public static List<Object> events() {
         return List.of(nodeProbed(FailureReason.CONNECT_REFUSED),
                 new NodeProbed(NODE, "i-0abc", SOURCE, Purpose.SCHEDULED, new Outcome.Success(), TIMING),
-                new ClusterProbed(CLUSTER, SOURCE, new ClusterView(3, 2, Proof.FAILED,
-                        ClusterView.Colour.RED, ClusterView.Master.ABSENT, "no_shard_available"), TIMING),
-                new ClusterProbed(CLUSTER, SOURCE, new ClusterView(3, 3, Proof.SERVED,
-                        ClusterView.Colour.GREEN, ClusterView.Master.SEEN,
-                        new ClusterView.Members.Listed(new TreeSet<>(List.of("data-1", "data-2"))), ""), TIMING),
+                new ClusterProbed(CLUSTER, SOURCE,
+                        new ClusterView(3, 2, Proof.FAILED, ClusterView.Colour.RED, ClusterView.Master.ABSENT,
+                                "no_shard_available"),
+                        TIMING),
+                new ClusterProbed(CLUSTER, SOURCE,
+                        new ClusterView(3, 3, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN,
+                                new ClusterView.Members.Listed(new TreeSet<>(List.of("data-1", "data-2"))), ""),
+                        TIMING),
                 new NodeReported(NODE, "i-0abc", SOURCE, new Outcome.Failure(FailureReason.SLOW, "2 s"), TIMING),
                 new Tick("run-1", 99, new Tick.PolicyPointer("rev-1", 3)), TARGET,
                 new ClusterExpected(CLUSTER, TARGET.vantages(), new ClusterUuids("uuid-1", "uuid-2")),
-                new NodeTransition(TARGET, NodeState.SUSPECT, NodeState.DOWN, T0, 12, 11, T0.minusSeconds(9),
-                        CAUSE, "3 failures", VOTES, EVIDENCE, "rev-1", VOTERS),
+                new NodeTransition(TARGET, NodeState.SUSPECT, NodeState.DOWN, T0, 12, 11, T0.minusSeconds(9), CAUSE,
+                        "3 failures", VOTES, EVIDENCE, "rev-1", VOTERS),
                 new NodeStatus(TARGET, NodeState.FLAPPING, T0, 12, CAUSE, "5 changes"),
                 new VantageTransition(CLUSTER, TARGET.vantages().getFirst(), VantageState.VOTING,
-                        VantageState.UNRELIABLE,
-                        T0, 13, 12, "40 of 40 targets of other clusters fail", "rev-1"),
+                        VantageState.UNRELIABLE, T0, 13, 12, "40 of 40 targets of other clusters fail", "rev-1"),
                 new VantageStatus(CLUSTER, TARGET.vantages().getFirst(), VantageState.SILENT, T0, 13, "silent"),
                 new ClusterTransition(CLUSTER, ClusterState.HEALTHY, ClusterState.FAILED, ClusterCause.OBSERVERS, T0,
-                        14, 13,
-                        T0.minusSeconds(8), "canary fails", VOTERS, VOTES, EVIDENCE, "rev-1", "NullPointerException"),
+                        14, 13, T0.minusSeconds(8), "canary fails", VOTERS, VOTES, EVIDENCE, "rev-1",
+                        "NullPointerException"),
                 new ClusterStatus(CLUSTER, ClusterState.QUORUM_LOST, T0, 14, "1 of 3 voters", VOTERS),
                 new FailoverTransition(new ServiceId("search"), CLUSTER, FailoverTransition.State.FAILED_OVER, T0, 16,
                         15, "inc-2", "primary FAILED"),
                 new ServiceStatus(new ServiceId("search"), CLUSTER, FailoverTransition.State.FAILING_OVER, T0, 17),
                 new Decision("inc-1", NODE.toString(), Decision.Action.REPLACE_INSTANCE, Decision.Verdict.DRY_RUN,
-                        "not armed", List.of(new GateAnswer("hold", GateAnswer.Answer.YES, "none"),
+                        "not armed",
+                        List.of(new GateAnswer("hold", GateAnswer.Answer.YES, "none"),
                                 new GateAnswer("act-after", GateAnswer.Answer.WAIT, "1 of 60 s", T0.plusSeconds(59),
                                         "evenkeel why inc-1")),
                         "req-1", T0, T0.plusSeconds(5), 12, "rev-1",
                         List.of(new Decision.FactAge("COPIES", Duration.ofMillis(1_500)))),
                 REPLACE,
-                new ActionRequest("req-2", "inc-2", new Command.FailOver(new ServiceId("search"), CLUSTER,
-                        new ClusterId("search-us"), 16), T0, T0.plusSeconds(60), 14, "rev-1", "primary FAILED"),
+                new ActionRequest("req-2", "inc-2",
+                        new Command.FailOver(new ServiceId("search"), CLUSTER, new ClusterId("search-us"), 16), T0,
+                        T0.plusSeconds(60), 14, "rev-1", "primary FAILED"),
                 new ActionOutcome(REPLACE, ActionOutcome.Status.ALREADY_DONE, "host-7/4711", 2, T0.plusSeconds(30), T0,
                         "already terminating"),
                 alert(Alert.Severity.WARN), notification(),
-                new Delivery("inc-1", 3, "pager", "chat", Delivery.Outcome.HANDED_OVER, 4, "r-1", "503", T0),
-                facts(), ClusterFacts.none(CLUSTER),
-                new PolicyRecord("rev-1", 2, 3, "health: {failureThreshold: 3}", "run-1"), new HealthProgress(7, T0),
-                new TrafficCheck(new ServiceId("search"), Duration.ofMillis(7), "primary", "standby", true,
-                        List.of("no SECONDARY record"), List.of("the right to change it")));
+                new Delivery("inc-1", 3, "pager", "chat", Delivery.Outcome.HANDED_OVER, 4, "r-1", "503", T0), facts(),
+                ClusterFacts.none(CLUSTER), new PolicyRecord("rev-1", 2, 3, "health: {failureThreshold: 3}", "run-1"),
+                new HealthProgress(7, T0), new TrafficCheck(new ServiceId("search"), Duration.ofMillis(7), "primary",
+                        "standby", true, List.of("no SECONDARY record"), List.of("the right to change it")));
     }
 }

@@ -10,25 +10,25 @@ class TopicsTest {
     @Test
     void namesHavePrefixAndVersion() {
         assertThat(new Topics().probeResults().name()).isEqualTo("evenkeel.probe-results.v1");
-        assertThat(new Topics("").all()).hasSize(23).extracting(TopicSpec::name).contains("standing-orders.v1")
+        assertThat(new Topics("").all()).hasSize(23)
+                .extracting(TopicSpec::name)
+                .contains("standing-orders.v1")
                 .doesNotHaveDuplicates();
     }
 
     @Test
     void everyTopicHasTimestampsOfTheBroker() {
-        assertThat(new Topics().all())
-                .allSatisfy(
-                        topic -> assertThat(topic.configs()).containsEntry("message.timestamp.type", "LogAppendTime"));
+        assertThat(new Topics().all()).allSatisfy(
+                topic -> assertThat(topic.configs()).containsEntry("message.timestamp.type", "LogAppendTime"));
     }
 
     @Test
     void topicsOfDecisionHaveOnePartition() {
         var topics = new Topics();
-        assertThat(topics.all()).filteredOn(topic -> topic.partitions() == 1).containsExactlyInAnyOrder(
-                topics.policies(), topics.failoverTransitions(), topics.serviceStates(), topics.decisionInputs(),
-                topics.decisions(), topics.alerts(), topics.notifications(), topics.alertDeliveries(),
-                topics.standingOrders(),
-                topics.oneTimeOrders());
+        assertThat(topics.all()).filteredOn(topic -> topic.partitions() == 1)
+                .containsExactlyInAnyOrder(topics.policies(), topics.failoverTransitions(), topics.serviceStates(),
+                        topics.decisionInputs(), topics.decisions(), topics.alerts(), topics.notifications(),
+                        topics.alertDeliveries(), topics.standingOrders(), topics.oneTimeOrders());
         assertThat(topics.all()).filteredOn(topic -> topic.partitions() != 1)
                 .allSatisfy(topic -> assertThat(topic.partitions()).isEqualTo(12));
     }

@@ -20,8 +20,9 @@ public final class AwsMain {
      * @param arguments the names of the primary and of the standby cluster in DNS
      */
     public static void main(String[] arguments) throws InterruptedException {
-        var aws = AwsEndpoint.start(AwsEndpointSettings.defaults().withHost("0.0.0.0").withPort(PORT)
-                .withListener(System.out::println), InstanceLauncher.NONE);
+        var aws = AwsEndpoint.start(
+                AwsEndpointSettings.defaults().withHost("0.0.0.0").withPort(PORT).withListener(System.out::println),
+                InstanceLauncher.NONE);
         var made = new AwsProvision(aws.uri(), RRType.CNAME, List.of(arguments[0]), arguments[1])
                 .make(LabDnsStrategy.HEALTH_CHECK, URI.create("http://127.0.0.1:" + PORT));
         System.out.println("the health check of search is " + made.healthCheckId());

@@ -49,7 +49,8 @@ final class AwsProvision {
 
     /** A client of the lab's endpoint, with any credentials. */
     static <B extends AwsClientBuilder<B, C>, C> C client(B builder, URI endpoint) {
-        return builder.endpointOverride(endpoint).region(Region.of(LabPlan.REGION))
+        return builder.endpointOverride(endpoint)
+                .region(Region.of(LabPlan.REGION))
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("lab", "lab")))
                 .build();
     }
@@ -62,21 +63,21 @@ final class AwsProvision {
     Made make(LabDnsStrategy strategy, URI subscriber) {
         String topicArn;
         try (var sns = client(SnsClient.builder().httpClientBuilder(UrlConnectionHttpClient.builder()));
-                var events = client(
-                        EventBridgeClient.builder().httpClientBuilder(UrlConnectionHttpClient.builder()))) {
+                var events = client(EventBridgeClient.builder().httpClientBuilder(UrlConnectionHttpClient.builder()))) {
             topicArn = sns.createTopic(request -> request.name(LabPlan.TOPIC)).topicArn();
             String arn = topicArn;
             sns.subscribe(request -> request.topicArn(arn).protocol("http").endpoint(subscriber.toString()));
             events.createEventBus(request -> request.name(LabPlan.EVENT_BUS));
         }
         try (var route53 = client(Route53Client.builder().httpClientBuilder(UrlConnectionHttpClient.builder()))) {
-            String zone = route53
-                    .createHostedZone(request -> request.name(LabPlan.DNS_ZONE).callerReference("evenkeel-lab"))
-                    .hostedZone().id();
+            String zone =
+                    route53.createHostedZone(request -> request.name(LabPlan.DNS_ZONE).callerReference("evenkeel-lab"))
+                            .hostedZone()
+                            .id();
             String healthCheck = strategy == LabDnsStrategy.HEALTH_CHECK ? createSwitch(route53) : "";
             var records = strategy == LabDnsStrategy.HEALTH_CHECK ? failoverPair(healthCheck) : List.of(simpleRecord());
-            route53.changeResourceRecordSets(request -> request.hostedZoneId(zone).changeBatch(batch -> batch.changes(
-                    records.stream()
+            route53.changeResourceRecordSets(request -> request.hostedZoneId(zone)
+                    .changeBatch(batch -> batch.changes(records.stream()
                             .map(set -> Change.builder().action(ChangeAction.CREATE).resourceRecordSet(set).build())
                             .toList())));
             return new Made(zone.substring(zone.lastIndexOf('/') + 1), healthCheck, topicArn);
@@ -88,8 +89,10 @@ final class AwsProvision {
         try (var route53 = client(Route53Client.builder().httpClientBuilder(UrlConnectionHttpClient.builder()))) {
             if (made.healthCheckId().isEmpty()) {
                 route53.changeResourceRecordSets(request -> request.hostedZoneId(made.hostedZoneId())
-                        .changeBatch(batch -> batch.changes(Change.builder().action(ChangeAction.UPSERT)
-                                .resourceRecordSet(simpleRecord()).build())));
+                        .changeBatch(batch -> batch.changes(Change.builder()
+                                .action(ChangeAction.UPSERT)
+                                .resourceRecordSet(simpleRecord())
+                                .build())));
             } else {
                 route53.updateHealthCheck(request -> request.healthCheckId(made.healthCheckId()).inverted(false));
             }
@@ -99,17 +102,24 @@ final class AwsProvision {
     /** A calculated health check with threshold 0 is always healthy until Evenkeel inverts it. */
     private static String createSwitch(Route53Client route53) {
         return route53.createHealthCheck(request -> request.callerReference("evenkeel-lab-" + LabPlan.SERVICE)
-                .healthCheckConfig(check -> check.type(HealthCheckType.CALCULATED).healthThreshold(0)
+                .healthCheckConfig(check -> check.type(HealthCheckType.CALCULATED)
+                        .healthThreshold(0)
                         .childHealthChecks(List.of())))
-                .healthCheck().id();
+                .healthCheck()
+                .id();
     }
 
     private List<ResourceRecordSet> failoverPair(String healthCheckId) {
         return List.of(
-                record(primary).toBuilder().setIdentifier("primary")
-                        .failover(ResourceRecordSetFailover.PRIMARY).healthCheckId(healthCheckId).build(),
-                record(List.of(standby)).toBuilder().setIdentifier("standby")
-                        .failover(ResourceRecordSetFailover.SECONDARY).build());
+                record(primary).toBuilder()
+                        .setIdentifier("primary")
+                        .failover(ResourceRecordSetFailover.PRIMARY)
+                        .healthCheckId(healthCheckId)
+                        .build(),
+                record(List.of(standby)).toBuilder()
+                        .setIdentifier("standby")
+                        .failover(ResourceRecordSetFailover.SECONDARY)
+                        .build());
     }
 
     private ResourceRecordSet simpleRecord() {
@@ -117,7 +127,10 @@ final class AwsProvision {
     }
 
     private ResourceRecordSet record(List<String> addresses) {
-        return ResourceRecordSet.builder().name(LabPlan.DNS_NAME).type(type).ttl(TTL_SECONDS)
+        return ResourceRecordSet.builder()
+                .name(LabPlan.DNS_NAME)
+                .type(type)
+                .ttl(TTL_SECONDS)
                 .resourceRecords(
                         addresses.stream().map(address -> ResourceRecord.builder().value(address).build()).toList())
                 .build();

@@ -12,10 +12,10 @@ import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
 record DataGroup(URI endpoint) {
 
     void setDesiredCapacity(int instances) {
-        try (var client = AwsProvision.client(
-                AutoScalingClient.builder().httpClientBuilder(UrlConnectionHttpClient.builder()), endpoint)) {
-            client.setDesiredCapacity(request -> request.autoScalingGroupName(LabPlan.DATA_GROUP)
-                    .desiredCapacity(instances));
+        try (var client = AwsProvision
+                .client(AutoScalingClient.builder().httpClientBuilder(UrlConnectionHttpClient.builder()), endpoint)) {
+            client.setDesiredCapacity(
+                    request -> request.autoScalingGroupName(LabPlan.DATA_GROUP).desiredCapacity(instances));
         }
     }
 }

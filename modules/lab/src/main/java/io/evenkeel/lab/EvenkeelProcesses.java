@@ -63,13 +63,13 @@ final class EvenkeelProcesses {
     }
 
     private void start(String vantage, String listen, URI localNode) {
-        agents.put(vantage, new Agent(listen, localNode, start(vantage, Role.AGENT, List.of("-Xmx128m"),
-                List.of("agent", "--vantage", vantage, "--health-listen", listen, "--local-node",
-                        localNode.toString()))));
+        agents.put(vantage, new Agent(listen, localNode, start(vantage, Role.AGENT, List.of("-Xmx128m"), List
+                .of("agent", "--vantage", vantage, "--health-listen", listen, "--local-node", localNode.toString()))));
     }
 
     ChildProcess agent(String vantage) {
-        return Optional.ofNullable(agents.get(vantage)).map(Agent::process)
+        return Optional.ofNullable(agents.get(vantage))
+                .map(Agent::process)
                 .orElseThrow(() -> new IllegalArgumentException("there is no agent " + vantage));
     }
 
@@ -105,8 +105,8 @@ final class EvenkeelProcesses {
     int run(List<String> arguments) {
         var child = start("command", Role.OPERATOR, List.of(), arguments);
         if (!child.await(Duration.ofSeconds(30))) {
-            throw new LabException("evenkeel " + String.join(" ", arguments) + " did not end within 30 s; see "
-                    + child.log());
+            throw new LabException(
+                    "evenkeel " + String.join(" ", arguments) + " did not end within 30 s; see " + child.log());
         }
         return child.onExit().join();
     }
@@ -124,7 +124,6 @@ final class EvenkeelProcesses {
     /** With the variables by which the AWS SDK finds the lab's endpoint. */
     private Map<String, String> environment(Role role) {
         return Map.of(USER, user(role), "AWS_ENDPOINT_URL", aws.toString(), "AWS_REGION", LabPlan.REGION,
-                "AWS_ACCESS_KEY_ID", "lab",
-                "AWS_SECRET_ACCESS_KEY", "lab", "AWS_EC2_METADATA_DISABLED", "true");
+                "AWS_ACCESS_KEY_ID", "lab", "AWS_SECRET_ACCESS_KEY", "lab", "AWS_EC2_METADATA_DISABLED", "true");
     }
 }

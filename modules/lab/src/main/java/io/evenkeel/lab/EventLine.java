@@ -15,8 +15,8 @@ import java.time.format.DateTimeFormatter;
 /** Formats an event as one line: time, kind, description. */
 public final class EventLine {
 
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS")
-            .withZone(ZoneId.systemDefault());
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss.SSS").withZone(ZoneId.systemDefault());
 
     private EventLine() {}
 
@@ -30,16 +30,13 @@ public final class EventLine {
                 line(seen.at(), "service", t.service() + " " + t.state() + ", active " + t.active());
             case Decision d ->
                 line(seen.at(), "decision", d.verdict() + " " + d.action() + " " + d.subject() + ": " + d.reason());
-            case ActionOutcome o ->
-                line(seen.at(), "action", o.status() + " " + o.request().id() + ": " + o.detail());
-            case Alert a ->
-                line(seen.at(), "alert", a.severity() + " " + a.status() + " " + a.title() + " (#" + a.sequence()
-                        + ": " + (a.lines().isEmpty() ? "" : a.lines().getFirst()) + ")");
-            case Notification n -> line(seen.at(), "notify", n.kind() + " " + n.title() + " (" + n.id() + " to "
-                    + String.join(", ", n.channels()) + ")");
-            case Delivery d ->
-                line(seen.at(), "delivery", d.outcome() + " " + d.incident() + "#" + d.sequence() + " on "
-                        + d.via() + (d.detail().isEmpty() ? "" : ": " + d.detail()));
+            case ActionOutcome o -> line(seen.at(), "action", o.status() + " " + o.request().id() + ": " + o.detail());
+            case Alert a -> line(seen.at(), "alert", a.severity() + " " + a.status() + " " + a.title() + " (#"
+                    + a.sequence() + ": " + (a.lines().isEmpty() ? "" : a.lines().getFirst()) + ")");
+            case Notification n -> line(seen.at(), "notify",
+                    n.kind() + " " + n.title() + " (" + n.id() + " to " + String.join(", ", n.channels()) + ")");
+            case Delivery d -> line(seen.at(), "delivery", d.outcome() + " " + d.incident() + "#" + d.sequence()
+                    + " on " + d.via() + (d.detail().isEmpty() ? "" : ": " + d.detail()));
             default -> line(seen.at(), "event", seen.event().toString());
         };
     }

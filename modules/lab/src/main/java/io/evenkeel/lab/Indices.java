@@ -34,8 +34,8 @@ public final class Indices {
 
     /** Puts a copy of each shard on every data node. */
     public static void spread(URI node) {
-        ALL.forEach(index -> call(node, "PUT", "/" + index + "/_settings",
-                "{\"index.auto_expand_replicas\": \"0-all\"}"));
+        ALL.forEach(
+                index -> call(node, "PUT", "/" + index + "/_settings", "{\"index.auto_expand_replicas\": \"0-all\"}"));
     }
 
     /** Creates an index whose shard can't be allocated. The cluster turns red, but everything else works. */
@@ -52,13 +52,15 @@ public final class Indices {
     /** Returns the body of the response. */
     public static String call(URI node, String method, String path, String body) {
         try (var http = HttpClient.newHttpClient()) {
-            var request = HttpRequest.newBuilder(node.resolve(path)).timeout(ANSWER_WITHIN)
+            var request = HttpRequest.newBuilder(node.resolve(path))
+                    .timeout(ANSWER_WITHIN)
                     .header("Content-Type", "application/json")
-                    .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body)).build();
+                    .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
+                    .build();
             var response = http.send(request, BodyHandlers.ofString());
             if (response.statusCode() / 100 != 2) {
-                throw new LabException(method + " " + path + " on " + node + ": " + response.statusCode() + " "
-                        + response.body());
+                throw new LabException(
+                        method + " " + path + " on " + node + ": " + response.statusCode() + " " + response.body());
             }
             return response.body();
         } catch (IOException failed) {

@@ -91,8 +91,8 @@ public final class Lab implements AutoCloseable {
             registry = started(new SchemaRegistry(folder.resolve("schema-registry.json")));
             registry.start();
             receiver = started(new LabReceiver());
-            aws = started(AwsEndpoint.start(
-                    AwsEndpointSettings.defaults().withListener(line -> log("aws", line)), primary));
+            aws = started(
+                    AwsEndpoint.start(AwsEndpointSettings.defaults().withListener(line -> log("aws", line)), primary));
             dns = started(DnsServer.start(aws.publishedZones(), 0));
             var instances = aws.defineGroup(new AutoScalingGroupSpec(LabPlan.DATA_GROUP, 2, 4, 2,
                     LabPlan.ZONES.subList(0, 2), Duration.ZERO, Map.of("evenkeel-cluster", LabPlan.PRIMARY.value())));
@@ -160,8 +160,9 @@ public final class Lab implements AutoCloseable {
         } catch (Exception failed) {
             throw new LabException("can't create a user on Kafka: " + failed.getMessage(), failed);
         }
-        return secured.listener().clientSettings(
-                "${" + EvenkeelProcesses.USER + ":-" + EvenkeelProcesses.user(Role.OPERATOR) + "}", "lab-secret");
+        return secured.listener()
+                .clientSettings("${" + EvenkeelProcesses.USER + ":-" + EvenkeelProcesses.user(Role.OPERATOR) + "}",
+                        "lab-secret");
     }
 
     private int replicas() {
@@ -183,10 +184,8 @@ public final class Lab implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new LabException("interrupted", interrupted);
         }
-        var took = ElasticsearchHealth.awaitGreen(primary.all(), GREEN_WITHIN, _ -> {
-        });
-        ElasticsearchHealth.awaitGreen(List.of(standby), GREEN_WITHIN, _ -> {
-        });
+        var took = ElasticsearchHealth.awaitGreen(primary.all(), GREEN_WITHIN, _ -> {});
+        ElasticsearchHealth.awaitGreen(List.of(standby), GREEN_WITHIN, _ -> {});
         options.progress().accept("both clusters are green (the last took " + took.toSeconds() + " s more)");
         Indices.fill(primary.masters().getFirst().url(), 1);
         Indices.fill(standby.url(), 0);
@@ -205,8 +204,8 @@ public final class Lab implements AutoCloseable {
     /** Hides heartbeats and notifications for programs, since they would hide everything else. */
     private void log(LabEvents.Seen seen) {
         boolean noise = switch (seen.event()) {
-            case Notification notification -> notification.kind() == Notification.Kind.HEARTBEAT
-                    || notification.kind() == Notification.Kind.EVENT;
+            case Notification notification ->
+                notification.kind() == Notification.Kind.HEARTBEAT || notification.kind() == Notification.Kind.EVENT;
             case Delivery delivery -> delivery.incident().equals(Notification.HEARTBEATS)
                     || delivery.incident().startsWith(Notification.EVENTS);
             default -> false;
@@ -229,8 +228,8 @@ public final class Lab implements AutoCloseable {
             for (var still = lacking.get(); !still.isEmpty(); still = lacking.get()) {
                 own.requireAlive();
                 if (System.nanoTime() > deadline) {
-                    throw new LabException(failure + " within " + limit.toSeconds() + " s: "
-                            + String.join(", ", still) + "; see " + folder.resolve("logs"));
+                    throw new LabException(failure + " within " + limit.toSeconds() + " s: " + String.join(", ", still)
+                            + "; see " + folder.resolve("logs"));
                 }
                 Thread.sleep(Duration.ofMillis(200));
             }
@@ -254,16 +253,14 @@ public final class Lab implements AutoCloseable {
         var dead = primary.all().stream().filter(node -> !node.isAlive()).toList();
         dead.forEach(ElasticsearchNode::start);
         own.startMissing();
-        ElasticsearchHealth.awaitGreen(primary.all(), GREEN_WITHIN, _ -> {
-        });
+        ElasticsearchHealth.awaitGreen(primary.all(), GREEN_WITHIN, _ -> {});
         // Wait for the primary first: if the standby is healthy and the primary is not, traffic fails over.
         await("the pipeline did not see the primary healthy", HEALTHY_WITHIN,
                 () -> view.clusterTroubles(LabPlan.PRIMARY));
         leadToPrimary();
         if (!standby.isAlive()) {
             standby.start();
-            ElasticsearchHealth.awaitGreen(List.of(standby), GREEN_WITHIN, _ -> {
-            });
+            ElasticsearchHealth.awaitGreen(List.of(standby), GREEN_WITHIN, _ -> {});
         }
         awaitInOrder();
     }
@@ -286,18 +283,18 @@ public final class Lab implements AutoCloseable {
     public void haveDataNodes(int number) {
         if (primary.instances().size() < number) {
             new DataGroup(aws.uri()).setDesiredCapacity(number);
-            await("the data nodes did not start", GREEN_WITHIN, () -> inService() < number
-                    ? List.of(inService() + " of " + number + " in service")
-                    : List.of());
+            await("the data nodes did not start", GREEN_WITHIN,
+                    () -> inService() < number ? List.of(inService() + " of " + number + " in service") : List.of());
         }
-        ElasticsearchHealth.awaitGreen(primary.all(), GREEN_WITHIN, _ -> {
-        });
+        ElasticsearchHealth.awaitGreen(primary.all(), GREEN_WITHIN, _ -> {});
         awaitInOrder();
     }
 
     private int inService() {
-        return (int) aws.instances(LabPlan.DATA_GROUP).stream()
-                .filter(instance -> instance.lifecycle() == AutoScalingInstance.Lifecycle.IN_SERVICE).count();
+        return (int) aws.instances(LabPlan.DATA_GROUP)
+                .stream()
+                .filter(instance -> instance.lifecycle() == AutoScalingInstance.Lifecycle.IN_SERVICE)
+                .count();
     }
 
     /** The events that the pipeline publishes. */
@@ -368,9 +365,8 @@ public final class Lab implements AutoCloseable {
     public LabAddresses addresses() {
         return new LabAddresses(ProcessHandle.current().pid(), folder.toString(), bootstrapServers,
                 registry.url().toString(), primary.masters().stream().map(node -> node.url().toString()).toList(),
-                List.of(standby.url().toString()), aws.uri().toString(),
-                "127.0.0.1:" + dns.address().getPort(), LabPlan.DNS_NAME + ":" + ports.http(), own.healthUrls(),
-                config.toString());
+                List.of(standby.url().toString()), aws.uri().toString(), "127.0.0.1:" + dns.address().getPort(),
+                LabPlan.DNS_NAME + ":" + ports.http(), own.healthUrls(), config.toString());
     }
 
     @Override

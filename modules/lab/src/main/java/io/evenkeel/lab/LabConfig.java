@@ -16,8 +16,7 @@ import java.util.stream.IntStream;
 
 /** The configuration file that the lab writes for Evenkeel's processes. */
 record LabConfig(Map<String, String> kafka, int replicas, URI registry, int httpPort, LabDnsStrategy strategy,
-        AwsProvision.Made aws,
-        String resolver, LabReceiver receiver, Path folder) {
+        AwsProvision.Made aws, String resolver, LabReceiver receiver, Path folder) {
 
     Path write() throws IOException {
         secret("pager.key", LabPager.ROUTING_KEY);
@@ -102,13 +101,11 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                 metrics: {port: 0}
                 """
                 .formatted(bootstrapServers(), replicas, folder.resolve("state"), SecuredListener.properties(kafka),
-                        registry, vantages(),
-                        PrimaryCluster.NAME,
-                        seeds(), masters(), LabPlan.DATA_GROUP, LabPlan.CANARY_INDEX, Lab.STANDBY_NAME, standbyUrl(),
-                        standbyUrl(), LabPlan.CANARY_INDEX, dns(), LabPlan.ACT_AFTER.toSeconds(), folder,
-                        receiver.pagerUrl(), folder.resolve("pager.key"), folder.resolve("chat.url"),
-                        folder.resolve("deadman.url"), aws.topicArn(), LabPlan.EVENT_BUS, registry,
-                        bootstrapServers().split(",", 2)[0]);
+                        registry, vantages(), PrimaryCluster.NAME, seeds(), masters(), LabPlan.DATA_GROUP,
+                        LabPlan.CANARY_INDEX, Lab.STANDBY_NAME, standbyUrl(), standbyUrl(), LabPlan.CANARY_INDEX, dns(),
+                        LabPlan.ACT_AFTER.toSeconds(), folder, receiver.pagerUrl(), folder.resolve("pager.key"),
+                        folder.resolve("chat.url"), folder.resolve("deadman.url"), aws.topicArn(), LabPlan.EVENT_BUS,
+                        registry, bootstrapServers().split(",", 2)[0]);
     }
 
     private String bootstrapServers() {
@@ -124,14 +121,15 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
     }
 
     private String seeds() {
-        return IntStream.rangeClosed(1, 3).mapToObj(i -> '"' + url(LabPlan.masterHost(i)) + '"')
+        return IntStream.rangeClosed(1, 3)
+                .mapToObj(i -> '"' + url(LabPlan.masterHost(i)) + '"')
                 .collect(Collectors.joining(", "));
     }
 
     private String masters() {
         return IntStream.rangeClosed(1, 3)
-                .mapToObj(i -> "      - {name: %s, url: \"%s\", zone: %s, roles: [master]}".formatted(
-                        LabPlan.masterName(i), url(LabPlan.masterHost(i)), LabPlan.ZONES.get(i - 1)))
+                .mapToObj(i -> "      - {name: %s, url: \"%s\", zone: %s, roles: [master]}"
+                        .formatted(LabPlan.masterName(i), url(LabPlan.masterHost(i)), LabPlan.ZONES.get(i - 1)))
                 .collect(Collectors.joining("\n"));
     }
 

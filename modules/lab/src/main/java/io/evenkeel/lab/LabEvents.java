@@ -44,11 +44,9 @@ public final class LabEvents implements AutoCloseable {
         consumer = new KafkaConsumer<>(
                 new KafkaSettings(Map.of("bootstrap.servers", bootstrapServers)).reader("evenkeel-lab"),
                 new StringDeserializer(), new ByteArrayDeserializer());
-        consumer.assign(List
-                .of(topics.nodeTransitions(), topics.clusterTransitions(), topics.failoverTransitions(),
-                        topics.decisions(), topics.actionOutcomes(), topics.alerts(), topics.notifications(),
-                        topics.alertDeliveries())
-                .stream().flatMap(topic -> partitions(topic).stream()).toList());
+        consumer.assign(List.of(topics.nodeTransitions(), topics.clusterTransitions(), topics.failoverTransitions(),
+                topics.decisions(), topics.actionOutcomes(), topics.alerts(), topics.notifications(),
+                topics.alertDeliveries()).stream().flatMap(topic -> partitions(topic).stream()).toList());
         consumer.seekToBeginning(consumer.assignment());
         thread = Thread.ofPlatform().daemon().name("lab-events").start(this::follow);
     }
@@ -102,8 +100,10 @@ public final class LabEvents implements AutoCloseable {
 
     /** All matching events of this type so far, at or after a time. */
     public synchronized <T> List<Seen> all(Class<T> type, Instant since, Predicate<T> fits) {
-        return seen.stream().filter(event -> !event.at().isBefore(since))
-                .filter(event -> type.isInstance(event.event()) && fits.test(type.cast(event.event()))).toList();
+        return seen.stream()
+                .filter(event -> !event.at().isBefore(since))
+                .filter(event -> type.isInstance(event.event()) && fits.test(type.cast(event.event())))
+                .toList();
     }
 
     @Override

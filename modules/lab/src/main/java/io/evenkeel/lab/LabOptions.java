@@ -15,8 +15,7 @@ import java.util.function.Consumer;
  * @param log receives a line for each event after the start
  */
 public record LabOptions(Path home, List<String> evenkeel, LabDnsStrategy strategy, boolean secured,
-        Consumer<String> progress,
-        Consumer<String> log) {
+        Consumer<String> progress, Consumer<String> log) {
     public LabOptions {
         evenkeel = List.copyOf(evenkeel);
     }

@@ -40,10 +40,8 @@ public final class LabPager {
     void onEvent(HttpExchange exchange) throws IOException {
         var wrong = taken(exchange);
         LabReceiver.answer(exchange, wrong.isEmpty() ? 202 : 400, JSON.writeValueAsString(wrong.isEmpty()
-                ? Map.of("status", "success", "message", "Event processed", "dedup_key",
-                        pages.getLast().key())
-                : Map.of("status", "invalid event", "message", "Event object is invalid", "errors",
-                        List.of(wrong))));
+                ? Map.of("status", "success", "message", "Event processed", "dedup_key", pages.getLast().key())
+                : Map.of("status", "invalid event", "message", "Event object is invalid", "errors", List.of(wrong))));
     }
 
     /** Returns what is wrong with the event, or an empty text. */

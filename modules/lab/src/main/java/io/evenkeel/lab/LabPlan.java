@@ -49,8 +49,7 @@ public final class LabPlan {
     /** Addresses for the data nodes of a zone. A replacement reuses the address of the dead node. */
     static List<String> dataHosts(String zone) {
         int subnet = 2 + ZONES.indexOf(zone);
-        return IntStream.rangeClosed(1, DATA_SLOTS_PER_ZONE).mapToObj(i -> "127.77." + subnet + "." + i)
-                .toList();
+        return IntStream.rangeClosed(1, DATA_SLOTS_PER_ZONE).mapToObj(i -> "127.77." + subnet + "." + i).toList();
     }
 
     /** The values of the primary DNS record: the first data address in each of the two zones where the group starts. */

@@ -20,8 +20,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Receives what Evenkeel sends: an SNS subscriber that confirms its subscription, a pager, a chat, and a dead-man's switch.
- * Thread-safe.
+ * Receives what Evenkeel sends: an SNS subscriber that confirms its subscription, a pager, a chat, and a dead-man's
+ * switch. Thread-safe.
  */
 public final class LabReceiver implements AutoCloseable {
 

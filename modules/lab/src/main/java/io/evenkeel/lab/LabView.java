@@ -31,7 +31,8 @@ public final class LabView {
         addUnlessUp(nodes, LabPlan.STANDBY, standby, troubles);
         troubles.addAll(clusterTroubles(LabPlan.PRIMARY));
         troubles.addAll(clusterTroubles(LabPlan.STANDBY));
-        newest(Alert.class, Alert::subject).values().stream()
+        newest(Alert.class, Alert::subject).values()
+                .stream()
                 .filter(alert -> alert.status() == Alert.Status.FIRING)
                 .forEach(alert -> troubles.add("alert: " + alert.title()));
         return troubles;

@@ -98,7 +98,10 @@ final class PrimaryCluster implements InstanceLauncher {
     }
 
     private synchronized String takeHost(String zone) {
-        return LabPlan.dataHosts(zone).stream().filter(takenHosts::add).findFirst()
+        return LabPlan.dataHosts(zone)
+                .stream()
+                .filter(takenHosts::add)
+                .findFirst()
                 .orElseThrow(() -> new LabException("no address is left for another data node in " + zone));
     }
 

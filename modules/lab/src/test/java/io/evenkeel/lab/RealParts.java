@@ -27,7 +27,8 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A registry, topics on the broker that all tests share, and clients for them: what a test of the parts around Kafka needs.
+ * A registry, topics on the broker that all tests share, and clients for them: what a test of the parts around Kafka
+ * needs.
  */
 public final class RealParts implements AutoCloseable {
 
@@ -106,10 +107,12 @@ public final class RealParts implements AutoCloseable {
     /** All that is committed at this moment, partition by partition. */
     public List<ConsumerRecord<byte[], byte[]>> read(TopicSpec topic) {
         var found = new ArrayList<ConsumerRecord<byte[], byte[]>>();
-        try (var reader = new KafkaConsumer<>(kafka.reader("reader"), new ByteArrayDeserializer(),
-                new ByteArrayDeserializer())) {
-            var partitions = reader.partitionsFor(topic.name()).stream()
-                    .map(info -> new TopicPartition(topic.name(), info.partition())).toList();
+        try (var reader =
+                new KafkaConsumer<>(kafka.reader("reader"), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            var partitions = reader.partitionsFor(topic.name())
+                    .stream()
+                    .map(info -> new TopicPartition(topic.name(), info.partition()))
+                    .toList();
             reader.assign(partitions);
             reader.seekToBeginning(partitions);
             var ends = reader.endOffsets(partitions);

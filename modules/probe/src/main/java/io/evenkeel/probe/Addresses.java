@@ -14,7 +14,8 @@ final class Addresses {
 
     /** Nodes first, dedicated masters last among them, then the configured URLs. */
     static List<String> of(ClusterSettings settings, TargetBook book) {
-        var expected = book.nodes(settings.cluster()).stream()
+        var expected = book.nodes(settings.cluster())
+                .stream()
                 .filter(node -> node.phase() == Phase.EXPECTED && node.isWatched())
                 .sorted(Comparator.comparing(Addresses::dedicatedMaster).thenComparing(NodeTarget::node))
                 .map(NodeTarget::url);

@@ -12,7 +12,8 @@ import io.evenkeel.probe.schedule.Lateness;
  * @param sent results that Kafka acknowledged
  * @param dropped results that were too old to send, or for which the queue was full
  * @param undelivered results that Kafka did not accept
- * @param skipped probes that were due and not made: the one before was still running, or the agent was stopped or failed
+ * @param skipped probes that were due and not made: the one before was still running, or the agent was stopped or
+ *     failed
  * @param lateness how late probes started
  * @param idleConnections connections to nodes that wait for the next probe
  */

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Probes a cluster each second after a first sign that it may be dead, such as a node that goes down. Ends after a minute, or
- * as soon as some node has answered several times in a row. For many threads.
+ * Probes a cluster each second after a first sign that it may be dead, such as a node that goes down. Ends after a
+ * minute, or as soon as some node has answered several times in a row. For many threads.
  */
 final class ClusterConfirmation implements AutoCloseable {
 
@@ -26,8 +26,8 @@ final class ClusterConfirmation implements AutoCloseable {
     private final Duration every;
     private final AtomicBoolean running = new AtomicBoolean();
     private volatile boolean done;
-    private final ExecutorService threads = Executors
-            .newThreadPerTaskExecutor(Thread.ofVirtual().name("cluster-confirmation-", 0).factory());
+    private final ExecutorService threads =
+            Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("cluster-confirmation-", 0).factory());
 
     /** @param probe probes once and reports the result; may block */
     ClusterConfirmation(Supplier<Proof> probe) {

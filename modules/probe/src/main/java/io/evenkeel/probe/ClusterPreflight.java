@@ -35,8 +35,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads the current state of one cluster, over new connections. Asks its nodes in parallel whether they see a master, and
- * reads the facts from the first that does. So neither dead nodes nor a hanging master delay it. For many threads.
+ * Reads the current state of one cluster, over new connections. Asks its nodes in parallel whether they see a master,
+ * and reads the facts from the first that does. So neither dead nodes nor a hanging master delay it. For many threads.
  */
 final class ClusterPreflight implements AutoCloseable {
 
@@ -106,17 +106,27 @@ final class ClusterPreflight implements AutoCloseable {
 
     private Optional<String> address(NodeId node) {
         return Stream.concat(
-                book.nodes(settings.cluster()).stream().filter(target -> target.node().equals(node))
+                book.nodes(settings.cluster())
+                        .stream()
+                        .filter(target -> target.node().equals(node))
                         .map(target -> target.url()),
-                settings.discovery().nodes().stream()
+                settings.discovery()
+                        .nodes()
+                        .stream()
                         .filter(listed -> NodeId.of(node.cluster(), listed.name()).equals(node))
                         .map(StaticNode::url))
-                .filter(url -> !url.isEmpty()).findFirst();
+                .filter(url -> !url.isEmpty())
+                .findFirst();
     }
 
     private Duration timeout(NodeId node) {
-        return book.nodes(settings.cluster()).stream().filter(target -> target.node().equals(node)).findFirst()
-                .map(settings::paceOf).orElse(settings.pace()).timeout();
+        return book.nodes(settings.cluster())
+                .stream()
+                .filter(target -> target.node().equals(node))
+                .findFirst()
+                .map(settings::paceOf)
+                .orElse(settings.pace())
+                .timeout();
     }
 
     private ParallelReads.Part<Outcome> probe(NodeId node, Optional<String> address, Duration timeout) {
@@ -134,8 +144,8 @@ final class ClusterPreflight implements AutoCloseable {
 
     /** All groups of the cluster, since shard copies on any instance that is leaving do not count. */
     private ParallelReads.Part<ClusterFacts> scaling(String group) {
-        var names = Stream.concat(settings.discovery().autoScalingGroups().stream(), Stream.of(group)).distinct()
-                .toList();
+        var names =
+                Stream.concat(settings.discovery().autoScalingGroups().stream(), Stream.of(group)).distinct().toList();
         var read = reader(names, settings.pace().timeout()).read(List.of())
                 .orElseGet(() -> ClusterFacts.none(settings.cluster()));
         return new ParallelReads.Part<>(Optional.of(read), String.join("; ", read.problems().values()));
@@ -145,7 +155,9 @@ final class ClusterPreflight implements AutoCloseable {
     private ClusterFacts known(ParallelReads.Running<ClusterFacts> scaling, Duration atMost)
             throws InterruptedException {
         try {
-            return scaling.future().get(atMost.toNanos(), TimeUnit.NANOSECONDS).value()
+            return scaling.future()
+                    .get(atMost.toNanos(), TimeUnit.NANOSECONDS)
+                    .value()
                     .orElseGet(() -> ClusterFacts.none(settings.cluster()));
         } catch (ExecutionException | TimeoutException _) {
             return ClusterFacts.none(settings.cluster());
@@ -191,8 +203,7 @@ final class ClusterPreflight implements AutoCloseable {
     }
 
     private ParallelReads.Part<ClusterFacts> readFacts(String url, ClusterFacts scaling, Duration timeout) {
-        var read = reader(List.of(), timeout).read(List.of(url), scaling)
-                .filter(facts -> !facts.ages().isEmpty());
+        var read = reader(List.of(), timeout).read(List.of(url), scaling).filter(facts -> !facts.ages().isEmpty());
         if (read.isEmpty()) {
             return ParallelReads.Part
                     .failed(url + " did not return the state of cluster '" + settings.clusterName() + "'");
@@ -202,8 +213,7 @@ final class ClusterPreflight implements AutoCloseable {
         missing.remove(FactGroup.SCALING);
         return new ParallelReads.Part<>(read, missing.isEmpty()
                 ? ""
-                : url + " did not return " + missing.stream()
-                        .map(FactGroup::name).collect(Collectors.joining(", ")));
+                : url + " did not return " + missing.stream().map(FactGroup::name).collect(Collectors.joining(", ")));
     }
 
     /** A new one each time, since a reader remembers what it has read. */

@@ -57,7 +57,8 @@ final class ClusterProbes implements AutoCloseable {
     /**
      * Starts with {@link #start}.
      *
-     * @param responsible whether this agent, of those of its vantage, discovers the cluster's targets and reads its facts
+     * @param responsible whether this agent, of those of its vantage, discovers the cluster's targets and reads its
+     *     facts
      * @param discoveryInterval read after each discovery
      */
     ClusterProbes(ClusterSettings settings, AutoScalingGroups groups, TargetBook book, AgentBus bus,
@@ -79,8 +80,8 @@ final class ClusterProbes implements AutoCloseable {
         this.clusterConfirmation = new ClusterConfirmation(() -> probeCluster(Purpose.CONFIRMATION, Duration.ZERO));
         this.factReader = new FactReader(
                 new FactReader.Subject(settings.cluster(), settings.clusterName(), reporter.agent(),
-                        settings.discovery().autoScalingGroups(),
-                        settings.discovery().instanceAttribute(), settings.pace().timeout()),
+                        settings.discovery().autoScalingGroups(), settings.discovery().instanceAttribute(),
+                        settings.pace().timeout()),
                 clusterHttp, known, groups.in(settings.discovery().aws()), System::nanoTime);
         var targets = new TargetDiscovery(
                 new TargetDiscovery.Subject(settings.cluster(), settings.clusterName(), settings.vantages(),
@@ -191,15 +192,15 @@ final class ClusterProbes implements AutoCloseable {
         }
         factPace.succeeded(node.node().name());
         confirmations.afterScheduledProbe(node, new Outcome.Success());
-        // After the result, so that it does not delay it, and within half of the time that is left until the next probe.
+        // After the result, so that it does not delay it, and within half of the time that is left until the next
+        // probe.
         var pace = settings.paceOf(node);
         var left = pace.interval().minusNanos(System.nanoTime() - began).dividedBy(2);
         disks.refreshIfDue(node, shorter(left, pace.timeout()));
     }
 
     private Outcome send(NodeProbe probe, NodeTarget node) {
-        return probe.probe(node.url(), node.node().name(), settings.clusterName(),
-                settings.paceOf(node).timeout());
+        return probe.probe(node.url(), node.node().name(), settings.clusterName(), settings.paceOf(node).timeout());
     }
 
     private void probeCluster(Duration late) {
@@ -209,8 +210,11 @@ final class ClusterProbes implements AutoCloseable {
     }
 
     private Proof probeCluster(Purpose purpose, Duration late) {
-        return reporter.probeCluster(settings, purpose, late, () -> clusterProbe.probe(settings.discovery().urls(),
-                urls(), settings.canaryIndex(), settings.pace().timeout())).canary();
+        return reporter
+                .probeCluster(settings, purpose, late,
+                        () -> clusterProbe.probe(settings.discovery().urls(), urls(), settings.canaryIndex(),
+                                settings.pace().timeout()))
+                .canary();
     }
 
     private Duration discover(TargetDiscovery targets, Supplier<Duration> interval) throws InterruptedException {
@@ -236,8 +240,11 @@ final class ClusterProbes implements AutoCloseable {
     /** Another agent of the vantage may probe the node that fails. */
     private void notePaceOfMissing(ClusterFacts read) {
         if (read.ages().containsKey(FactGroup.MEMBERSHIP)) {
-            book.nodes(settings.cluster()).stream().filter(target -> target.phase() == Phase.EXPECTED)
-                    .map(target -> target.node().name()).filter(name -> !read.membership().members().contains(name))
+            book.nodes(settings.cluster())
+                    .stream()
+                    .filter(target -> target.phase() == Phase.EXPECTED)
+                    .map(target -> target.node().name())
+                    .filter(name -> !read.membership().members().contains(name))
                     .forEach(name -> factPace.failed(name, System.nanoTime()));
         }
     }

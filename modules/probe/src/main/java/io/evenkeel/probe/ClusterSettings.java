@@ -46,7 +46,9 @@ public record ClusterSettings(ClusterId cluster, String clusterName, DiscoverySe
     }
 
     Duration longestTimeout() {
-        return Stream.concat(Stream.of(pace), roles.values().stream()).map(ProbePace::timeout).max(Duration::compareTo)
+        return Stream.concat(Stream.of(pace), roles.values().stream())
+                .map(ProbePace::timeout)
+                .max(Duration::compareTo)
                 .orElse(pace.timeout());
     }
 }

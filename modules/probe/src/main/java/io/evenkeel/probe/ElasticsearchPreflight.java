@@ -19,13 +19,13 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the current state of a configured cluster, for the pre-flight check before an action. Sends the same requests as an
- * agent, once. Opens connections only when it is used. For many threads.
+ * Reads the current state of a configured cluster, for the pre-flight check before an action. Sends the same requests
+ * as an agent, once. Opens connections only when it is used. For many threads.
  */
 public final class ElasticsearchPreflight implements PreflightProbe, AutoCloseable {
 
-    private final ExecutorService threads = Executors
-            .newThreadPerTaskExecutor(Thread.ofVirtual().name("preflight-", 0).factory());
+    private final ExecutorService threads =
+            Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("preflight-", 0).factory());
     private final Map<String, ClusterPreflight> clusters = new HashMap<>();
     private final TargetBook book = new TargetBook();
 
@@ -62,9 +62,7 @@ public final class ElasticsearchPreflight implements PreflightProbe, AutoCloseab
     @Override
     public SearchPreflight search(ClusterId id, Duration timeout) throws InterruptedException {
         var cluster = clusters.get(id.value());
-        return cluster == null
-                ? new SearchPreflight(Optional.empty(), notConfigured(id))
-                : cluster.search(timeout);
+        return cluster == null ? new SearchPreflight(Optional.empty(), notConfigured(id)) : cluster.search(timeout);
     }
 
     private static String notConfigured(ClusterId cluster) {

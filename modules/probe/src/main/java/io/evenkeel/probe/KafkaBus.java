@@ -39,8 +39,8 @@ final class KafkaBus implements AgentBus {
     }
 
     /**
-     * Settings for results. A result carries its age from when it entered the producer, so it must not wait there for long.
-     * The producer drops it after 10 s, as {@link io.evenkeel.probe.schedule.ResultOutbox#MAX_AGE} does.
+     * Settings for results. A result carries its age from when it entered the producer, so it must not wait there for
+     * long. The producer drops it after 10 s, as {@link io.evenkeel.probe.schedule.ResultOutbox#MAX_AGE} does.
      */
     static KafkaSettings impatient(KafkaSettings kafka) {
         var common = new HashMap<>(kafka.common());

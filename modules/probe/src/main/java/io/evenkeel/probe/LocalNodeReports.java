@@ -14,9 +14,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the health of the node on the agent's own host, if it belongs to this cluster. The node's response shows which
- * target it is. When it stops responding, the last known target is reported as failing. HEALTH does not count these reports
- * as votes.
+ * Reports the health of the node on the agent's own host, if it belongs to this cluster. The node's response shows
+ * which target it is. When it stops responding, the last known target is reported as failing. HEALTH does not count
+ * these reports as votes.
  */
 final class LocalNodeReports implements AutoCloseable {
 
@@ -42,9 +42,8 @@ final class LocalNodeReports implements AutoCloseable {
         long began = System.nanoTime();
         var identity = probe.identify(url, cluster.pace().timeout());
         long verdict = System.nanoTime();
-        target(identity)
-                .ifPresent(target -> reporter.reportLocalNode(target, outcome(identity), cluster.pace().interval(),
-                        new ResultReporter.Span(began, verdict, late)));
+        target(identity).ifPresent(target -> reporter.reportLocalNode(target, outcome(identity),
+                cluster.pace().interval(), new ResultReporter.Span(began, verdict, late)));
     }
 
     @Override
@@ -56,18 +55,23 @@ final class LocalNodeReports implements AutoCloseable {
         if (identity instanceof Identity.Node(var clusterName, var id, var nodeName)) {
             boolean sameCluster = cluster.clusterName().isEmpty() || cluster.clusterName().equals(clusterName);
             String name = book.known(cluster.cluster()).nodeName(id, nodeName);
-            var target = book.nodes(cluster.cluster()).stream()
-                    .filter(node -> sameCluster && node.node().name().equals(name)).findFirst();
+            var target = book.nodes(cluster.cluster())
+                    .stream()
+                    .filter(node -> sameCluster && node.node().name().equals(name))
+                    .findFirst();
             lastKnown = target.map(NodeTarget::node).orElse(null);
         }
         var node = lastKnown;
-        return book.nodes(cluster.cluster()).stream()
-                .filter(target -> target.node().equals(node) && target.phase() != Phase.RETIRED).findFirst();
+        return book.nodes(cluster.cluster())
+                .stream()
+                .filter(target -> target.node().equals(node) && target.phase() != Phase.RETIRED)
+                .findFirst();
     }
 
     private static Outcome outcome(Identity identity) {
         return switch (identity) {
-            case Identity.Node _,Identity.Refused _ -> new Outcome.Success();
+            case Identity.Node _,
+                    Identity.Refused _ -> new Outcome.Success();
             case Identity.Unknown(var failure) -> failure;
         };
     }

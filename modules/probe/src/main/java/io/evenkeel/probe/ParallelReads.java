@@ -65,7 +65,9 @@ final class ParallelReads implements AutoCloseable {
     }
 
     static String problems(Part<?>... parts) {
-        return OneLine.line(Stream.of(parts).map(Part::problem).filter(problem -> !problem.isEmpty())
+        return OneLine.line(Stream.of(parts)
+                .map(Part::problem)
+                .filter(problem -> !problem.isEmpty())
                 .collect(Collectors.joining("; ")));
     }
 

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The agent of one vantage. It discovers the targets of its clusters, shares them with the other agents of the vantage,
- * probes its own and publishes the results on {@code probe-results}. While Kafka is down it continues to probe, and results
- * are lost. The topics must exist, see {@link io.evenkeel.events.kafka.TopicBootstrap}. Can be started once.
+ * probes its own and publishes the results on {@code probe-results}. While Kafka is down it continues to probe, and
+ * results are lost. The topics must exist, see {@link io.evenkeel.events.kafka.TopicBootstrap}. Can be started once.
  */
 public final class ProbeAgent implements AutoCloseable {
 
@@ -61,14 +61,15 @@ public final class ProbeAgent implements AutoCloseable {
         this.heartbeat = pauses.start();
         var selfDoubt = new SelfDoubt(System.nanoTime());
         this.references = new ReferenceProbes(settings, selfDoubt);
-        this.reporter = new ResultReporter(settings.vantage(), settings.agent(), outbox, selfDoubt, pauses,
-                System::nanoTime);
+        this.reporter =
+                new ResultReporter(settings.vantage(), settings.agent(), outbox, selfDoubt, pauses, System::nanoTime);
         this.targets = new ProbedTargets(groups, bus, schedule, reporter);
         targets.configure(settings.clusters(), settings.discoveryInterval());
     }
 
     /**
-     * Serves the health endpoint, which needs no Kafka: an Auto Scaling group must not replace a node because Kafka is down.
+     * Serves the health endpoint, which needs no Kafka: an Auto Scaling group must not replace a node because Kafka is
+     * down.
      *
      * @throws java.io.UncheckedIOException when its address can't be bound
      */
@@ -85,16 +86,22 @@ public final class ProbeAgent implements AutoCloseable {
         references.start(extraSchedule);
         outbox.start();
         bus.start(targets::targetChanged, targets::sharesChanged);
-        LOG.atInfo().setMessage("agent started").addKeyValue("vantage", settings.vantage().name())
-                .addKeyValue("zone", settings.vantage().zone()).addKeyValue("agent", settings.agent())
-                .addKeyValue("bootId", reporter.bootId()).addKeyValue("clusters", settings.clusters().size()).log();
+        LOG.atInfo()
+                .setMessage("agent started")
+                .addKeyValue("vantage", settings.vantage().name())
+                .addKeyValue("zone", settings.vantage().zone())
+                .addKeyValue("agent", settings.agent())
+                .addKeyValue("bootId", reporter.bootId())
+                .addKeyValue("clusters", settings.clusters().size())
+                .log();
     }
 
     /**
-     * Replaces the clusters. Those with the same settings continue undisturbed. Probes that are running are finished, and a
-     * target keeps its schedule unless its interval changes. For many threads.
+     * Replaces the clusters. Those with the same settings continue undisturbed. Probes that are running are finished,
+     * and a target keeps its schedule unless its interval changes. For many threads.
      *
-     * @throws IllegalArgumentException when a CA file can't be used or the settings are invalid. Nothing has changed then
+     * @throws IllegalArgumentException when a CA file can't be used or the settings are invalid. Nothing has changed
+     *     then
      */
     public void reconfigure(List<ClusterSettings> clusters, Duration discoveryInterval) {
         var next = new AgentSettings(settings.vantage(), settings.agent(), clusters, discoveryInterval,
@@ -104,9 +111,9 @@ public final class ProbeAgent implements AutoCloseable {
 
     /** For many threads. */
     public AgentStatus status() {
-        return new AgentStatus(settings.vantage().name(), settings.agent(), reporter.bootId(),
-                schedule.size(), targets.shares().numbers().size(), reporter.probes(), reporter.failures(),
-                outbox.sent(), outbox.dropped(), outbox.undelivered(), schedule.skipped(), schedule.lateness(),
+        return new AgentStatus(settings.vantage().name(), settings.agent(), reporter.bootId(), schedule.size(),
+                targets.shares().numbers().size(), reporter.probes(), reporter.failures(), outbox.sent(),
+                outbox.dropped(), outbox.undelivered(), schedule.skipped(), schedule.lateness(),
                 targets.idleConnections());
     }
 

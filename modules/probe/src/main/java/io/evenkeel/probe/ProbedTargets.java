@@ -16,15 +16,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The targets that this agent probes: those of the configured clusters that are in its shares. Clusters, targets and shares
- * may change at any time, and only the probes that a change affects are disturbed. For many threads.
+ * The targets that this agent probes: those of the configured clusters that are in its shares. Clusters, targets and
+ * shares may change at any time, and only the probes that a change affects are disturbed. For many threads.
  */
 final class ProbedTargets implements AutoCloseable {
 
     /** Targets of an agent that died are probed within this time. They have waited long enough. */
     private static final Duration TAKE_OVER = Duration.ofSeconds(5);
 
-    /** With this, another agent takes over 10,000 targets within 15 s, including the 6 s until Kafka notices the death. */
+    /**
+     * With this, another agent takes over 10,000 targets within 15 s, including the 6 s until Kafka notices the death.
+     */
     private static final int TAKEN_OVER_PER_SECOND = 1_250;
 
     private static final Logger LOG = LoggerFactory.getLogger(ProbedTargets.class);
@@ -143,9 +145,12 @@ final class ProbedTargets implements AutoCloseable {
             cluster.wake();
         }
         hadShares = true;
-        LOG.atInfo().setMessage("agent has new shares of its vantage's targets")
+        LOG.atInfo()
+                .setMessage("agent has new shares of its vantage's targets")
                 .addKeyValue("shares", now.numbers().stream().sorted().toList())
-                .addKeyValue("of", Shares.COUNT).addKeyValue("targets", schedule.size()).log();
+                .addKeyValue("of", Shares.COUNT)
+                .addKeyValue("targets", schedule.size())
+                .log();
     }
 
     private static Duration takeOver(int targets) {

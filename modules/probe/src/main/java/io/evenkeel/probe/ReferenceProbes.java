@@ -25,14 +25,20 @@ final class ReferenceProbes implements AutoCloseable {
 
     void start(ProbeSchedule schedule) {
         if (settings.clusters().size() < 2 && settings.references().size() < SelfDoubt.AT_LEAST) {
-            LOG.atInfo().setMessage(
-                    "agent can't detect that it is cut off itself: it needs a second cluster or agent.references")
+            LOG.atInfo()
+                    .setMessage(
+                            "agent can't detect that it is cut off itself: it needs a second cluster or agent.references")
                     .addKeyValue("clusters", settings.clusters().size())
-                    .addKeyValue("references", settings.references()).log();
+                    .addKeyValue("references", settings.references())
+                    .log();
         }
-        settings.clusters().stream().map(ClusterSettings::pace).min(Comparator.comparing(ProbePace::interval))
-                .ifPresent(pace -> settings.references().forEach(address -> schedule.put(address.toString(),
-                        pace.interval(), _ -> probe(address, pace))));
+        settings.clusters()
+                .stream()
+                .map(ClusterSettings::pace)
+                .min(Comparator.comparing(ProbePace::interval))
+                .ifPresent(pace -> settings.references()
+                        .forEach(address -> schedule.put(address.toString(), pace.interval(),
+                                _ -> probe(address, pace))));
     }
 
     @Override
@@ -43,8 +49,11 @@ final class ReferenceProbes implements AutoCloseable {
     private void probe(URI address, ProbePace pace) {
         Duration timeout = pace.timeout();
         boolean reachable = reference.isReachable(address, timeout);
-        LOG.atDebug().setMessage("reference probed").addKeyValue("reference", address)
-                .addKeyValue("reachable", reachable).log();
+        LOG.atDebug()
+                .setMessage("reference probed")
+                .addKeyValue("reference", address)
+                .addKeyValue("reachable", reachable)
+                .log();
         doubt.record(address.toString(), SelfDoubt.REFERENCES, !reachable, pace.interval(), System.nanoTime());
     }
 }

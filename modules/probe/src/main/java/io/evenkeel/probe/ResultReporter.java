@@ -36,8 +36,8 @@ final class ResultReporter {
     private static final Logger LOG = LoggerFactory.getLogger(ResultReporter.class);
 
     /** Failures of a node that did respond. */
-    private static final Set<FailureReason> RESPONSES = EnumSet.of(FailureReason.DISK, FailureReason.SLOW,
-            FailureReason.OVERLOADED);
+    private static final Set<FailureReason> RESPONSES =
+            EnumSet.of(FailureReason.DISK, FailureReason.SLOW, FailureReason.OVERLOADED);
 
     private static final long DOUBT_ENDS_AFTER_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -119,9 +119,14 @@ final class ResultReporter {
         String key = target.node().toString();
         var pace = cluster.paceOf(target);
         recordForDoubt(key, cluster, pace, !responded(outcome), span);
-        LOG.atDebug().setMessage("node probed").addKeyValue("node", target.node()).addKeyValue("purpose", purpose)
-                .addKeyValue("outcome", outcome).log();
-        // A confirmation and a scheduled probe may end at the same time. They must be sent in the order of their numbers.
+        LOG.atDebug()
+                .setMessage("node probed")
+                .addKeyValue("node", target.node())
+                .addKeyValue("purpose", purpose)
+                .addKeyValue("outcome", outcome)
+                .log();
+        // A confirmation and a scheduled probe may end at the same time. They must be sent in the order of their
+        // numbers.
         synchronized (numbering) {
             var source = count(key, healthy, doubt(cluster, pace, healthy, stopped));
             outbox.offer(span.ended(), age -> new NodeProbed(target.node(), target.incarnation(), source, purpose,
@@ -142,7 +147,10 @@ final class ResultReporter {
         var stopped = pauses.within(span.began(), span.ended());
         String key = cluster.cluster().value();
         recordForDoubt(key, cluster, cluster.pace(), view.nodesAnswered() == 0, span);
-        LOG.atDebug().setMessage("cluster probed").addKeyValue("cluster", cluster.cluster()).addKeyValue("view", view)
+        LOG.atDebug()
+                .setMessage("cluster probed")
+                .addKeyValue("cluster", cluster.cluster())
+                .addKeyValue("view", view)
                 .log();
         synchronized (numbering) {
             var source = count(key, view.healthy(), doubt(cluster, cluster.pace(), view.healthy(), stopped));
@@ -191,8 +199,8 @@ final class ResultReporter {
     }
 
     /**
-     * Logs once when doubt starts and once when it ends: with a healthy result after 5 s without doubt. Otherwise results of
-     * several clusters, or of probes that started before a pause, would switch it on and off.
+     * Logs once when doubt starts and once when it ends: with a healthy result after 5 s without doubt. Otherwise
+     * results of several clusters, or of probes that started before a pause, would switch it on and off.
      */
     private void logDoubt(boolean healthy, String doubt) {
         if (!doubt.isEmpty()) {

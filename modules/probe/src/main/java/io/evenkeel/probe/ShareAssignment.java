@@ -10,8 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns assigned partitions into shares of the targets: share n belongs to this agent while partition n does. An agent that
- * loses its group keeps its shares until it is assigned others: it is better to probe a target twice than not at all.
+ * Turns assigned partitions into shares of the targets: share n belongs to this agent while partition n does. An agent
+ * that loses its group keeps its shares until it is assigned others: it is better to probe a target twice than not at
+ * all.
  */
 final class ShareAssignment implements ConsumerRebalanceListener {
 
@@ -58,8 +59,11 @@ final class ShareAssignment implements ConsumerRebalanceListener {
     @Override
     public void onPartitionsLost(Collection<TopicPartition> gone) {
         lost = true;
-        LOG.atWarn().setMessage("agent lost its consumer group and rejoins; it keeps its shares until then")
-                .addKeyValue("group", group).addKeyValue("shares", shares).log();
+        LOG.atWarn()
+                .setMessage("agent lost its consumer group and rejoins; it keeps its shares until then")
+                .addKeyValue("group", group)
+                .addKeyValue("shares", shares)
+                .log();
     }
 
     private void notifyListener() {

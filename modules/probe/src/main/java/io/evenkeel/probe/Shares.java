@@ -5,8 +5,9 @@ import io.evenkeel.events.Topics;
 import java.util.Set;
 
 /**
- * The part of its vantage's targets that an agent probes. A vantage has {@value #COUNT} shares, one for each partition of
- * {@code targets}. A target's share follows from the hash of its whole key, so the nodes of one cluster are split too.
+ * The part of its vantage's targets that an agent probes. A vantage has {@value #COUNT} shares, one for each partition
+ * of {@code targets}. A target's share follows from the hash of its whole key, so the nodes of one cluster are split
+ * too.
  *
  * @param numbers from 0
  */

@@ -14,8 +14,9 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * This agent's membership in its vantage's consumer group, which splits the targets among the agents of a vantage. The group
- * subscribes to {@code targets} only to get partitions assigned: partition n stands for share n, and no record is read.
+ * This agent's membership in its vantage's consumer group, which splits the targets among the agents of a vantage. The
+ * group subscribes to {@code targets} only to get partitions assigned: partition n stands for share n, and no record is
+ * read.
  */
 final class VantageGroup implements RestartingWorker.Task {
 
@@ -37,9 +38,9 @@ final class VantageGroup implements RestartingWorker.Task {
     /** Joins the group, and rejoins after each failure. This needs the right to READ the group. */
     static RestartingWorker join(KafkaSettings kafka, String clientId, String group, String topic,
             AgentBus.ShareListener listener) {
-        var worker = new RestartingWorker(clientId, () -> new VantageGroup(new KafkaConsumer<>(
-                settings(kafka, clientId, group), new ByteArrayDeserializer(), new ByteArrayDeserializer()), group,
-                topic, listener));
+        var worker = new RestartingWorker(clientId,
+                () -> new VantageGroup(new KafkaConsumer<>(settings(kafka, clientId, group),
+                        new ByteArrayDeserializer(), new ByteArrayDeserializer()), group, topic, listener));
         worker.start();
         return worker;
     }

@@ -73,12 +73,13 @@ final class AgentResultsTest {
 
         start(null, List.of(), cluster("search", nodes));
 
-        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(newestReasons()).isEqualTo(Map.of(
-                "refused", FailureReason.CONNECT_REFUSED.name(), "reset", FailureReason.RESET.name(), "unconnected",
-                FailureReason.CONNECT_TIMEOUT.name(), "silent", FailureReason.READ_TIMEOUT.name(), "plain",
-                FailureReason.TLS.name(), "failing", FailureReason.HTTP_STATUS.name(), "other",
-                FailureReason.BODY_MISMATCH.name(), "overloaded", FailureReason.OVERLOADED.name(), "full",
-                FailureReason.DISK.name(), "healthy", "healthy")));
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(newestReasons()).isEqualTo(Map.of("refused",
+                        FailureReason.CONNECT_REFUSED.name(), "reset", FailureReason.RESET.name(), "unconnected",
+                        FailureReason.CONNECT_TIMEOUT.name(), "silent", FailureReason.READ_TIMEOUT.name(), "plain",
+                        FailureReason.TLS.name(), "failing", FailureReason.HTTP_STATUS.name(), "other",
+                        FailureReason.BODY_MISMATCH.name(), "overloaded", FailureReason.OVERLOADED.name(), "full",
+                        FailureReason.DISK.name(), "healthy", "healthy")));
     }
 
     @Test
@@ -107,9 +108,9 @@ final class AgentResultsTest {
 
         node.close();
 
-        await().untilAsserted(() -> assertThat(results(NodeReported.class).getLast().outcome())
-                .isInstanceOfSatisfying(Outcome.Failure.class,
-                        failure -> assertThat(failure.reason()).isEqualTo(FailureReason.CONNECT_REFUSED)));
+        await().untilAsserted(() -> assertThat(results(NodeReported.class).getLast().outcome()).isInstanceOfSatisfying(
+                Outcome.Failure.class,
+                failure -> assertThat(failure.reason()).isEqualTo(FailureReason.CONNECT_REFUSED)));
     }
 
     @Test
@@ -142,14 +143,16 @@ final class AgentResultsTest {
         var endpoint = localNode == null
                 ? null
                 : new HealthEndpointSettings("127.0.0.1", 0, localNode, Duration.ofSeconds(1), Credentials.NONE);
-        var settings = new AgentSettings(VANTAGE, "test/1", List.of(cluster), Duration.ofSeconds(1), endpoint,
-                references);
+        var settings =
+                new AgentSettings(VANTAGE, "test/1", List.of(cluster), Duration.ofSeconds(1), endpoint, references);
         opened(new ProbeAgent(settings, bus, AutoScalingGroups.NONE)).start();
     }
 
     private static ClusterSettings cluster(String id, Map<String, String> urls) {
-        var nodes = urls.entrySet().stream()
-                .map(node -> new StaticNode(node.getKey(), node.getValue(), "zone-a", Set.of("data"))).toList();
+        var nodes = urls.entrySet()
+                .stream()
+                .map(node -> new StaticNode(node.getKey(), node.getValue(), "zone-a", Set.of("data")))
+                .toList();
         return new ClusterSettings(new ClusterId(id), "search", DiscoverySettings.of(List.of(), nodes, List.of()),
                 "canary", new ProbePace(Duration.ofMillis(500), Duration.ofMillis(450)), List.of(VANTAGE),
                 Credentials.NONE);

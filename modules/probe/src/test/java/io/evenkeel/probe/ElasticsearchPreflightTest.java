@@ -58,9 +58,7 @@ class ElasticsearchPreflightTest {
     private final List<AutoCloseable> opened = new ArrayList<>();
 
     /** @param answer may throw or block */
-    private record Groups(Function<List<String>, SortedMap<String, ScalingGroup>> answer)
-            implements
-                AutoScalingGroups {
+    private record Groups(Function<List<String>, SortedMap<String, ScalingGroup>> answer) implements AutoScalingGroups {
         @Override
         public List<GroupInstance> instances(List<String> names) {
             return List.of();
@@ -98,7 +96,8 @@ class ElasticsearchPreflightTest {
         assertThat(seen.facts().membership().members()).containsExactly("d2", "m1");
         assertThat(seen.facts().allocation()).isEqualTo(new Allocation(0, 0, 4, 3));
         assertThat(seen.facts().scalingGroups()).containsOnlyKeys("data-group");
-        assertThat(seen.node()).get().asInstanceOf(InstanceOfAssertFactories.type(Outcome.Failure.class))
+        assertThat(seen.node()).get()
+                .asInstanceOf(InstanceOfAssertFactories.type(Outcome.Failure.class))
                 .returns(FailureReason.CONNECT_REFUSED, Outcome.Failure::reason);
     }
 
@@ -111,8 +110,8 @@ class ElasticsearchPreflightTest {
 
     @Test
     void aNodeThatRespondsAgainIsHealthyAndNoSourceOfFacts() throws Exception {
-        var alive = new FakeElasticsearch().local(200,
-                "{\"cluster_name\":\"search\",\"nodes\":{\"x\":{\"name\":\"d1\"}}}");
+        var alive =
+                new FakeElasticsearch().local(200, "{\"cluster_name\":\"search\",\"nodes\":{\"x\":{\"name\":\"d1\"}}}");
         opened.add(alive);
         target("d1", alive.url());
         var seen = look(clusters(ElasticsearchPreflightTest::atRest, List.of()));
@@ -139,7 +138,8 @@ class ElasticsearchPreflightTest {
         long began = System.nanoTime();
         var seen = look(clusters(ElasticsearchPreflightTest::atRest, List.of()));
         assertThat(seen.facts().ages()).containsOnlyKeys(FactGroup.values());
-        assertThat(seen.node()).get().asInstanceOf(InstanceOfAssertFactories.type(Outcome.Failure.class))
+        assertThat(seen.node()).get()
+                .asInstanceOf(InstanceOfAssertFactories.type(Outcome.Failure.class))
                 .returns(FailureReason.READ_TIMEOUT, Outcome.Failure::reason);
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(WITHIN);
     }
@@ -150,9 +150,8 @@ class ElasticsearchPreflightTest {
         target("d2", other.master(403, "{}").url());
         var seen = look(clusters(ElasticsearchPreflightTest::atRest, List.of()));
         assertThat(seen.facts().ages()).containsOnlyKeys(FactGroup.SCALING);
-        assertThat(seen.trouble())
-                .isEqualTo("none of the 1 other nodes of primary has the cluster state: " + other.url()
-                        + ": HTTP 403, master UNKNOWN");
+        assertThat(seen.trouble()).isEqualTo("none of the 1 other nodes of primary has the cluster state: "
+                + other.url() + ": HTTP 403, master UNKNOWN");
     }
 
     @Test
@@ -188,9 +187,8 @@ class ElasticsearchPreflightTest {
 
     @Test
     void withoutTargetsTheConfiguredUrlsAreUsed() throws Exception {
-        var seen = look(
-                clusters(ElasticsearchPreflightTest::atRest, List.of(new StaticNode("d1", DEAD_URL, "", Set.of()),
-                        new StaticNode("d2", other.url(), "", Set.of()))));
+        var seen = look(clusters(ElasticsearchPreflightTest::atRest, List
+                .of(new StaticNode("d1", DEAD_URL, "", Set.of()), new StaticNode("d2", other.url(), "", Set.of()))));
         assertThat(seen.facts().ages()).containsOnlyKeys(FactGroup.values());
         assertThat(seen.node()).get().isInstanceOf(Outcome.Failure.class);
     }

@@ -16,8 +16,8 @@ final class FakeMembers implements AutoCloseable {
     private record Node(String id, String name, String role, FakeElasticsearch server) {}
 
     FakeMembers with(String id, String name, String role) {
-        nodes.add(new Node(id, name, role, new FakeElasticsearch()
-                .local(200, "{\"cluster_name\":\"search\",\"nodes\":{\"" + id + "\":{\"name\":\"" + name + "\"}}}")));
+        nodes.add(new Node(id, name, role, new FakeElasticsearch().local(200,
+                "{\"cluster_name\":\"search\",\"nodes\":{\"" + id + "\":{\"name\":\"" + name + "\"}}}")));
         list();
         return this;
     }
@@ -46,12 +46,16 @@ final class FakeMembers implements AutoCloseable {
         String addresses = "{\"nodes\":{" + each(publishAddresses
                 ? "\"%s\":{\"name\":\"%s\",\"roles\":[\"%s\"],\"http\":{\"publish_address\":\"127.0.0.1:%4$d\"}}"
                 : "\"%s\":{\"name\":\"%s\",\"roles\":[\"%s\"]}") + "}}";
-        nodes.forEach(node -> node.server().members(200, state).state(200, state).master(200, state)
+        nodes.forEach(node -> node.server()
+                .members(200, state)
+                .state(200, state)
+                .master(200, state)
                 .addresses(200, addresses));
     }
 
     private String each(String format) {
-        return nodes.stream().map(node -> format.formatted(node.id(), node.name(), node.role(), node.server().port()))
+        return nodes.stream()
+                .map(node -> format.formatted(node.id(), node.name(), node.role(), node.server().port()))
                 .collect(Collectors.joining(","));
     }
 

@@ -65,8 +65,11 @@ final class InMemoryBus implements AgentBus {
     }
 
     NodeTarget node() {
-        return written.stream().filter(NodeTarget.class::isInstance).map(NodeTarget.class::cast)
-                .reduce((_, last) -> last).orElseThrow(() -> new AssertionError("no node was written to targets"));
+        return written.stream()
+                .filter(NodeTarget.class::isInstance)
+                .map(NodeTarget.class::cast)
+                .reduce((_, last) -> last)
+                .orElseThrow(() -> new AssertionError("no node was written to targets"));
     }
 
     @Override

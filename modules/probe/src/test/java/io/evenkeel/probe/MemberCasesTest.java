@@ -56,7 +56,8 @@ class MemberCasesTest {
         try (var agent = agent(cluster.server("a1").url() + "/es")) {
             agent.start();
 
-            await().untilAsserted(() -> assertThat(warnings()).singleElement().asString()
+            await().untilAsserted(() -> assertThat(warnings()).singleElement()
+                    .asString()
                     .contains("clusters[].nodes[].url", "http.publish_host"));
             assertThat(targets()).hasSize(2).allMatch(target -> !target.isWatched());
             await().untilAsserted(
@@ -70,15 +71,15 @@ class MemberCasesTest {
         cluster.with("a1", "es", "data").with("b2", "es", "data").with("c3", "es", "data");
         try (var agent = agent(cluster.server("b2").url())) {
             agent.start();
-            await().untilAsserted(() -> assertThat(outcomes()).hasSize(3).allSatisfy(
-                    (_, outcome) -> assertThat(outcome).isEqualTo(new Outcome.Success())));
+            await().untilAsserted(() -> assertThat(outcomes()).hasSize(3)
+                    .allSatisfy((_, outcome) -> assertThat(outcome).isEqualTo(new Outcome.Success())));
 
             cluster.kill("a1");
 
             await().untilAsserted(() -> {
                 assertThat(outcomes().get("es-a1")).isInstanceOf(Outcome.Failure.class);
-                assertThat(outcomes()).containsEntry("es-b2", new Outcome.Success()).containsEntry("es-c3",
-                        new Outcome.Success());
+                assertThat(outcomes()).containsEntry("es-b2", new Outcome.Success())
+                        .containsEntry("es-c3", new Outcome.Success());
             });
             assertThat(targets()).hasSize(3).allMatch(target -> target.phase() == NodeTarget.Phase.EXPECTED);
             assertThat(warnings()).singleElement().asString().contains("same name");
@@ -92,8 +93,9 @@ class MemberCasesTest {
             agent.start();
 
             await().untilAsserted(() -> assertThat(warnings()).singleElement().asString().contains("not watched"));
-            assertThat(targets()).singleElement().satisfies(
-                    target -> assertThat(target.member().problem()).isEqualTo("the node publishes no HTTP address"));
+            assertThat(targets()).singleElement()
+                    .satisfies(target -> assertThat(target.member().problem())
+                            .isEqualTo("the node publishes no HTTP address"));
         }
     }
 
@@ -118,7 +120,10 @@ class MemberCasesTest {
 
     private List<NodeTarget> targets() {
         var targets = new TreeMap<String, NodeTarget>();
-        bus.written().stream().filter(NodeTarget.class::isInstance).map(NodeTarget.class::cast)
+        bus.written()
+                .stream()
+                .filter(NodeTarget.class::isInstance)
+                .map(NodeTarget.class::cast)
                 .forEach(target -> targets.put(target.node().name(), target));
         return List.copyOf(targets.values());
     }
@@ -131,8 +136,11 @@ class MemberCasesTest {
     }
 
     private List<String> warnings() {
-        return List.copyOf(log.list).stream().filter(event -> event.getLevel() == Level.WARN)
-                .map(event -> event.getFormattedMessage() + " " + event.getKeyValuePairs()).toList();
+        return List.copyOf(log.list)
+                .stream()
+                .filter(event -> event.getLevel() == Level.WARN)
+                .map(event -> event.getFormattedMessage() + " " + event.getKeyValuePairs())
+                .toList();
     }
 
     private static Logger logger() {

@@ -84,9 +84,9 @@ final class ProbeAgentTest {
 
         node.close();
 
-        await().untilAsserted(() -> assertThat(nodeResults().getLast().outcome()).isInstanceOfSatisfying(
-                Outcome.Failure.class,
-                failure -> assertThat(failure.reason()).isEqualTo(FailureReason.CONNECT_REFUSED)));
+        await().untilAsserted(
+                () -> assertThat(nodeResults().getLast().outcome()).isInstanceOfSatisfying(Outcome.Failure.class,
+                        failure -> assertThat(failure.reason()).isEqualTo(FailureReason.CONNECT_REFUSED)));
         await().untilAsserted(() -> assertThat(clusterResults().getLast().view().canary().isOutage()).isTrue());
         await().untilAsserted(() -> assertThat(agent.status().failures()).isPositive());
     }
@@ -222,7 +222,8 @@ final class ProbeAgentTest {
     @Test
     void aTimeoutMustEndBeforeTheNextProbe() {
         assertThatThrownBy(() -> cluster(Duration.ofSeconds(1), Duration.ofSeconds(1)))
-                .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("timeout must be")
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("timeout must be")
                 .hasMessageContaining("PT1S");
     }
 
@@ -232,16 +233,17 @@ final class ProbeAgentTest {
         var configured = new StaticNode("n1", node.url(), "zone-a", Set.of("master"));
         var calm = new ProbePace(Duration.ofMinutes(10), Duration.ofSeconds(1));
         var quick = new ProbePace(Duration.ofMillis(200), Duration.ofMillis(190));
-        var cluster = new ClusterSettings(CLUSTER, "search",
-                DiscoverySettings.of(List.of(), List.of(configured), List.of()), "canary", calm,
-                Map.of(NodeRole.MASTER, quick), List.of(VANTAGE), Credentials.NONE);
+        var cluster =
+                new ClusterSettings(CLUSTER, "search", DiscoverySettings.of(List.of(), List.of(configured), List.of()),
+                        "canary", calm, Map.of(NodeRole.MASTER, quick), List.of(VANTAGE), Credentials.NONE);
         // When
         var settings = new AgentSettings(VANTAGE, "test/1", List.of(cluster), Duration.ofSeconds(1), null);
         try (var paced = new ProbeAgent(settings, bus, AutoScalingGroups.NONE)) {
             paced.start();
             // Then
             await().untilAsserted(() -> assertThat(nodeResults()).hasSizeGreaterThanOrEqualTo(3)
-                    .extracting(result -> result.timing().interval()).containsOnly(quick.interval()));
+                    .extracting(result -> result.timing().interval())
+                    .containsOnly(quick.interval()));
         }
     }
 

@@ -86,20 +86,20 @@ final class ReconfigureTest {
 
         agent.reconfigure(List.of(cluster("first", 100, Duration.ofMillis(300))), DISCOVERY);
 
-        await().untilAsserted(() -> assertThat(results("first").getLast().timing().interval())
-                .isEqualTo(Duration.ofMillis(300)));
+        await().untilAsserted(
+                () -> assertThat(results("first").getLast().timing().interval()).isEqualTo(Duration.ofMillis(300)));
     }
 
     @Test
     void invalidSettingsChangeNothing() {
         agent.start();
-        var unusable = cluster("second", 100, INTERVAL,
-                new Credentials(Login.NONE, Path.of("no-such-file")));
+        var unusable = cluster("second", 100, INTERVAL, new Credentials(Login.NONE, Path.of("no-such-file")));
 
         assertThatThrownBy(() -> agent.reconfigure(List.of(unusable), DISCOVERY))
-                .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("no-such-file");
-        assertThatThrownBy(() -> agent.reconfigure(
-                List.of(cluster("first", 100, INTERVAL), cluster("first", 100, INTERVAL)), DISCOVERY))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("no-such-file");
+        assertThatThrownBy(() -> agent
+                .reconfigure(List.of(cluster("first", 100, INTERVAL), cluster("first", 100, INTERVAL)), DISCOVERY))
                 .isInstanceOf(IllegalArgumentException.class);
 
         int sofar = results("first").size();
@@ -118,7 +118,9 @@ final class ReconfigureTest {
     }
 
     private List<NodeProbed> results(String cluster) {
-        return bus.results(NodeProbed.class).stream()
-                .filter(result -> result.node().cluster().value().equals(cluster)).toList();
+        return bus.results(NodeProbed.class)
+                .stream()
+                .filter(result -> result.node().cluster().value().equals(cluster))
+                .toList();
     }
 }

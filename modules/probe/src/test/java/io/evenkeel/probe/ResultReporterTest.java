@@ -44,8 +44,8 @@ final class ResultReporterTest {
         return CompletableFuture.completedFuture(null);
     }, 1000, now::get);
     private final Pauses pauses = new Pauses(now.get());
-    private final ResultReporter reporter = new ResultReporter(VANTAGE, "test/1", outbox, new SelfDoubt(now.get()),
-            pauses, now::get);
+    private final ResultReporter reporter =
+            new ResultReporter(VANTAGE, "test/1", outbox, new SelfDoubt(now.get()), pauses, now::get);
 
     @BeforeEach
     void start() {
@@ -61,8 +61,7 @@ final class ResultReporterTest {
     void aResultHasTheLatenessOfItsProbe() {
         reporter.probeNode(target("a", "n1"), cluster("a"), Purpose.SCHEDULED, Duration.ofMillis(4200), () -> HEALTHY);
         reporter.probeCluster(cluster("a"), ProbeResult.Purpose.SCHEDULED, Duration.ofMillis(700),
-                () -> new ClusterView(1, 1, Proof.SERVED,
-                        ClusterView.Colour.GREEN, ClusterView.Master.SEEN, ""));
+                () -> new ClusterView(1, 1, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, ""));
 
         await().untilAsserted(() -> assertThat(results).extracting(result -> result.timing().lateness())
                 .containsExactly(Duration.ofMillis(4200), Duration.ofMillis(700)));
@@ -144,8 +143,8 @@ final class ResultReporterTest {
                 new ResultReporter.Span(now.get(), now.get(), Duration.ZERO));
         probe("a", "n1", () -> HEALTHY);
 
-        await().untilAsserted(() -> assertThat(results).extracting(result -> result.source().counter())
-                .containsExactly(1L, 1L, 2L));
+        await().untilAsserted(
+                () -> assertThat(results).extracting(result -> result.source().counter()).containsExactly(1L, 1L, 2L));
         assertThat(results.get(1)).isInstanceOf(NodeReported.class);
         assertThat(reporter.probes()).isEqualTo(2);
     }
@@ -179,8 +178,8 @@ final class ResultReporterTest {
     }
 
     private static NodeTarget target(String cluster, String node) {
-        return new NodeTarget(new NodeId(new ClusterId(cluster), node), "i-1", "http://127.0.0.1:1", "",
-                List.of(), "", List.of(VANTAGE), Phase.EXPECTED);
+        return new NodeTarget(new NodeId(new ClusterId(cluster), node), "i-1", "http://127.0.0.1:1", "", List.of(), "",
+                List.of(VANTAGE), Phase.EXPECTED);
     }
 
     private static ClusterSettings cluster(String id) {

@@ -148,27 +148,33 @@ final class SharingTest {
     private ProbeAgent start(AgentBus bus, Duration interval) {
         var discovery = DiscoverySettings.of(List.of("http://127.0.0.1:1"), List.of(), List.of());
         var cluster = new ClusterSettings(CLUSTER, "search", discovery, "canary",
-                new ProbePace(interval, Duration.ofMillis(190)),
-                List.of(VANTAGE), Credentials.NONE);
-        var agent = new ProbeAgent(new AgentSettings(VANTAGE, "test/" + agents.size(), List.of(cluster),
-                Duration.ofSeconds(1), null), bus, AutoScalingGroups.NONE);
+                new ProbePace(interval, Duration.ofMillis(190)), List.of(VANTAGE), Credentials.NONE);
+        var agent = new ProbeAgent(
+                new AgentSettings(VANTAGE, "test/" + agents.size(), List.of(cluster), Duration.ofSeconds(1), null), bus,
+                AutoScalingGroups.NONE);
         agents.add(agent);
         agent.start();
         return agent;
     }
 
     private List<NodeTarget> targets() {
-        return IntStream.range(0, 40).mapToObj(i -> new NodeTarget(new NodeId(CLUSTER, "n" + i), "e", node.url(), "",
-                List.of("data"), "", List.of(VANTAGE), Phase.EXPECTED)).toList();
+        return IntStream.range(0, 40)
+                .mapToObj(i -> new NodeTarget(new NodeId(CLUSTER, "n" + i), "e", node.url(), "", List.of("data"), "",
+                        List.of(VANTAGE), Phase.EXPECTED))
+                .toList();
     }
 
     private Set<String> sharesOf(Set<Integer> shares) {
-        return targets().stream().map(Keys::of).filter(key -> shares.contains(Shares.of(key)))
+        return targets().stream()
+                .map(Keys::of)
+                .filter(key -> shares.contains(Shares.of(key)))
                 .collect(Collectors.toSet());
     }
 
     private static Set<String> probed(InMemoryBus bus) {
-        return bus.results(NodeProbed.class).stream().map(result -> result.node().toString())
+        return bus.results(NodeProbed.class)
+                .stream()
+                .map(result -> result.node().toString())
                 .collect(Collectors.toSet());
     }
 

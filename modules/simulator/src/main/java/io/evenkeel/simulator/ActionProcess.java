@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A process that carries out requests. It may die at any step, pause, or stop receiving orders. The real {@link ClaimLedger}
- * decides what it does with a request.
+ * A process that carries out requests. It may die at any step, pause, or stop receiving orders. The real
+ * {@link ClaimLedger} decides what it does with a request.
  */
 final class ActionProcess {
 
@@ -228,8 +228,9 @@ final class ActionProcess {
         }
         while (partition.position < partition.requests.size()) {
             var head = partition.requests.get(partition.position);
-            boolean free = isFree(partition, head) && ledger.unfinished(
-                    other -> other.serialKey().equals(head.serialKey()) && isIn(partition, other)).isEmpty();
+            boolean free = isFree(partition, head)
+                    && ledger.unfinished(other -> other.serialKey().equals(head.serialKey()) && isIn(partition, other))
+                            .isEmpty();
             if (!free || !isTaken(partition, head, now)) {
                 return;
             }
@@ -267,8 +268,7 @@ final class ActionProcess {
             return false;
         }
         var started = new ActionOutcome(request, Status.STARTED, owner(), attempt,
-                now.plus(ActionTimes.DEFAULT.lease()), now,
-                "claimed");
+                now.plus(ActionTimes.DEFAULT.lease()), now, "claimed");
         if (!actions.claim(this, partition, started, nextPosition)) {
             return false;
         }

@@ -13,8 +13,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 
 /**
- * The agent of one vantage. Like the real one, it publishes ages instead of wall clock times, so a wrong wall clock has no
- * effect. A model of the probe module's Reporter, Pauses and SelfDoubt.
+ * The agent of one vantage. Like the real one, it publishes ages instead of wall clock times, so a wrong wall clock has
+ * no effect. A model of the probe module's Reporter, Pauses and SelfDoubt.
  */
 final class Agent {
 
@@ -41,8 +41,7 @@ final class Agent {
     private boolean noNames;
     private boolean trustsNobody;
     private long pausedFor;
-    private FailureListener failures = (_, _) -> {
-    };
+    private FailureListener failures = (_, _) -> {};
 
     /** Is called when a target starts or stops failing. */
     interface FailureListener {

@@ -13,8 +13,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Probes one cluster from one vantage every 30 s. While connections to all its nodes are refused, also each second, for a
- * minute at most.
+ * Probes one cluster from one vantage every 30 s. While connections to all its nodes are refused, also each second, for
+ * a minute at most.
  */
 final class ClusterProbing extends EventQueue.Event {
 

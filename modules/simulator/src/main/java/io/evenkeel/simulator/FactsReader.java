@@ -25,8 +25,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Reads a cluster's facts for one vantage: every 30 s, at once when a node starts to fail, and every 2 s during the first two
- * minutes of a failure. A model of the probe module's FactPace. Each group of facts may fail on its own, and
+ * Reads a cluster's facts for one vantage: every 30 s, at once when a node starts to fail, and every 2 s during the
+ * first two minutes of a failure. A model of the probe module's FactPace. Each group of facts may fail on its own, and
  * results may be sent late.
  */
 final class FactsReader {
@@ -99,8 +99,8 @@ final class FactsReader {
         }
         var read = facts(groupsRead());
         addMissingMembers(read);
-        agent.send(late -> decision.accept(
-                new DecisionInput.FactsRead(late == 0 ? read : aged(read, late), partition.brokerTime())));
+        agent.send(late -> decision
+                .accept(new DecisionInput.FactsRead(late == 0 ? read : aged(read, late), partition.brokerTime())));
     }
 
     private void addMissingMembers(ClusterFacts read) {
@@ -116,8 +116,8 @@ final class FactsReader {
     private static ClusterFacts aged(ClusterFacts read, long late) {
         var ages = new TreeMap<>(read.ages());
         ages.replaceAll((_, age) -> age.plusMillis(late));
-        return new ClusterFacts(read.cluster(), read.agent(), ages, read.membership(), read.copies(),
-                read.allocation(), read.shutdowns(), read.disks(), read.scalingGroups());
+        return new ClusterFacts(read.cluster(), read.agent(), ages, read.membership(), read.copies(), read.allocation(),
+                read.shutdowns(), read.disks(), read.scalingGroups());
     }
 
     private boolean answers(Node node) {
@@ -165,8 +165,10 @@ final class FactsReader {
 
     private SortedMap<String, NodeDisk> disks() {
         var disks = new TreeMap<String, NodeDisk>();
-        cluster.nodes().stream().filter(node -> node.holdsData() && node.serves()).forEach(node -> disks
-                .put(node.id().name(), new NodeDisk(DISK, cluster.areDisksFull() ? 0 : DISK)));
+        cluster.nodes()
+                .stream()
+                .filter(node -> node.holdsData() && node.serves())
+                .forEach(node -> disks.put(node.id().name(), new NodeDisk(DISK, cluster.areDisksFull() ? 0 : DISK)));
         return disks;
     }
 

@@ -20,8 +20,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition of {@code probe-results} and {@code targets}, with the state that HEALTH has committed for it. Like Kafka, it
- * commits state, offset and outputs together, and only for the current owner. The owner's memory is a {@link HealthTask}.
+ * One partition of {@code probe-results} and {@code targets}, with the state that HEALTH has committed for it. Like
+ * Kafka, it commits state, offset and outputs together, and only for the current owner. The owner's memory is a
+ * {@link HealthTask}.
  */
 final class HealthPartition implements PipelineTask {
 
@@ -53,8 +54,7 @@ final class HealthPartition implements PipelineTask {
     }
 
     HealthPartition(int number, EventQueue timeline, HealthPolicy policy, PartsUnderTest parts,
-            Consumer<PipelineEvent> events,
-            Consumer<DecisionInput> decision) {
+            Consumer<PipelineEvent> events, Consumer<DecisionInput> decision) {
         this.number = number;
         this.timeline = timeline;
         this.policy = policy;
@@ -123,11 +123,16 @@ final class HealthPartition implements PipelineTask {
             return false;
         }
         committed = position;
-        work.rows().forEach((cluster, tables) -> tables
-                .forEach((table, changed) -> changed.forEach((key, row) -> store(cluster, table, key, row))));
+        work.rows()
+                .forEach((cluster, tables) -> tables
+                        .forEach((table, changed) -> changed.forEach((key, row) -> store(cluster, table, key, row))));
         parts.published(work.outputs()).forEach(this::publish);
-        work.rows().values().stream().flatMap(tables -> tables.values().stream())
-                .flatMap(changed -> changed.values().stream()).forEach(row -> {
+        work.rows()
+                .values()
+                .stream()
+                .flatMap(tables -> tables.values().stream())
+                .flatMap(changed -> changed.values().stream())
+                .forEach(row -> {
                     if (row instanceof NodeHealth node) {
                         events.accept(new PipelineEvent.NodeStored(node));
                     }

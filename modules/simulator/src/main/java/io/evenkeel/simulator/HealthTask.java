@@ -19,8 +19,11 @@ final class HealthTask {
         this.partition = partition;
         this.position = partition.committed();
         this.health = new PartitionHealth(_ -> partition.policy());
-        partition.rows().forEach((id, rows) -> health.cluster(id).tables().all()
-                .forEach(table -> rows.getOrDefault(table.name(), Map.of()).forEach(table::restore)));
+        partition.rows()
+                .forEach((id, rows) -> health.cluster(id)
+                        .tables()
+                        .all()
+                        .forEach(table -> rows.getOrDefault(table.name(), Map.of()).forEach(table::restore)));
         health.checkAll();
     }
 
@@ -50,8 +53,10 @@ final class HealthTask {
         });
         for (var table : change.cluster().tables().all()) {
             for (String key : table.takeChanges()) {
-                work.rows().computeIfAbsent(change.cluster().id(), _ -> new HashMap<>())
-                        .computeIfAbsent(table.name(), _ -> new HashMap<>()).put(key, table.get(key));
+                work.rows()
+                        .computeIfAbsent(change.cluster().id(), _ -> new HashMap<>())
+                        .computeIfAbsent(table.name(), _ -> new HashMap<>())
+                        .put(key, table.get(key));
             }
         }
         work.outputs().addAll(change.outputs());

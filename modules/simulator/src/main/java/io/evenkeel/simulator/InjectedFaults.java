@@ -9,7 +9,10 @@ import io.evenkeel.simulator.world.World;
 import io.evenkeel.simulator.world.Zones;
 import java.util.List;
 
-/** Injects random faults into the clusters, and into the agents and networks that watch them. Durations are milliseconds. */
+/**
+ * Injects random faults into the clusters, and into the agents and networks that watch them. Durations are
+ * milliseconds.
+ */
 final class InjectedFaults {
 
     private static final long SECOND = 1_000;
@@ -26,7 +29,9 @@ final class InjectedFaults {
         this.chance = world.chance();
     }
 
-    /** Plans the first fault of each kind; each fault plans the next one. Some worlds have many more faults than others. */
+    /**
+     * Plans the first fault of each kind; each fault plans the next one. Some worlds have many more faults than others.
+     */
     void plan() {
         double rate = 0.3 + 1.7 * chance.below(1_000) / 1_000;
         double clusters = world.clusters().size() * rate;
@@ -232,8 +237,9 @@ final class InjectedFaults {
         boolean all = chance.happens(0.3);
         int one = chance.below(Zones.COUNT);
         long millis = chance.between(10 * SECOND, 15 * MINUTE);
-        world.timeline().note("FAULT vantage " + vantage + " is cut off from " + (all ? "all zones" : Zones.name(one))
-                + " for " + millis + " ms");
+        world.timeline()
+                .note("FAULT vantage " + vantage + " is cut off from " + (all ? "all zones" : Zones.name(one)) + " for "
+                        + millis + " ms");
         var network = world.network();
         network.troubled(vantage).begin(world.now());
         for (int zone = 0; zone < Zones.COUNT; zone++) {
@@ -256,8 +262,9 @@ final class InjectedFaults {
         int zone = chance.below(Zones.COUNT);
         long millis = chance.between(30 * SECOND, 10 * MINUTE);
         double share = 0.1 + 0.5 * chance.below(100) / 100;
-        world.timeline().note("FAULT vantage " + vantage + " loses " + share + " of its probes to " + Zones.name(zone)
-                + " for " + millis + " ms");
+        world.timeline()
+                .note("FAULT vantage " + vantage + " loses " + share + " of its probes to " + Zones.name(zone) + " for "
+                        + millis + " ms");
         world.network().troubled(vantage).begin(world.now());
         world.network().burst(vantage, zone, share);
         world.timeline().in(millis, () -> {

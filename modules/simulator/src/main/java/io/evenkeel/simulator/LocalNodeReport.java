@@ -13,8 +13,8 @@ import java.time.Duration;
 /** The report of the agent on a node's own host, every 30 s. There is none when the host is gone. */
 final class LocalNodeReport extends EventQueue.Event {
 
-    private static final Timing TIMING = new Timing(Duration.ofMillis(2), Duration.ZERO,
-            Duration.ofMillis(NodeProbing.INTERVAL));
+    private static final Timing TIMING =
+            new Timing(Duration.ofMillis(2), Duration.ZERO, Duration.ofMillis(NodeProbing.INTERVAL));
 
     private final World world;
     private final Node node;
@@ -33,9 +33,7 @@ final class LocalNodeReport extends EventQueue.Event {
         if (node.isCutOff() || node.process() == Node.Condition.HOST_GONE) {
             return;
         }
-        var outcome = node.serves()
-                ? new Outcome.Success()
-                : new Outcome.Failure(FailureReason.CONNECT_REFUSED, "");
+        var outcome = node.serves() ? new Outcome.Success() : new Outcome.Failure(FailureReason.CONNECT_REFUSED, "");
         partition.append(new NodeReported(node.id(), node.instance(),
                 new ProbeSource("host", "host", node.id().name(), node.instance(), ++counter), outcome, TIMING));
     }

@@ -85,8 +85,9 @@ final class NodeProbing extends EventQueue.Event {
             return;
         }
         int boot = agent.boot();
-        agent.world().timeline().in(latency, () -> later(boot,
-                () -> publish(purpose, outcome, lateness, incarnation, round)));
+        agent.world()
+                .timeline()
+                .in(latency, () -> later(boot, () -> publish(purpose, outcome, lateness, incarnation, round)));
     }
 
     private void later(int boot, Runnable task) {
@@ -116,8 +117,11 @@ final class NodeProbing extends EventQueue.Event {
             confirming.answered(round, outcome instanceof Outcome.Failure(var reason, _) ? reason : null);
         }
         if (!healthy) {
-            agent.world().timeline().note("agent-" + agent.number() + " finds " + node + " "
-                    + (outcome instanceof Outcome.Failure(FailureReason reason, _) ? reason : "") + " " + purpose);
+            agent.world()
+                    .timeline()
+                    .note("agent-" + agent.number() + " finds " + node + " "
+                            + (outcome instanceof Outcome.Failure(FailureReason reason, _) ? reason : "") + " "
+                            + purpose);
         }
     }
 
@@ -138,9 +142,10 @@ final class NodeProbing extends EventQueue.Event {
         }
         var source = agent.source(++counter, doubt);
         var latency = ProbeOutcomes.latency(outcome) == 0 ? ANSWER : Duration.ofMillis(ProbeOutcomes.TIMEOUT);
-        agent.send(partition, age -> new NodeProbed(node.id(), incarnation, source, purpose, outcome,
-                age == 0 && lateness == 0 && latency.equals(ANSWER)
-                        ? USUAL
-                        : new Timing(latency, Duration.ofMillis(age), EVERY, Duration.ofMillis(lateness))));
+        agent.send(partition,
+                age -> new NodeProbed(node.id(), incarnation, source, purpose, outcome,
+                        age == 0 && lateness == 0 && latency.equals(ANSWER)
+                                ? USUAL
+                                : new Timing(latency, Duration.ofMillis(age), EVERY, Duration.ofMillis(lateness))));
     }
 }

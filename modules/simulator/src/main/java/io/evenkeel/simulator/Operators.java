@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Operators: they set and release holds, maintenance, silences and brakes, arm and disarm, and approve or acknowledge most
- * actions that wait for them. The clocks of their hosts are up to five minutes wrong.
+ * Operators: they set and release holds, maintenance, silences and brakes, arm and disarm, and approve or acknowledge
+ * most actions that wait for them. The clocks of their hosts are up to five minutes wrong.
  */
 final class Operators {
 
@@ -52,8 +52,8 @@ final class Operators {
                 () -> give(StandingOrder.Kind.HOLD, chance.oneOf(subjects), 60 * MINUTE));
         world.recurring(0.05 * subjects.size(),
                 () -> give(StandingOrder.Kind.MAINTENANCE, chance.oneOf(subjects), 60 * MINUTE));
-        world.recurring(0.05 * world.clusters().size(), () -> give(StandingOrder.Kind.SILENCE,
-                chance.oneOf(world.clusters()).id().value(), 60 * MINUTE));
+        world.recurring(0.05 * world.clusters().size(),
+                () -> give(StandingOrder.Kind.SILENCE, chance.oneOf(world.clusters()).id().value(), 60 * MINUTE));
         world.recurring(0.05 * world.clusters().size(), () -> give(StandingOrder.Kind.HOLD,
                 chance.oneOf(chance.oneOf(world.clusters()).nodes()).id().toString(), 60 * MINUTE));
         world.recurring(0.1, () -> give(StandingOrder.Kind.HOLD, StandingOrder.EVERYTHING, 60 * MINUTE));
@@ -108,18 +108,19 @@ final class Operators {
                 world.timeline().in(chance.between(5_000, 10 * MINUTE), () -> approve(decision));
             }
         } else if (decision.verdict() == Verdict.ACT && chance.happens(resumed(decision.action()))) {
-            world.timeline().in(chance.between(MINUTE / 2, 15 * MINUTE),
-                    () -> order(OneTimeOrder.Kind.RESUME, "", resumable(decision.subject()), 0));
+            world.timeline()
+                    .in(chance.between(MINUTE / 2, 15 * MINUTE),
+                            () -> order(OneTimeOrder.Kind.RESUME, "", resumable(decision.subject()), 0));
         }
     }
 
     /** The person on call acknowledges about a third of all pages. */
     void notified(Notification notification) {
         if (notification.severity() == Severity.PAGE && notification.acknowledgedBy().isEmpty()
-                && notification.kind() != Notification.Kind.RESOLVED
-                && chance.happens(0.3)) {
-            world.timeline().in(chance.between(MINUTE / 2, 15 * MINUTE),
-                    () -> order(OneTimeOrder.Kind.ACKNOWLEDGE, notification.incident(), "", 0));
+                && notification.kind() != Notification.Kind.RESOLVED && chance.happens(0.3)) {
+            world.timeline()
+                    .in(chance.between(MINUTE / 2, 15 * MINUTE),
+                            () -> order(OneTimeOrder.Kind.ACKNOWLEDGE, notification.incident(), "", 0));
         }
     }
 
@@ -148,8 +149,7 @@ final class Operators {
     private void order(OneTimeOrder.Kind kind, String incident, String subject, long version) {
         var sentAt = onAWrongClock();
         var order = new OneTimeOrder("order-" + ++given, kind, incident, subject, NAME, REASON, sentAt,
-                sentAt.plusMillis(chance.between(MINUTE, 30 * MINUTE)), version)
-                .appendedAt(world.timeline().instant());
+                sentAt.plusMillis(chance.between(MINUTE, 30 * MINUTE)), version).appendedAt(world.timeline().instant());
         world.timeline()
                 .note(NAME + " gives " + kind + " of " + incident + subject + ", version " + version + ", until "
                         + order.expiresAt());

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The parts that a simulation tests. The defaults are the real ones. A test replaces one by a broken one, to show that the
- * simulator finds the fault.
+ * The parts that a simulation tests. The defaults are the real ones. A test replaces one by a broken one, to show that
+ * the simulator finds the fault.
  */
 public interface PartsUnderTest {
 

@@ -6,9 +6,9 @@ import io.evenkeel.simulator.world.Node;
 import io.evenkeel.simulator.world.Zones;
 
 /**
- * The reference: plain health checks on the same probe results, by Route 53's rule. A checker changes its state after 3 equal
- * results in a row, and an endpoint is healthy while more than 18 % of its checkers say so. An Auto Scaling group would
- * replace an unhealthy one at once. Here this is only counted.
+ * The reference: plain health checks on the same probe results, by Route 53's rule. A checker changes its state after 3
+ * equal results in a row, and an endpoint is healthy while more than 18 % of its checkers say so. An Auto Scaling group
+ * would replace an unhealthy one at once. Here this is only counted.
  */
 final class PlainThresholds {
 

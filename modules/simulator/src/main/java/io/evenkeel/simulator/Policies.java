@@ -17,13 +17,17 @@ final class Policies {
     private Policies() {}
 
     static PolicySet of(World world, WorldMode mode) {
-        var services = world.services().stream().map(service -> new DecisionPolicy.Service(service.id(),
-                service.primary().id(), service.standby().id())).toList();
+        var services = world.services()
+                .stream()
+                .map(service -> new DecisionPolicy.Service(service.id(), service.primary().id(),
+                        service.standby().id()))
+                .toList();
         var usual = SafetyPolicy.defaults();
         var safety = usual.with(new SafetyPolicy.Facts(mode.facts(), usual.facts().maxAge()))
                 .withApproval(mode.approval() ? SafetyPolicy.doable() : Set.of());
         var decision = DecisionPolicy.defaults(REVISION, services)
-                .withArmed(mode.arming() == Arming.BY_CONFIGURATION).with(safety);
+                .withArmed(mode.arming() == Arming.BY_CONFIGURATION)
+                .with(safety);
         return new PolicySet(HealthPolicy.defaults(REVISION), new TreeMap<>(), decision);
     }
 }

@@ -43,9 +43,7 @@ final class ProbeOutcomes {
         if (agent.trustsNobody() || agent.world().cluster(node.id().cluster()).isCertificateUnknown()) {
             return failure(FailureReason.TLS);
         }
-        return node.isOverloaded() && agent.world().chance().happens(0.8)
-                ? failure(FailureReason.OVERLOADED)
-                : HEALTHY;
+        return node.isOverloaded() && agent.world().chance().happens(0.8) ? failure(FailureReason.OVERLOADED) : HEALTHY;
     }
 
     /** Whether perhaps only the agent has a problem. */

@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The topics {@code action-requests}, {@code action-outcomes} and {@code standing-orders}, and the processes that share their
- * partitions. A model of the actions module's Claims: a claim and the offset of its request are written in one transaction,
- * which fails for a process that no longer owns the partition.
+ * The topics {@code action-requests}, {@code action-outcomes} and {@code standing-orders}, and the processes that share
+ * their partitions. A model of the actions module's Claims: a claim and the offset of its request are written in one
+ * transaction, which fails for a process that no longer owns the partition.
  */
 final class SimulatedActions {
 
@@ -139,8 +139,9 @@ final class SimulatedActions {
     }
 
     void write(ActionOutcome outcome) {
-        world.timeline().note(outcome.request().id() + " " + outcome.status() + " by " + outcome.owner() + ", attempt "
-                + outcome.attempt() + ": " + outcome.detail());
+        world.timeline()
+                .note(outcome.request().id() + " " + outcome.status() + " by " + outcome.owner() + ", attempt "
+                        + outcome.attempt() + ": " + outcome.detail());
         outcomes.add(outcome);
         report(new PipelineEvent.OutcomeWritten(outcome));
         decision.copy("outcomes", new DecisionInput.OutcomeReported(outcome));
@@ -150,7 +151,8 @@ final class SimulatedActions {
     void silent(ActionProcess process, long since) {
         world.timeline().in(SESSION, () -> {
             if (process.isSilentSince(since)) {
-                partitions.stream().filter(partition -> partition.owner == process.number())
+                partitions.stream()
+                        .filter(partition -> partition.owner == process.number())
                         .forEach(partition -> partition.owner = -1);
                 rebalance();
             }
@@ -164,8 +166,8 @@ final class SimulatedActions {
             return;
         }
         for (var partition : partitions) {
-            var process = present
-                    .get((partition.number + (int) (world.timeline().events() % PROCESSES)) % present.size());
+            var process =
+                    present.get((partition.number + (int) (world.timeline().events() % PROCESSES)) % present.size());
             partition.owner = process.number();
         }
         present.forEach(ActionProcess::work);

@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
 /**
- * ALERT with its notifications. Reads {@code decision-inputs} and {@code decisions}, and commits state and offset with each record.
+ * ALERT with its notifications. Reads {@code decision-inputs} and {@code decisions}, and commits state and offset with
+ * each record.
  */
 final class SimulatedAlerts implements PipelineTask {
 

@@ -30,8 +30,8 @@ final class SimulatedAttempt {
         this.claim = claim;
         this.boot = process.boot();
         this.began = actions.world.now();
-        this.attempt = new ActionAttempt(ActionTimes.DEFAULT, () -> actions.parts.refusal(claim.request(),
-                process.signals(), process.newestEpoch(claim.request())),
+        this.attempt = new ActionAttempt(ActionTimes.DEFAULT,
+                () -> actions.parts.refusal(claim.request(), process.signals(), process.newestEpoch(claim.request())),
                 () -> actions.world.chance().below(1_000) / 1_000.0);
     }
 

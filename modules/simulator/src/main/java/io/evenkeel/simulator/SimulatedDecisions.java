@@ -23,8 +23,8 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * DECISION and the topic {@code decision-inputs}, into which the records of all its sources are copied. Like Kafka, it commits
- * state, offset and outputs together. Records of one source keep their order.
+ * DECISION and the topic {@code decision-inputs}, into which the records of all its sources are copied. Like Kafka, it
+ * commits state, offset and outputs together. Records of one source keep their order.
  */
 final class SimulatedDecisions implements PipelineTask {
 
@@ -88,8 +88,7 @@ final class SimulatedDecisions implements PipelineTask {
 
     /** @param partitions the HEALTH partition of each cluster */
     SimulatedDecisions(World world, DecisionPolicy policy, PartsUnderTest parts, Consumer<PipelineEvent> events,
-            Outputs outputs,
-            ToIntFunction<ClusterId> partitions) {
+            Outputs outputs, ToIntFunction<ClusterId> partitions) {
         this.world = world;
         this.policy = policy;
         this.parts = parts;
@@ -164,8 +163,9 @@ final class SimulatedDecisions implements PipelineTask {
     private void publish(DecisionOutput output) {
         switch (output) {
             case DecisionOutput.Decided(var decision) -> {
-                world.timeline().note("decided on " + decision.subject() + ": " + decision.action() + " "
-                        + decision.verdict() + ", " + decision.reason());
+                world.timeline()
+                        .note("decided on " + decision.subject() + ": " + decision.action() + " " + decision.verdict()
+                                + ", " + decision.reason());
                 events.accept(new PipelineEvent.Decided(decision));
                 outputs.decided(decision);
             }
@@ -175,8 +175,9 @@ final class SimulatedDecisions implements PipelineTask {
             }
             case DecisionOutput.StandingOrderRaised(var order) -> outputs.raised(order);
             case DecisionOutput.ServiceChanged(var transition) -> {
-                world.timeline().note(transition.service() + " is " + transition.state() + ", active on "
-                        + transition.active());
+                world.timeline()
+                        .note(transition.service() + " is " + transition.state() + ", active on "
+                                + transition.active());
                 events.accept(new PipelineEvent.ServiceMoved(transition));
                 outputs.moved(ServiceStatus.of(transition));
             }

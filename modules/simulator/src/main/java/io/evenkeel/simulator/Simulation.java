@@ -32,9 +32,9 @@ import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
 /**
- * Runs one simulated world from one seed: agents probe, HEALTH, DECISION, ALERT and ACTIONS run their real rules, and faults of
- * many kinds are injected. After each event the ten safety rules are checked, and the first violation ends the run. Single
- * threaded: the same seed gives the same events.
+ * Runs one simulated world from one seed: agents probe, HEALTH, DECISION, ALERT and ACTIONS run their real rules, and
+ * faults of many kinds are injected. After each event the ten safety rules are checked, and the first violation ends
+ * the run. Single threaded: the same seed gives the same events.
  */
 public final class Simulation {
 
@@ -160,8 +160,8 @@ public final class Simulation {
         var timeline = world.timeline();
         double hours = (timeline.now() - EventQueue.START) / 3_600_000.0;
         return new SeedReport(seed, options, hours * options.clusters(), hours * world.targets(), timeline.events(),
-                timeline.hash(), statistics.count(), reference.count(), violation.map(
-                        found -> new SeedReport.Failure(found, timeline.instant(), timeline.recent())));
+                timeline.hash(), statistics.count(), reference.count(),
+                violation.map(found -> new SeedReport.Failure(found, timeline.instant(), timeline.recent())));
     }
 
     private void begin() {

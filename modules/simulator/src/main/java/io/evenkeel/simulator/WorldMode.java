@@ -27,7 +27,7 @@ record WorldMode(Arming arming, Facts.Use facts, boolean approval) {
             default -> Arming.BY_CONFIGURATION;
         };
         var uses = Facts.Use.values();
-        return new WorldMode(arming, uses[Math.floorMod(seed, uses.length)], Math.floorMod(seed, RESIDUES) == 2
-                || Math.floorMod(seed, RESIDUES) == 5);
+        return new WorldMode(arming, uses[Math.floorMod(seed, uses.length)],
+                Math.floorMod(seed, RESIDUES) == 2 || Math.floorMod(seed, RESIDUES) == 5);
     }
 }

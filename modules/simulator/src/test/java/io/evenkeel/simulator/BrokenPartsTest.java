@@ -81,8 +81,7 @@ class BrokenPartsTest {
 
     /** Each row names the seed to begin with. It found the broken part when the row was written, which saves time. */
     static Stream<Arguments> brokenParts() {
-        return Stream.of(
-                arguments(Set.of(1), Worlds.NEVER_ARMED, 0, "acts before it is armed", alwaysArmed()),
+        return Stream.of(arguments(Set.of(1), Worlds.NEVER_ARMED, 0, "acts before it is armed", alwaysArmed()),
                 arguments(Set.of(1), Worlds.ARMED_BY_OPERATORS, 0, "continues to act when it is disarmed",
                         neverDisarmed()),
                 arguments(Set.of(1), Worlds.ARMED_BY_OPERATORS, 121, "lets an arm win over a disarm", withoutDisarms()),
@@ -121,12 +120,16 @@ class BrokenPartsTest {
     @MethodSource("brokenParts")
     void aBrokenPartIsFoundByItsRule(Set<Integer> rules, Worlds worlds, long firstSeed, String what,
             PartsUnderTest parts) {
-        var found = LongStream.iterate(firstSeed, seed -> seed + 1).filter(seed -> worlds.include(WorldMode.of(seed)))
-                .limit(SEEDS).boxed()
-                .flatMap(seed -> Simulation.run(seed, OPTIONS, parts).failure().stream()).findFirst();
-        assertThat(found).describedAs(what).hasValueSatisfying(
-                failure -> assertThat(failure.violation().rule()).describedAs(failure.violation().toString())
-                        .isIn(rules));
+        var found = LongStream.iterate(firstSeed, seed -> seed + 1)
+                .filter(seed -> worlds.include(WorldMode.of(seed)))
+                .limit(SEEDS)
+                .boxed()
+                .flatMap(seed -> Simulation.run(seed, OPTIONS, parts).failure().stream())
+                .findFirst();
+        assertThat(found).describedAs(what)
+                .hasValueSatisfying(
+                        failure -> assertThat(failure.violation().rule()).describedAs(failure.violation().toString())
+                                .isIn(rules));
     }
 
     /** DECISION with a different policy, input or state. */
@@ -213,9 +216,8 @@ class BrokenPartsTest {
 
     private static PartsUnderTest approvedForAnyVersion() {
         return decidesOn(real -> real instanceof DecisionInput.OneTimeOrderGiven(var order)
-                ? new DecisionInput.OneTimeOrderGiven(
-                        new OneTimeOrder(order.id(), order.kind(), order.incident(), order.subject(),
-                                order.by(), order.reason(), order.givenAt(), order.expiresAt(), 0))
+                ? new DecisionInput.OneTimeOrderGiven(new OneTimeOrder(order.id(), order.kind(), order.incident(),
+                        order.subject(), order.by(), order.reason(), order.givenAt(), order.expiresAt(), 0))
                 : real);
     }
 
@@ -227,10 +229,8 @@ class BrokenPartsTest {
             if (real instanceof DecisionInput.OneTimeOrderGiven(var order)
                     && order.kind() == OneTimeOrder.Kind.APPROVE) {
                 given.put("approve/" + order.incident() + "/" + order.subject(),
-                        new OneTimeOrder(order.id(), order.kind(),
-                                order.incident(), order.subject(), order.by(), order.reason(), order.givenAt(),
-                                Instant.MAX,
-                                0));
+                        new OneTimeOrder(order.id(), order.kind(), order.incident(), order.subject(), order.by(),
+                                order.reason(), order.givenAt(), Instant.MAX, 0));
             }
             return real;
         }
@@ -267,8 +267,8 @@ class BrokenPartsTest {
     }
 
     private static PartsUnderTest factsOfAnyAge() {
-        return decidesUnder(real -> real.with(real.safety()
-                .with(new SafetyPolicy.Facts(real.safety().facts().use(), Duration.ofDays(1)))));
+        return decidesUnder(real -> real
+                .with(real.safety().with(new SafetyPolicy.Facts(real.safety().facts().use(), Duration.ofDays(1)))));
     }
 
     private static PartsUnderTest withoutServices() {
@@ -284,7 +284,8 @@ class BrokenPartsTest {
                             && !result.source().vantage().equals("vantage-c") ->
                         failed(probed);
                     case ProbeResult.ClusterProbed probed -> withoutMembers(probed);
-                    case ProbeResult.NodeReported _,NodeProbed _ -> result;
+                    case ProbeResult.NodeReported _,
+                            NodeProbed _ -> result;
                 };
             }
         };
@@ -334,9 +335,10 @@ class BrokenPartsTest {
 
         @Override
         public Optional<String> refusal(ActionRequest request, StopSignals signals, long newestEpoch) {
-            return signals.refusal(new ActionRequest(request.id(), request.incident(), request.command(),
-                    request.issuedAt(), Instant.MAX, request.transitionVersion(), request.policyRevision(),
-                    request.reason()), newestEpoch);
+            return signals.refusal(
+                    new ActionRequest(request.id(), request.incident(), request.command(), request.issuedAt(),
+                            Instant.MAX, request.transitionVersion(), request.policyRevision(), request.reason()),
+                    newestEpoch);
         }
     }
 
@@ -375,8 +377,8 @@ class BrokenPartsTest {
     }
 
     private static PartsUnderTest nothingIsResolved() {
-        return notifiesOf(real -> real instanceof NotificationInput.Alerted(var alert)
-                && alert.status() == Alert.Status.RESOLVED
+        return notifiesOf(
+                real -> real instanceof NotificationInput.Alerted(var alert) && alert.status() == Alert.Status.RESOLVED
                         ? new NotificationInput.Shared(new DecisionInput.Ticked())
                         : real);
     }
@@ -396,8 +398,10 @@ class BrokenPartsTest {
             @Override
             public List<Notification> notify(NotificationState state, NotificationInput input,
                     NotificationPolicy policy, Instant now) {
-                return NotificationRules.apply(state, input, policy, now).stream()
-                        .flatMap(notification -> Stream.of(notification, notification)).toList();
+                return NotificationRules.apply(state, input, policy, now)
+                        .stream()
+                        .flatMap(notification -> Stream.of(notification, notification))
+                        .toList();
             }
         };
     }
@@ -409,8 +413,8 @@ class BrokenPartsTest {
 
     private static DecisionPolicy changed(DecisionPolicy real, boolean armed, Duration actAfter, Duration actWithin) {
         return new DecisionPolicy(real.revision(), armed, actAfter, real.standbyProof(), real.coolDown(), actWithin,
-                real.replaceWithin(), real.retryAfter(), real.maxAttempts(), real.failover(),
-                real.services(), real.safety());
+                real.replaceWithin(), real.retryAfter(), real.maxAttempts(), real.failover(), real.services(),
+                real.safety());
     }
 
     private static ClusterFacts withoutCopies(ClusterFacts real) {
@@ -423,18 +427,20 @@ class BrokenPartsTest {
         state.freezes().rows().forEach((key, freeze) -> {
             if (freeze.kind() == Freeze.Kind.STORM) {
                 var nodes = Objects.requireNonNull(state.clusters().get(freeze.subject())).nodes().keySet();
-                state.freezes().put(key, new Freeze(freeze.kind(), freeze.subject(), freeze.since(), freeze.worst(),
-                        freeze.calmSince(), true, new TreeSet<>(nodes)));
+                state.freezes()
+                        .put(key, new Freeze(freeze.kind(), freeze.subject(), freeze.since(), freeze.worst(),
+                                freeze.calmSince(), true, new TreeSet<>(nodes)));
             }
         });
     }
 
     private static NodeTransition asDataNode(NodeTransition real) {
         var target = real.target();
-        return new NodeTransition(new NodeTarget(target.node(), target.incarnation(), target.url(), target.zone(),
-                List.of("data"), "a-group", target.vantages(), target.phase()), real.from(), real.to(),
-                real.at(), real.version(), real.previousVersion(), real.firstFailureAt(), real.cause(), real.reason(),
-                real.votes(), real.evidence(), real.policyRevision());
+        return new NodeTransition(
+                new NodeTarget(target.node(), target.incarnation(), target.url(), target.zone(), List.of("data"),
+                        "a-group", target.vantages(), target.phase()),
+                real.from(), real.to(), real.at(), real.version(), real.previousVersion(), real.firstFailureAt(),
+                real.cause(), real.reason(), real.votes(), real.evidence(), real.policyRevision());
     }
 
     private static ProbeResult.ClusterProbed withoutMembers(ProbeResult.ClusterProbed real) {

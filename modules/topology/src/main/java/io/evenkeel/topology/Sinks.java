@@ -16,10 +16,8 @@ public final class Sinks {
 
     /** For events; {@link Partitioning} selects the partition. */
     public static void events(Topology topology, String name, TopicSpec topic, EventSerdes serdes, String parent) {
-        topology.addSink(name, topic.name(), new StringSerializer(), serdes.serializer(),
-                (String _, String _, Object event, int partitions) -> Optional
-                        .of(Set.of(Partitioning.ofEvent(event, partitions))),
-                parent);
+        topology.addSink(name, topic.name(), new StringSerializer(), serdes.serializer(), (String _, String _,
+                Object event, int partitions) -> Optional.of(Set.of(Partitioning.ofEvent(event, partitions))), parent);
     }
 
     /** For records that were not decoded; the key selects the partition. */

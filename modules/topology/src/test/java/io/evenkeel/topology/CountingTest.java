@@ -58,8 +58,9 @@ class CountingTest {
         var topologyMeters = new TopologyMeters(meters);
         var settings = new StreamsSettings("test", state.toString(), 1, Map.of("bootstrap.servers", "unused:1"),
                 TOPICS.deadLetters(), topologyMeters);
-        driver = new TopologyTestDriver(new HealthTopology(TOPICS, serdes, PolicySource.fixed(POLICIES),
-                topologyMeters).get(), settings.properties());
+        driver = new TopologyTestDriver(
+                new HealthTopology(TOPICS, serdes, PolicySource.fixed(POLICIES), topologyMeters).get(),
+                settings.properties());
     }
 
     @AfterEach
@@ -72,8 +73,11 @@ class CountingTest {
 
     /** The driver has one partition, 0. */
     private static ProbeResult ofClusterIn(int partition) {
-        var cluster = IntStream.range(0, 1_000).mapToObj(i -> new ClusterId("cluster-" + i))
-                .filter(id -> Partitioning.SPREAD.forCluster(id) == partition).findFirst().orElseThrow();
+        var cluster = IntStream.range(0, 1_000)
+                .mapToObj(i -> new ClusterId("cluster-" + i))
+                .filter(id -> Partitioning.SPREAD.forCluster(id) == partition)
+                .findFirst()
+                .orElseThrow();
         return new ProbeResult.NodeProbed(new NodeId(cluster, "d1"), "i-1",
                 new ProbeSource("va", "z1", "their-agent", "boot", 1), ProbeResult.Purpose.SCHEDULED,
                 new ProbeResult.Outcome.Success(),
@@ -81,8 +85,8 @@ class CountingTest {
     }
 
     private void write(Object event) {
-        driver.createInputTopic(RESULTS, new StringSerializer(), serdes.serializer()).pipeInput("key", event,
-                Instant.now());
+        driver.createInputTopic(RESULTS, new StringSerializer(), serdes.serializer())
+                .pipeInput("key", event, Instant.now());
     }
 
     private double deadLetters(String reason) {
@@ -118,8 +122,8 @@ class CountingTest {
 
     @Test
     void theLagIsTakenFromTicks() {
-        driver.createInputTopic(RESULTS, new StringSerializer(), serdes.serializer()).pipeInput("run",
-                new Tick("run", 1), Instant.now().minusSeconds(3_600));
+        driver.createInputTopic(RESULTS, new StringSerializer(), serdes.serializer())
+                .pipeInput("run", new Tick("run", 1), Instant.now().minusSeconds(3_600));
         assertThat(meters.get("evenkeel.health.lag").gauge().value()).isBetween(3_600.0, 3_700.0);
     }
 }

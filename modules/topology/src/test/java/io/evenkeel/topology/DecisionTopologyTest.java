@@ -80,7 +80,8 @@ class DecisionTopologyTest {
             driver.write(TOPICS.healthProgress(), new HealthProgress(0, T0.plusSeconds(60)), T0.plusSeconds(60));
             driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(60));
             assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).isEmpty();
-            assertThat(driver.read(TOPICS.decisions(), Decision.class)).last().extracting(Decision::verdict)
+            assertThat(driver.read(TOPICS.decisions(), Decision.class)).last()
+                    .extracting(Decision::verdict)
                     .isEqualTo(Decision.Verdict.DRY_RUN);
         }
     }
@@ -143,8 +144,8 @@ class DecisionTopologyTest {
 
     @Test
     void factsHaveTheAgeOfTheirFirstRecordNotOfTheCopy() throws Exception {
-        var required = DECISION.with(DECISION.safety().with(
-                new SafetyPolicy.Facts(SafetyPolicy.Facts.Use.REQUIRED, Duration.ofSeconds(60))));
+        var required = DECISION.with(DECISION.safety()
+                .with(new SafetyPolicy.Facts(SafetyPolicy.Facts.Use.REQUIRED, Duration.ofSeconds(60))));
         var source = PolicySource.fixed(new PolicySet(HEALTH, new TreeMap<>(), required));
         try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, source).get())) {
             twoDataNodesOneDown(driver);

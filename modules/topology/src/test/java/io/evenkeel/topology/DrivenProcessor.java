@@ -66,8 +66,12 @@ public final class DrivenProcessor {
 
     /** Forwarded records of this type. */
     public <T> List<T> forwarded(Class<T> type) {
-        return context.forwarded().stream().map(forwarded -> forwarded.record().value()).filter(type::isInstance)
-                .map(type::cast).toList();
+        return context.forwarded()
+                .stream()
+                .map(forwarded -> forwarded.record().value())
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
     }
 
     public void forgetForwarded() {

@@ -31,8 +31,7 @@ final class DrivenTopology implements AutoCloseable {
         registry = new TestRegistry();
         serdes = registry.serdes();
         var settings = new StreamsSettings("test", state.toString(), 1, Map.of("bootstrap.servers", "unused:1"),
-                Samples.TOPICS.deadLetters(),
-                TopologyMeters.unread());
+                Samples.TOPICS.deadLetters(), TopologyMeters.unread());
         driver = new TopologyTestDriver(topology.apply(serdes), settings.properties());
     }
 
@@ -45,8 +44,8 @@ final class DrivenTopology implements AutoCloseable {
 
     /** @param value null for a tombstone */
     void writeBytes(TopicSpec topic, String key, byte @Nullable [] value, Instant at) {
-        driver.createInputTopic(topic.name(), new StringSerializer(), new ByteArraySerializer()).pipeInput(key, value,
-                at);
+        driver.createInputTopic(topic.name(), new StringSerializer(), new ByteArraySerializer())
+                .pipeInput(key, value, at);
     }
 
     /** The events that were published since the last call. */
@@ -64,8 +63,10 @@ final class DrivenTopology implements AutoCloseable {
     }
 
     List<TestRecord<String, byte[]>> deadLetters() {
-        return driver.createOutputTopic(Samples.TOPICS.deadLetters().name(), new StringDeserializer(),
-                new ByteArrayDeserializer()).readRecordsToList();
+        return driver
+                .createOutputTopic(Samples.TOPICS.deadLetters().name(), new StringDeserializer(),
+                        new ByteArrayDeserializer())
+                .readRecordsToList();
     }
 
     @Override

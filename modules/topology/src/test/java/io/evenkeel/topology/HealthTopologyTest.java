@@ -85,7 +85,8 @@ class HealthTopologyTest {
             assertThat(driver.read(TOPICS.nodeTransitions(), NodeTransition.class)).hasSize(1);
             ticks(driver, 101, 102);
             assertThat(driver.read(TOPICS.vantageTransitions(), VantageTransition.class))
-                    .extracting(VantageTransition::to).containsExactly(VantageState.VOTING, VantageState.SILENT);
+                    .extracting(VantageTransition::to)
+                    .containsExactly(VantageState.VOTING, VantageState.SILENT);
             assertThat(driver.read(TOPICS.nodeTransitions(), NodeTransition.class)).extracting(NodeTransition::to)
                     .containsExactly(NodeState.UNKNOWN);
         }
@@ -131,8 +132,9 @@ class HealthTopologyTest {
             driver.write(TOPICS.probeResults(), result("d1", true), T0.plusSeconds(1));
             var letters = driver.deadLetters();
             assertThat(letters).extracting(TestRecord::value).containsExactly(noise, unknownSchema);
-            assertThat(letters).extracting(letter -> new String(letter.headers().lastHeader(DeadLetters.REASON).value(),
-                    UTF_8)).containsExactly("BAD_MAGIC_BYTE", "UNKNOWN_SCHEMA_ID");
+            assertThat(letters)
+                    .extracting(letter -> new String(letter.headers().lastHeader(DeadLetters.REASON).value(), UTF_8))
+                    .containsExactly("BAD_MAGIC_BYTE", "UNKNOWN_SCHEMA_ID");
             assertThat(driver.read(TOPICS.nodeTransitions(), NodeTransition.class)).hasSize(1);
         }
     }
@@ -161,9 +163,9 @@ class HealthTopologyTest {
         var never = HealthDefaults.node();
         var absurd = new NodePolicy(never.classes(), 1, Duration.ZERO, Duration.ofSeconds(Long.MAX_VALUE), 3,
                 Duration.ZERO, Duration.ZERO, HealthDefaults.FLAPPING, never.staleAfter());
-        var broken = new HealthPolicy("r1",
-                Map.of(NodeRole.DATA, absurd, NodeRole.MASTER, absurd, NodeRole.OTHER, absurd), HEALTH.cluster(),
-                HEALTH.staleAfter(), HEALTH.maxLateness());
+        var broken =
+                new HealthPolicy("r1", Map.of(NodeRole.DATA, absurd, NodeRole.MASTER, absurd, NodeRole.OTHER, absurd),
+                        HEALTH.cluster(), HEALTH.staleAfter(), HEALTH.maxLateness());
         var lost = new NodeTarget(new NodeId(new ClusterId("lost"), "d1"), "i-1", "http://127.0.0.1:9200", "z1",
                 List.of("data"), "group", ONE_VANTAGE, NodeTarget.Phase.EXPECTED);
         var policies = new PolicySet(HEALTH, new TreeMap<>(Map.of("lost", broken)), DECISION);
@@ -171,8 +173,9 @@ class HealthTopologyTest {
                 serdes -> new HealthTopology(TOPICS, serdes, PolicySource.fixed(policies)).get())) {
             driver.write(TOPICS.targets(), lost, T0);
             var letters = driver.deadLetters();
-            assertThat(letters).singleElement().satisfies(letter -> assertThat(letter.headers()
-                    .lastHeader(DeadLetters.REASON).value()).asString().isEqualTo(DeadLetters.RULE_ERROR));
+            assertThat(letters).singleElement()
+                    .satisfies(letter -> assertThat(letter.headers().lastHeader(DeadLetters.REASON).value()).asString()
+                            .isEqualTo(DeadLetters.RULE_ERROR));
             driver.write(TOPICS.targets(), target("d1", "data"), T0);
             driver.write(TOPICS.probeResults(), result("d1", true), T0.plusSeconds(1));
             assertThat(driver.read(TOPICS.nodeTransitions(), NodeTransition.class)).hasSize(1);
@@ -184,9 +187,10 @@ class HealthTopologyTest {
         var one = HEALTH.of(NodeRole.DATA);
         var hasty = new NodePolicy(HealthDefaults.classes(1), 1, Duration.ZERO, one.startupGrace(), 3,
                 one.contradictionAfter(), one.overrideFlappingAfter(), one.flapping(), one.staleAfter());
-        var later = new PolicySet(new HealthPolicy("r2",
-                Map.of(NodeRole.DATA, hasty, NodeRole.MASTER, hasty, NodeRole.OTHER, hasty), HEALTH.cluster(),
-                HEALTH.staleAfter(), HEALTH.maxLateness()), new TreeMap<>(), DECISION.withRevision("r2"));
+        var later = new PolicySet(
+                new HealthPolicy("r2", Map.of(NodeRole.DATA, hasty, NodeRole.MASTER, hasty, NodeRole.OTHER, hasty),
+                        HEALTH.cluster(), HEALTH.staleAfter(), HEALTH.maxLateness()),
+                new TreeMap<>(), DECISION.withRevision("r2"));
         var source = new PolicySource() {
             @Override
             public PolicySet initial() {
@@ -203,16 +207,14 @@ class HealthTopologyTest {
             driver.write(TOPICS.probeResults(), result("d1", true), T0.plusSeconds(1));
             driver.write(TOPICS.probeResults(), result("d1", false), T0.plusSeconds(2));
             assertThat(driver.read(TOPICS.nodeTransitions(), NodeTransition.class)).extracting(NodeTransition::to)
-                    .as("one failure of three").containsExactly(NodeState.UP, NodeState.SUSPECT);
-            driver.write(TOPICS.probeResults(), new Tick("run", 1, new Tick.PolicyPointer("r2", 7)),
-                    T0.plusSeconds(3));
-            driver.write(TOPICS.probeResults(), new Tick("run", 2, new Tick.PolicyPointer("r1", 3)),
-                    T0.plusSeconds(4));
-            assertThat(driver.read(TOPICS.nodeTransitions(), NodeTransition.class)).singleElement()
-                    .satisfies(moved -> {
-                        assertThat(moved.to()).isEqualTo(NodeState.DOWN);
-                        assertThat(moved.policyRevision()).isEqualTo("r2");
-                    });
+                    .as("one failure of three")
+                    .containsExactly(NodeState.UP, NodeState.SUSPECT);
+            driver.write(TOPICS.probeResults(), new Tick("run", 1, new Tick.PolicyPointer("r2", 7)), T0.plusSeconds(3));
+            driver.write(TOPICS.probeResults(), new Tick("run", 2, new Tick.PolicyPointer("r1", 3)), T0.plusSeconds(4));
+            assertThat(driver.read(TOPICS.nodeTransitions(), NodeTransition.class)).singleElement().satisfies(moved -> {
+                assertThat(moved.to()).isEqualTo(NodeState.DOWN);
+                assertThat(moved.policyRevision()).isEqualTo("r2");
+            });
         }
     }
 }

@@ -32,14 +32,11 @@ class ProgressTest {
     private DrivenTopology decision() throws Exception {
         return new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, SOURCE).get())
                 .write(TOPICS.clusterTransitions(), Samples.moved(ClusterState.HEALTHY, T0), T0)
-                .write(TOPICS.nodeTransitions(),
-                        Samples.moved("d1", NodeState.JOINING, NodeState.UP, T0, 1, "data"),
+                .write(TOPICS.nodeTransitions(), Samples.moved("d1", NodeState.JOINING, NodeState.UP, T0, 1, "data"),
                         T0)
-                .write(TOPICS.nodeTransitions(),
-                        Samples.moved("d2", NodeState.JOINING, NodeState.UP, T0, 1, "data"),
+                .write(TOPICS.nodeTransitions(), Samples.moved("d2", NodeState.JOINING, NodeState.UP, T0, 1, "data"),
                         T0)
-                .write(TOPICS.nodeTransitions(), Samples.moved("d1", NodeState.UP, NodeState.DOWN, T0, 2, "data"),
-                        T0);
+                .write(TOPICS.nodeTransitions(), Samples.moved("d1", NodeState.UP, NodeState.DOWN, T0, 2, "data"), T0);
     }
 
     private static void progress(DrivenTopology decision, Instant evaluatedUpTo) {
@@ -98,8 +95,9 @@ class ProgressTest {
                 progress(decision, T0.plusSeconds(second));
                 tick(decision, now);
             }
-            decision.write(TOPICS.nodeTransitions(), Samples.moved("d1", NodeState.DOWN, NodeState.UP,
-                    T0.plusSeconds(300), 3, "data"), T0.plusSeconds(300));
+            decision.write(TOPICS.nodeTransitions(),
+                    Samples.moved("d1", NodeState.DOWN, NodeState.UP, T0.plusSeconds(300), 3, "data"),
+                    T0.plusSeconds(300));
             progress(decision, now);
             tick(decision, now);
             assertThat(decision.read(TOPICS.actionRequests(), ActionRequest.class)).isEmpty();

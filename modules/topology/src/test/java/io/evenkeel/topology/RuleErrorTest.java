@@ -48,7 +48,9 @@ class RuleErrorTest {
     /** Both in the driver's partition. */
     private static final List<ClusterId> CLUSTERS = IntStream.range(0, 1_000)
             .mapToObj(i -> new ClusterId("cluster-" + i))
-            .filter(id -> Partitioning.SPREAD.forCluster(id) == 0).limit(2).toList();
+            .filter(id -> Partitioning.SPREAD.forCluster(id) == 0)
+            .limit(2)
+            .toList();
     private static final ClusterId BAD = CLUSTERS.getFirst();
     private static final ClusterId GOOD = CLUSTERS.getLast();
     private static final ClusterView GREEN = new ClusterView(3, 3, Proof.SERVED, Colour.GREEN, Master.SEEN, "");
@@ -89,9 +91,10 @@ class RuleErrorTest {
     }
 
     private void probed(DrivenTopology health, ClusterId cluster) {
-        health.write(TOPICS.probeResults(), new ProbeResult.ClusterProbed(cluster,
-                new ProbeSource("va", "z1", "agent", "boot", ++counter), GREEN,
-                new ProbeResult.Timing(Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofSeconds(30))), now);
+        health.write(TOPICS.probeResults(),
+                new ProbeResult.ClusterProbed(cluster, new ProbeSource("va", "z1", "agent", "boot", ++counter), GREEN,
+                        new ProbeResult.Timing(Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofSeconds(30))),
+                now);
     }
 
     private void tick(DrivenTopology health, String revision, long offset) {
@@ -104,7 +107,9 @@ class RuleErrorTest {
     }
 
     private static List<ClusterState> states(DrivenTopology health, ClusterId cluster) {
-        return transitions(health).stream().filter(moved -> moved.cluster().equals(cluster)).map(ClusterTransition::to)
+        return transitions(health).stream()
+                .filter(moved -> moved.cluster().equals(cluster))
+                .map(ClusterTransition::to)
                 .toList();
     }
 
@@ -159,8 +164,8 @@ class RuleErrorTest {
             tick(health, BROKEN, 1);
             thrown = transitions(health).getFirst();
         }
-        try (var decision = new DrivenTopology(state,
-                serdes -> new DecisionTopology(TOPICS, serdes, Samples.SOURCE).get())) {
+        try (var decision =
+                new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, Samples.SOURCE).get())) {
             decision.write(TOPICS.clusterTransitions(), thrown, now);
             assertThat(decision.read(TOPICS.decisions(), Decision.class)).singleElement().satisfies(isolated -> {
                 assertThat(isolated.action()).isEqualTo(Decision.Action.FREEZE);

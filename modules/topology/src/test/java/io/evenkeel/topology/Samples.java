@@ -44,17 +44,17 @@ final class Samples {
     static final HealthPolicy HEALTH = health();
     private static HealthPolicy health() {
         var node = new NodePolicy(HealthDefaults.classes(3), 1, Duration.ZERO, Duration.ofSeconds(300), 3,
-                Duration.ofSeconds(3), Duration.ofSeconds(4), HealthDefaults.FLAPPING,
-                Duration.ofSeconds(100));
+                Duration.ofSeconds(3), Duration.ofSeconds(4), HealthDefaults.FLAPPING, Duration.ofSeconds(100));
         return new HealthPolicy("r1", Map.of(NodeRole.DATA, node, NodeRole.MASTER, node, NodeRole.OTHER, node),
                 new ClusterPolicy(3, 1, Duration.ZERO), Duration.ofSeconds(100), Duration.ofSeconds(2));
     }
 
-    static final DecisionPolicy DECISION = new DecisionPolicy("r1", true, Duration.ofSeconds(5),
-            Duration.ofSeconds(5), Duration.ofMinutes(30), Duration.ofMinutes(5), Duration.ofMinutes(15),
-            Duration.ofSeconds(30), 3, new FailoverPolicy(Duration.ZERO, false, false),
+    static final DecisionPolicy DECISION = new DecisionPolicy("r1", true, Duration.ofSeconds(5), Duration.ofSeconds(5),
+            Duration.ofMinutes(30), Duration.ofMinutes(5), Duration.ofMinutes(15), Duration.ofSeconds(30), 3,
+            new FailoverPolicy(Duration.ZERO, false, false),
             List.of(new DecisionPolicy.Service(new ServiceId("search"), CLUSTER, new ClusterId("standby"))),
-            SafetyPolicy.defaults().with(new SafetyPolicy.Brake(1, Duration.ofMinutes(10)))
+            SafetyPolicy.defaults()
+                    .with(new SafetyPolicy.Brake(1, Duration.ofMinutes(10)))
                     .with(new SafetyPolicy.Facts(SafetyPolicy.Facts.Use.OPTIONAL, Duration.ofSeconds(60))));
 
     static final PolicySet POLICIES = new PolicySet(HEALTH, new TreeMap<>(), DECISION);
@@ -63,8 +63,11 @@ final class Samples {
     private Samples() {}
 
     static ClusterId clusterWhere(int partition) {
-        return IntStream.range(0, 1_000).mapToObj(i -> new ClusterId("cluster-" + i))
-                .filter(id -> Partitioning.SPREAD.forCluster(id) == partition).findFirst().orElseThrow();
+        return IntStream.range(0, 1_000)
+                .mapToObj(i -> new ClusterId("cluster-" + i))
+                .filter(id -> Partitioning.SPREAD.forCluster(id) == partition)
+                .findFirst()
+                .orElseThrow();
     }
 
     static NodeTarget target(String name, String... roles) {
@@ -72,8 +75,7 @@ final class Samples {
                 List.of(roles), "group", ONE_VANTAGE, NodeTarget.Phase.EXPECTED);
     }
 
-    static NodeTransition moved(String node, NodeState from, NodeState to, Instant at, long version,
-            String... roles) {
+    static NodeTransition moved(String node, NodeState from, NodeState to, Instant at, long version, String... roles) {
         return new NodeTransition(target(node, roles), from, to, at, version, version - 1, at,
                 new Cause(List.of(FailureReason.CONNECT_REFUSED), true, Consequence.REPLACE), "because",
                 List.of(new Vote("va", "z1", Vote.State.CONFIRMED_DOWN, 3)), List.of(), "r1");

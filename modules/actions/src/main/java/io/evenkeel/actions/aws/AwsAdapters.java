@@ -47,11 +47,13 @@ public final class AwsAdapters implements AutoCloseable {
 
     private AwsAdapters(Settings settings) {
         this.settings = settings;
-        http = UrlConnectionHttpClient.create(target -> EnvironmentProxy.OWN.open(target, settings.attemptTimeout(),
-                settings.attemptTimeout()));
-        sts = Optional.of(settings.place().role()).filter(arn -> !arn.isEmpty())
+        http = UrlConnectionHttpClient.create(
+                target -> EnvironmentProxy.OWN.open(target, settings.attemptTimeout(), settings.attemptTimeout()));
+        sts = Optional.of(settings.place().role())
+                .filter(arn -> !arn.isEmpty())
                 .map(_ -> settings.build(StsClient.builder(), http, Optional.empty()));
-        role = sts.map(client -> StsAssumeRoleCredentialsProvider.builder().stsClient(client)
+        role = sts.map(client -> StsAssumeRoleCredentialsProvider.builder()
+                .stsClient(client)
                 .refreshRequest(request -> request.roleArn(settings.place().role()).roleSessionName("evenkeel"))
                 .build());
         autoScaling = settings.build(AutoScalingClient.builder(), http, role);
@@ -72,7 +74,9 @@ public final class AwsAdapters implements AutoCloseable {
         return new AwsAdapters(new Settings(callTimeout, Optional.of(endpoint), AwsPlace.OWN));
     }
 
-    /** One line about a failed call. The SDK's own text lists every place where it looked for a Region or credentials. */
+    /**
+     * One line about a failed call. The SDK's own text lists every place where it looked for a Region or credentials.
+     */
     public static String text(RuntimeException failure) {
         String first = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
         return first.startsWith("Unable to load region")

@@ -26,8 +26,8 @@ import software.amazon.awssdk.services.autoscaling.model.ScalingActivityStatusCo
 import software.amazon.awssdk.services.autoscaling.model.SuspendedProcess;
 
 /**
- * Reads Auto Scaling groups with all that happens to their instances. A group is given by its name, or by a tag that it has:
- * {@code tag:KEY=VALUE}. No name of a group has a colon.
+ * Reads Auto Scaling groups with all that happens to their instances. A group is given by its name, or by a tag that it
+ * has: {@code tag:KEY=VALUE}. No name of a group has a colon.
  */
 public final class AwsAutoScalingGroups {
 
@@ -41,8 +41,8 @@ public final class AwsAutoScalingGroups {
     private static final Set<ScalingActivityStatusCode> ENDED = EnumSet.of(ScalingActivityStatusCode.SUCCESSFUL,
             ScalingActivityStatusCode.FAILED, ScalingActivityStatusCode.CANCELLED);
     /** Final statuses of an instance refresh (Auto Scaling API reference, InstanceRefresh). */
-    private static final Set<String> FINAL = Set.of("Successful", "Failed", "Cancelled", "RollbackSuccessful",
-            "RollbackFailed");
+    private static final Set<String> FINAL =
+            Set.of("Successful", "Failed", "Cancelled", "RollbackSuccessful", "RollbackFailed");
 
     private final AutoScalingClient client;
     private final Ec2Machines machines;
@@ -67,9 +67,13 @@ public final class AwsAutoScalingGroups {
      * @throws software.amazon.awssdk.core.exception.SdkException when a call fails
      */
     public List<GroupInstance> instances(Collection<String> groups) {
-        return describe(groups).values().stream().flatMap(group -> group.instances().stream()
-                .map(instance -> new GroupInstance(instance.instanceId(), group.autoScalingGroupName(),
-                        instance.availabilityZone(), instance.lifecycleStateAsString(), instance.healthStatus())))
+        return describe(groups).values()
+                .stream()
+                .flatMap(group -> group.instances()
+                        .stream()
+                        .map(instance -> new GroupInstance(instance.instanceId(), group.autoScalingGroupName(),
+                                instance.availabilityZone(), instance.lifecycleStateAsString(),
+                                instance.healthStatus())))
                 .toList();
     }
 
@@ -93,8 +97,9 @@ public final class AwsAutoScalingGroups {
             problems.add("AWS lists no Auto Scaling group " + String.join(", ", missing) + " in "
                     + client.serviceClientConfiguration().region() + ": check the names, the Region and the account");
         }
-        var seen = machines.read(found.values().stream().flatMap(group -> group.instances().stream())
-                .map(Instance::instanceId).toList(), problems);
+        var seen = machines.read(
+                found.values().stream().flatMap(group -> group.instances().stream()).map(Instance::instanceId).toList(),
+                problems);
         var states = new TreeMap<String, ScalingGroup>();
         found.forEach((name, group) -> states.put(name, state(group, seen, problems)));
         return new States(states, String.join("; ", problems));
@@ -114,7 +119,8 @@ public final class AwsAutoScalingGroups {
     }
 
     private void describe(DescribeAutoScalingGroupsRequest request, Map<String, AutoScalingGroup> found) {
-        client.describeAutoScalingGroupsPaginator(request).autoScalingGroups()
+        client.describeAutoScalingGroupsPaginator(request)
+                .autoScalingGroups()
                 .forEach(group -> found.put(group.autoScalingGroupName(), group));
     }
 
@@ -136,10 +142,11 @@ public final class AwsAutoScalingGroups {
         var instances = new TreeMap<String, ScalingInstance>();
         for (var instance : group.instances()) {
             var machine = seen.getOrDefault(instance.instanceId(), Ec2Machines.Seen.UNKNOWN);
-            instances.put(instance.instanceId(), new ScalingInstance(instance.availabilityZone(),
-                    instance.lifecycleStateAsString(), instance.healthStatus().equalsIgnoreCase("Healthy"),
-                    Optional.ofNullable(instance.weightedCapacity()).map(Integer::parseInt).orElse(1),
-                    machine.state(), machine.address()));
+            instances.put(instance.instanceId(),
+                    new ScalingInstance(instance.availabilityZone(), instance.lifecycleStateAsString(),
+                            instance.healthStatus().equalsIgnoreCase("Healthy"),
+                            Optional.ofNullable(instance.weightedCapacity()).map(Integer::parseInt).orElse(1),
+                            machine.state(), machine.address()));
         }
         var state = new ScalingGroup(group.desiredCapacity(), instances,
                 group.suspendedProcesses().stream().map(SuspendedProcess::processName).toList(),
@@ -152,19 +159,27 @@ public final class AwsAutoScalingGroups {
     /** AWS lists the newest refresh first. */
     private String refresh(String group) {
         return client.describeInstanceRefreshes(request -> request.autoScalingGroupName(group).maxRecords(1))
-                .instanceRefreshes().stream().map(InstanceRefresh::statusAsString)
-                .filter(status -> !FINAL.contains(status)).findFirst().orElse("");
+                .instanceRefreshes()
+                .stream()
+                .map(InstanceRefresh::statusAsString)
+                .filter(status -> !FINAL.contains(status))
+                .findFirst()
+                .orElse("");
     }
 
     /** AWS lists the newest activity first. The gate needs only the numbers, so a missing right is no failure. */
     private String launchFailure(String group, List<String> problems) {
         try {
-            return client.describeScalingActivities(request -> request.autoScalingGroupName(group)
-                    .maxRecords(ACTIVITIES)).activities().stream()
+            return client
+                    .describeScalingActivities(request -> request.autoScalingGroupName(group).maxRecords(ACTIVITIES))
+                    .activities()
+                    .stream()
                     .filter(activity -> activity.description().startsWith(LAUNCH))
-                    .filter(activity -> ENDED.contains(activity.statusCode())).findFirst()
+                    .filter(activity -> ENDED.contains(activity.statusCode()))
+                    .findFirst()
                     .filter(activity -> activity.statusCode() != ScalingActivityStatusCode.SUCCESSFUL)
-                    .map(Activity::statusMessage).orElse("");
+                    .map(Activity::statusMessage)
+                    .orElse("");
         } catch (SdkException refused) {
             problems.add("autoscaling:DescribeScalingActivities: " + CallFailures.text(refused));
             return "";
@@ -180,12 +195,16 @@ public final class AwsAutoScalingGroups {
     public Set<String> ended(String group, Collection<String> instanceIds) {
         var ended = new TreeSet<>(machines.terminated(instanceIds));
         if (!ended.containsAll(instanceIds)) {
-            client.describeScalingActivitiesPaginator(request -> request.autoScalingGroupName(group)
-                    .includeDeletedGroups(true)).activities().stream()
+            client.describeScalingActivitiesPaginator(
+                    request -> request.autoScalingGroupName(group).includeDeletedGroups(true))
+                    .activities()
+                    .stream()
                     .filter(activity -> activity.statusCode() == ScalingActivityStatusCode.SUCCESSFUL)
-                    .map(Activity::description).filter(text -> text.startsWith(TERMINATION))
+                    .map(Activity::description)
+                    .filter(text -> text.startsWith(TERMINATION))
                     .map(text -> text.substring(TERMINATION.length()).split("\\W*\\s", 2)[0])
-                    .filter(instanceIds::contains).forEach(ended::add);
+                    .filter(instanceIds::contains)
+                    .forEach(ended::add);
         }
         return ended;
     }

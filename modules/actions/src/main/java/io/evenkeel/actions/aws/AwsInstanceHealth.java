@@ -7,7 +7,9 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
 import software.amazon.awssdk.services.autoscaling.model.AutoScalingInstanceDetails;
 
-/** Uses DescribeAutoScalingInstances and SetInstanceHealth, the calls that Auto Scaling offers for custom health checks. */
+/**
+ * Uses DescribeAutoScalingInstances and SetInstanceHealth, the calls that Auto Scaling offers for custom health checks.
+ */
 final class AwsInstanceHealth implements InstanceHealth {
 
     private final AutoScalingClient client;
@@ -58,11 +60,12 @@ final class AwsInstanceHealth implements InstanceHealth {
     @Override
     public Marking markUnhealthy(String instanceId) {
         try {
-            client.setInstanceHealth(request -> request.instanceId(instanceId).healthStatus("Unhealthy")
-                    .shouldRespectGracePeriod(true));
+            client.setInstanceHealth(
+                    request -> request.instanceId(instanceId).healthStatus("Unhealthy").shouldRespectGracePeriod(true));
             return new Marking.Marked();
         } catch (AwsServiceException e) {
-            // Only the text identifies this error: "The age of the instance (986 seconds) is less than the configured grace period".
+            // Only the text identifies this error: "The age of the instance (986 seconds) is less than the configured
+            // grace period".
             return CallFailures.message(e).contains("grace period")
                     ? new Marking.Deferred(CallFailures.message(e))
                     : CallFailures.of(e);

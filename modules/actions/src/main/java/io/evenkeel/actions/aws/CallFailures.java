@@ -42,8 +42,7 @@ final class CallFailures {
 
     private static CallFailure ofAnswer(AwsServiceException answer) {
         var detail = code(answer) + ": " + message(answer);
-        if (answer.isThrottlingException() || RETRYABLE.contains(code(answer))
-                || CREDENTIALS.contains(code(answer))) {
+        if (answer.isThrottlingException() || RETRYABLE.contains(code(answer)) || CREDENTIALS.contains(code(answer))) {
             return new CallFailure.TryLater(detail);
         }
         return answer.statusCode() >= 500

@@ -60,8 +60,9 @@ final class Ec2Machines {
         var all = List.copyOf(ids);
         return Stream.iterate(0, from -> from < all.size(), from -> from + VALUES)
                 .map(from -> all.subList(from, Math.min(from + VALUES, all.size())))
-                .flatMap(some -> client.describeInstancesPaginator(
-                        request -> request.filters(Filter.builder().name("instance-id").values(some).build()))
+                .flatMap(some -> client
+                        .describeInstancesPaginator(
+                                request -> request.filters(Filter.builder().name("instance-id").values(some).build()))
                         .reservations()
                         .stream())
                 .flatMap(reservation -> reservation.instances().stream());
@@ -69,16 +70,24 @@ final class Ec2Machines {
 
     /** Only the system status counts: every reboot fails the instance status. */
     private List<String> impaired() {
-        return client.describeInstanceStatusPaginator(
-                request -> request.filters(Filter.builder().name("system-status.status").values("impaired").build()))
-                .instanceStatuses().stream().map(InstanceStatus::instanceId).toList();
+        return client
+                .describeInstanceStatusPaginator(request -> request
+                        .filters(Filter.builder().name("system-status.status").values("impaired").build()))
+                .instanceStatuses()
+                .stream()
+                .map(InstanceStatus::instanceId)
+                .toList();
     }
 
-    /** Those that EC2 still lists, as terminated. It forgets them after about an hour. Without the right, none are proven. */
+    /**
+     * Those that EC2 still lists, as terminated. It forgets them after about an hour. Without the right, none are
+     * proven.
+     */
     Set<String> terminated(Collection<String> instanceIds) {
         try {
             return instances(instanceIds).filter(instance -> instance.state().name() == InstanceStateName.TERMINATED)
-                    .map(Instance::instanceId).collect(Collectors.toSet());
+                    .map(Instance::instanceId)
+                    .collect(Collectors.toSet());
         } catch (SdkException unreadable) {
             return Set.of();
         }

@@ -36,8 +36,12 @@ final class FailoverRecords {
     }
 
     void read(List<String> problems) {
-        var records = client.listResourceRecordSets(request -> request.hostedZoneId(strategy.hostedZoneId())
-                .startRecordName(strategy.recordName()).maxItems(MAX)).resourceRecordSets().stream()
+        var records = client
+                .listResourceRecordSets(request -> request.hostedZoneId(strategy.hostedZoneId())
+                        .startRecordName(strategy.recordName())
+                        .maxItems(MAX))
+                .resourceRecordSets()
+                .stream()
                 .filter(record -> ADDRESSES.contains(record.type()) && Route53RecordSetSwitch.absolute(record.name())
                         .equals(Route53RecordSetSwitch.absolute(strategy.recordName())))
                 .toList();

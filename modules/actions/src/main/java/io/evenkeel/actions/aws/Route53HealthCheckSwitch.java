@@ -40,7 +40,9 @@ final class Route53HealthCheckSwitch implements TrafficSwitch {
         }
     }
 
-    /** Sends the version that was just read, so that AWS rejects the call if the health check was changed in between. */
+    /**
+     * Sends the version that was just read, so that AWS rejects the call if the health check was changed in between.
+     */
     @Override
     public Switching switchTo(ClusterId to) {
         for (int race = 0; race < MAX_VERSION_RACES; race++) {
@@ -51,7 +53,8 @@ final class Route53HealthCheckSwitch implements TrafficSwitch {
                 }
                 if (inverted(check) != wanted(to)) {
                     client.updateHealthCheck(request -> request.healthCheckId(strategy.healthCheckId())
-                            .healthCheckVersion(check.healthCheckVersion()).inverted(wanted(to)));
+                            .healthCheckVersion(check.healthCheckVersion())
+                            .inverted(wanted(to)));
                 }
                 return new Switching.Switched(undo(to));
             } catch (HealthCheckVersionMismatchException _) {

@@ -56,7 +56,9 @@ final class Route53RecordSetSwitch implements TrafficSwitch {
         }
     }
 
-    /** Deletes and creates in one batch, so that AWS refuses it if the record was removed or changed since it was read. */
+    /**
+     * Deletes and creates in one batch, so that AWS refuses it if the record was removed or changed since it was read.
+     */
     @Override
     public Switching switchTo(ClusterId to) {
         try {
@@ -90,12 +92,18 @@ final class Route53RecordSetSwitch implements TrafficSwitch {
                 return new DnsRouting("", name, strategy.values(), List.of(found.problem()), List.of());
             }
             var values = values(found.record().get());
-            String leadsTo = strategy.values().entrySet().stream()
-                    .filter(side -> normal(side.getValue()).equals(normal(values))).map(side -> side.getKey().value())
-                    .findFirst().orElse("");
-            return new DnsRouting(leadsTo, name, strategy.values(), leadsTo.isEmpty()
-                    ? List.of(name + " is " + values + ", neither dns.primaryValues nor dns.standbyValues")
-                    : List.of(), List.of("the IAM permission route53:ChangeResourceRecordSets"));
+            String leadsTo = strategy.values()
+                    .entrySet()
+                    .stream()
+                    .filter(side -> normal(side.getValue()).equals(normal(values)))
+                    .map(side -> side.getKey().value())
+                    .findFirst()
+                    .orElse("");
+            return new DnsRouting(leadsTo, name, strategy.values(),
+                    leadsTo.isEmpty()
+                            ? List.of(name + " is " + values + ", neither dns.primaryValues nor dns.standbyValues")
+                            : List.of(),
+                    List.of("the IAM permission route53:ChangeResourceRecordSets"));
         } catch (SdkException e) {
             return DnsRouting.unknown(name, CallFailures.of(e));
         }
@@ -104,16 +112,17 @@ final class Route53RecordSetSwitch implements TrafficSwitch {
     /** AWS returns the next record in order when the requested one does not exist. */
     private Found read() {
         var record = client
-                .listResourceRecordSets(request -> request.hostedZoneId(strategy.hostedZoneId()).startRecordName(name)
-                        .startRecordType(strategy.type()).maxItems("1"))
+                .listResourceRecordSets(request -> request.hostedZoneId(strategy.hostedZoneId())
+                        .startRecordName(name)
+                        .startRecordType(strategy.type())
+                        .maxItems("1"))
                 .resourceRecordSets()
                 .stream()
                 .filter(found -> absolute(found.name()).equals(name) && strategy.type().equals(found.typeAsString()))
                 .findFirst();
         if (record.isEmpty()) {
-            return new Found(record,
-                    "hosted zone " + strategy.hostedZoneId() + " has no " + strategy.type() + " record "
-                            + name + ". Check dns.hostedZoneId: another zone may have the same name");
+            return new Found(record, "hosted zone " + strategy.hostedZoneId() + " has no " + strategy.type()
+                    + " record " + name + ". Check dns.hostedZoneId: another zone may have the same name");
         }
         return record.filter(found -> found.setIdentifier() == null && found.aliasTarget() == null).isPresent()
                 ? new Found(record, "")
@@ -121,9 +130,7 @@ final class Route53RecordSetSwitch implements TrafficSwitch {
     }
 
     private Found readFor(ClusterId to) {
-        return wanted(to).isEmpty()
-                ? new Found(Optional.empty(), "no dns.values for cluster " + to)
-                : read();
+        return wanted(to).isEmpty() ? new Found(Optional.empty(), "no dns.values for cluster " + to) : read();
     }
 
     private List<String> wanted(ClusterId to) {
@@ -135,14 +142,17 @@ final class Route53RecordSetSwitch implements TrafficSwitch {
     }
 
     private ResourceRecordSet record(List<String> values) {
-        return ResourceRecordSet.builder().name(name).type(strategy.type()).ttl(strategy.ttl().toSeconds())
+        return ResourceRecordSet.builder()
+                .name(name)
+                .type(strategy.type())
+                .ttl(strategy.ttl().toSeconds())
                 .resourceRecords(values.stream().map(value -> ResourceRecord.builder().value(value).build()).toList())
                 .build();
     }
 
     private String undo(ResourceRecordSet before) {
-        var values = values(before).stream().map(value -> "{\"Value\":\"" + value + "\"}")
-                .collect(Collectors.joining(","));
+        var values =
+                values(before).stream().map(value -> "{\"Value\":\"" + value + "\"}").collect(Collectors.joining(","));
         return "aws route53 change-resource-record-sets --hosted-zone-id " + strategy.hostedZoneId()
                 + " --change-batch '{\"Changes\":[{\"Action\":\"UPSERT\",\"ResourceRecordSet\":{\"Name\":\"" + name
                 + "\",\"Type\":\"" + strategy.type() + "\",\"TTL\":" + before.ttl() + ",\"ResourceRecords\":[" + values
@@ -155,14 +165,16 @@ final class Route53RecordSetSwitch implements TrafficSwitch {
 
     /** Order says nothing; names come back in lower case and with or without the last dot. */
     private Set<String> normal(List<String> values) {
-        return values.stream().map(value -> strategy.type().equals("CNAME") ? absolute(value) : value)
+        return values.stream()
+                .map(value -> strategy.type().equals("CNAME") ? absolute(value) : value)
                 .collect(Collectors.toSet());
     }
 
     /** AWS returns other characters than letters, digits and hyphens as octal codes: {@code \052} is an asterisk. */
     static String absolute(String name) {
-        var lower = ESCAPE.matcher(name).replaceAll(
-                code -> Matcher.quoteReplacement(String.valueOf((char) Integer.parseInt(code.group(1), OCTAL))))
+        var lower = ESCAPE.matcher(name)
+                .replaceAll(
+                        code -> Matcher.quoteReplacement(String.valueOf((char) Integer.parseInt(code.group(1), OCTAL))))
                 .toLowerCase(Locale.ROOT);
         return lower.endsWith(".") ? lower : lower + ".";
     }

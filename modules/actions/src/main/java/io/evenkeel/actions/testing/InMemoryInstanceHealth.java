@@ -51,9 +51,10 @@ public final class InMemoryInstanceHealth implements InstanceHealth {
         marked.add(instanceId);
         var scripted = nextMarks.poll();
         if (scripted == null || scripted.takesEffect()) {
-            instances.computeIfPresent(instanceId, (_, state) -> state instanceof PreState.Healthy(var group)
-                    ? new PreState.AlreadyUnhealthy(group, "InService")
-                    : state);
+            instances.computeIfPresent(instanceId,
+                    (_, state) -> state instanceof PreState.Healthy(var group)
+                            ? new PreState.AlreadyUnhealthy(group, "InService")
+                            : state);
         }
         return scripted == null ? new Marking.Marked() : scripted.answer();
     }

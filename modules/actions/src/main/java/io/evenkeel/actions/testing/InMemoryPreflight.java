@@ -31,22 +31,21 @@ import java.util.TreeSet;
 public final class InMemoryPreflight implements PreflightProbe {
 
     private final Set<FactGroup> readable = EnumSet.allOf(FactGroup.class);
-    private Membership membership = new Membership(new TreeSet<>(List.of("master-1", "data-2")),
-            new TreeSet<>(List.of("master-1")));
+    private Membership membership =
+            new Membership(new TreeSet<>(List.of("master-1", "data-2")), new TreeSet<>(List.of("master-1")));
     private Copies copies = new Copies(new TreeMap<>());
     private Allocation allocation = new Allocation(0, 0, 0, 0);
     private Map<String, Shutdown> shutdowns = Map.of();
     private Map<String, NodeDisk> disks = Map.of("data-2", new NodeDisk(1, 1L << 40));
     private ScalingGroup group = ScalingGroup.complete(List.of(), List.of(), "");
-    private Optional<Outcome> node = Optional
-            .of(new Outcome.Failure(FailureReason.CONNECT_REFUSED, "connection refused"));
-    private Optional<ClusterView> standby = Optional.of(
-            new ClusterView(1, 1, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, ""));
-    private Optional<ClusterView> active = Optional.of(
-            new ClusterView(1, 0, Proof.GONE, ClusterView.Colour.UNKNOWN, ClusterView.Master.UNKNOWN, "refused"));
+    private Optional<Outcome> node =
+            Optional.of(new Outcome.Failure(FailureReason.CONNECT_REFUSED, "connection refused"));
+    private Optional<ClusterView> standby =
+            Optional.of(new ClusterView(1, 1, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, ""));
+    private Optional<ClusterView> active = Optional
+            .of(new ClusterView(1, 0, Proof.GONE, ClusterView.Colour.UNKNOWN, ClusterView.Master.UNKNOWN, "refused"));
     private String trouble = "";
-    private Runnable afterCheck = () -> {
-    };
+    private Runnable afterCheck = () -> {};
     private int checks;
 
     public synchronized InMemoryPreflight membership(Membership next) {

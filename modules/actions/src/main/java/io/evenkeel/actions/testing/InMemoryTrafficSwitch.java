@@ -56,9 +56,7 @@ public final class InMemoryTrafficSwitch implements TrafficSwitch {
     public synchronized Switching switchTo(ClusterId to) {
         switched.add(to);
         var scripted = nextSwitchings.poll();
-        Switching answer = scripted != null
-                ? scripted
-                : new Switching.Switched("back to " + at);
+        Switching answer = scripted != null ? scripted : new Switching.Switched("back to " + at);
         if (answer instanceof Switching.Switched) {
             at = to;
         }

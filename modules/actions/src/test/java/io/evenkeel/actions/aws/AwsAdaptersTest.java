@@ -23,12 +23,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AwsAdaptersTest {
 
     private static final String ID = "i-0123456789abcdef0";
-    private static final Map<String, String> SDK = Map.of("aws.region", "eu-west-1", "aws.accessKeyId", "AKTEST",
-            "aws.secretAccessKey", "secret");
+    private static final Map<String, String> SDK =
+            Map.of("aws.region", "eu-west-1", "aws.accessKeyId", "AKTEST", "aws.secretAccessKey", "secret");
     private static final DnsStrategy RECORD = new DnsStrategy.RecordSet("Z1", "search.example.org", "CNAME",
             Duration.ofSeconds(60), Map.of(PRIMARY, List.of("p.example.org"), STANDBY, List.of("s.example.org")));
-    private static final DnsStrategy CHECK = new DnsStrategy.HealthCheck("hc-1", PRIMARY, STANDBY, "Z1",
-            "search.example.org");
+    private static final DnsStrategy CHECK =
+            new DnsStrategy.HealthCheck("hc-1", PRIMARY, STANDBY, "Z1", "search.example.org");
 
     private final FakeAws aws = new FakeAws();
     private final AwsAdapters adapters = AwsAdapters.open(Duration.ofSeconds(10), aws.endpoint());
@@ -98,9 +98,9 @@ class AwsAdaptersTest {
     @Test
     void groupsAreListedPageByPageAndNoNamesMeanNone() {
         aws.answers(200, groups("a", "<NextToken>t</NextToken>")).answers(200, groups("b", ""));
-        assertThat(adapters.autoScalingGroups().instances(List.of("a", "b")))
-                .containsExactly(new AwsAutoScalingGroups.GroupInstance("i-a", "a", "z1", "InService", "Healthy"),
-                        new AwsAutoScalingGroups.GroupInstance("i-b", "b", "z1", "InService", "Healthy"));
+        assertThat(adapters.autoScalingGroups().instances(List.of("a", "b"))).containsExactly(
+                new AwsAutoScalingGroups.GroupInstance("i-a", "a", "z1", "InService", "Healthy"),
+                new AwsAutoScalingGroups.GroupInstance("i-b", "b", "z1", "InService", "Healthy"));
         assertThat(adapters.autoScalingGroups().instances(List.of())).isEmpty();
         assertThat(aws.requests()).hasSize(2);
     }
@@ -115,7 +115,8 @@ class AwsAdaptersTest {
 
     @Test
     void aChangeInBetweenIsReadAgain() {
-        aws.answers(200, check("CALCULATED", 0, 4, false)).fails(409, "HealthCheckVersionMismatch", "changed")
+        aws.answers(200, check("CALCULATED", 0, 4, false))
+                .fails(409, "HealthCheckVersionMismatch", "changed")
                 .answers(200, check("CALCULATED", 0, 5, true));
         assertThat(adapters.trafficSwitch(CHECK).switchTo(STANDBY)).isInstanceOf(Switching.Switched.class);
         assertThat(aws.requests()).hasSize(3);
@@ -163,12 +164,12 @@ class AwsAdaptersTest {
 
     @Test
     void aStandbyRecordThatFollowsTheHealthOfItsTargetIsAProblem() {
-        aws.answers(200, check("CALCULATED", 0, 4, false)).answers(200, "<ListResourceRecordSetsResponse>"
-                + "<ResourceRecordSets>" + alias("PRIMARY", false) + alias("SECONDARY", true)
-                + "</ResourceRecordSets></ListResourceRecordSetsResponse>");
-        assertThat(adapters.trafficSwitch(CHECK).route(() -> {
-        }).problems()).containsExactly("the SECONDARY record of search.example.org has EvaluateTargetHealth."
-                + " If it fails, clients would stay on primary");
+        aws.answers(200, check("CALCULATED", 0, 4, false))
+                .answers(200, "<ListResourceRecordSetsResponse>" + "<ResourceRecordSets>" + alias("PRIMARY", false)
+                        + alias("SECONDARY", true) + "</ResourceRecordSets></ListResourceRecordSetsResponse>");
+        assertThat(adapters.trafficSwitch(CHECK).route(() -> {}).problems())
+                .containsExactly("the SECONDARY record of search.example.org has EvaluateTargetHealth."
+                        + " If it fails, clients would stay on primary");
     }
 
     private static String alias(String role, boolean evaluateTargetHealth) {

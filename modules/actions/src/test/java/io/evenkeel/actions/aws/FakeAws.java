@@ -16,7 +16,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** An HTTP server with scripted responses. It records each request as "METHOD path?query body", with the body decoded. */
+/**
+ * An HTTP server with scripted responses. It records each request as "METHOD path?query body", with the body decoded.
+ */
 final class FakeAws implements AutoCloseable {
 
     static final ClusterId PRIMARY = new ClusterId("primary");
@@ -41,9 +43,8 @@ final class FakeAws implements AutoCloseable {
     private synchronized void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             var body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-            var form = "application/x-www-form-urlencoded".equals(type(exchange))
-                    ? URLDecoder.decode(body, UTF_8)
-                    : body;
+            var form =
+                    "application/x-www-form-urlencoded".equals(type(exchange)) ? URLDecoder.decode(body, UTF_8) : body;
             requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + form);
             var answer = answers.isEmpty() ? new Answer(599, "") : answers.removeFirst();
             var bytes = answer.body().getBytes(UTF_8);

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * CPU time of a probe result (decoding and rules) in a large fleet, compared with a small one. Both get the same number of
- * results in random order, each target at its interval, and the ticks that are due.
+ * CPU time of a probe result (decoding and rules) in a large fleet, compared with a small one. Both get the same number
+ * of results in random order, each target at its interval, and the ticks that are due.
  */
 public final class GrowthBench implements Bench {
 
@@ -49,8 +49,7 @@ public final class GrowthBench implements Bench {
     }
 
     private static Figure compared(BenchOptions options, SampleRecords wire, Fleet small, Fleet large, int rounds,
-            int results,
-            String what) {
+            int results, String what) {
         options.log(what);
         var a = new Stream(small, wire);
         var b = new Stream(large, wire);

@@ -58,8 +58,11 @@ final class HealthWorld {
     }
 
     private void requireAllUp(Fleet fleet) {
-        long up = partition.clusters().stream().flatMap(cluster -> cluster.nodes().stream())
-                .filter(node -> node.state() == NodeState.UP).count();
+        long up = partition.clusters()
+                .stream()
+                .flatMap(cluster -> cluster.nodes().stream())
+                .filter(node -> node.state() == NodeState.UP)
+                .count();
         if (up != fleet.targets()) {
             throw new IllegalStateException("all " + fleet.targets() + " targets should be UP, but " + up + " are");
         }

@@ -5,8 +5,8 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 
 /**
- * Live objects in the heap of this process, by the class histogram that {@code jcmd} shows. The "used" size of the heap would
- * include garbage.
+ * Live objects in the heap of this process, by the class histogram that {@code jcmd} shows. The "used" size of the heap
+ * would include garbage.
  */
 final class LiveHeap {
 
@@ -16,12 +16,14 @@ final class LiveHeap {
 
     /** In bytes. Runs a full garbage collection. */
     static long bytes() throws JMException {
-        var histogram = (String) ManagementFactory.getPlatformMBeanServer().invoke(
-                new ObjectName("com.sun.management:type=DiagnosticCommand"), "gcClassHistogram",
-                new Object[]{new String[0]}, new String[]{String[].class.getName()});
+        var histogram = (String) ManagementFactory.getPlatformMBeanServer()
+                .invoke(new ObjectName("com.sun.management:type=DiagnosticCommand"), "gcClassHistogram",
+                        new Object[]{new String[0]}, new String[]{String[].class.getName()});
         // A line: number, instances, bytes, class.
-        return histogram.lines().map(line -> line.strip().split("\\s+"))
+        return histogram.lines()
+                .map(line -> line.strip().split("\\s+"))
                 .filter(words -> words.length >= 4 && words[0].endsWith(":") && !words[3].contains(FILLER))
-                .mapToLong(words -> Long.parseLong(words[2])).sum();
+                .mapToLong(words -> Long.parseLong(words[2]))
+                .sum();
     }
 }

@@ -20,9 +20,9 @@ import java.util.OptionalDouble;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Measures one {@code evenkeel agent} with many targets: CPU for each probe, lateness, false failures and memory.
- * The reference is blackbox_exporter with as many targets and the same interval. Rounds alternate.
- * Prometheus is paused while the agent is measured.
+ * Measures one {@code evenkeel agent} with many targets: CPU for each probe, lateness, false failures and memory. The
+ * reference is blackbox_exporter with as many targets and the same interval. Rounds alternate. Prometheus is paused
+ * while the agent is measured.
  */
 public final class AgentBench implements Bench {
 
@@ -152,7 +152,9 @@ public final class AgentBench implements Bench {
             return programs.server();
         }
 
-        /** Measures two intervals after a warm-up. Microseconds for each probe, of blackbox_exporter alone and of both. */
+        /**
+         * Measures two intervals after a warm-up. Microseconds for each probe, of blackbox_exporter alone and of both.
+         */
         void measure(Duration interval, List<Double> blackbox, List<Double> both) throws Exception {
             server().resume();
             Thread.sleep(interval);

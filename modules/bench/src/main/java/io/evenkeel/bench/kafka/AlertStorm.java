@@ -33,16 +33,23 @@ final class AlertStorm {
         long end = System.nanoTime();
         for (int i = 0; i < CLUSTERS; i++) {
             int cluster = i;
-            Traffic.await(LIMIT, "a message about each cluster", () -> hook.messages().stream().skip(before)
-                    .anyMatch(message -> isStormOf(message, "storm-" + cluster)));
+            Traffic.await(LIMIT, "a message about each cluster",
+                    () -> hook.messages()
+                            .stream()
+                            .skip(before)
+                            .anyMatch(message -> isStormOf(message, "storm-" + cluster)));
         }
         Thread.sleep(AFTERWARDS);
         var all = hook.messages().stream().skip(before).filter(AlertStorm::isOfStorm).toList();
         long last = 0;
         for (int i = 0; i < CLUSTERS; i++) {
             int cluster = i;
-            last = Math.max(last, all.stream().filter(message -> isStormOf(message, "storm-" + cluster))
-                    .mapToLong(AlertHook.Message::nanos).min().orElseThrow());
+            last = Math.max(last,
+                    all.stream()
+                            .filter(message -> isStormOf(message, "storm-" + cluster))
+                            .mapToLong(AlertHook.Message::nanos)
+                            .min()
+                            .orElseThrow());
         }
         return List.of(
                 Figure.of("storm of %,d nodes: messages for each cluster".formatted(nodes), "messages",

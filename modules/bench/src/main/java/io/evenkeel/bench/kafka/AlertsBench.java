@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Measures the time from a transition on the broker to the webhook, through {@code evenkeel run}. The reference is the time from
- * an alert in Alertmanager's API to its webhook. Then a storm: many nodes that fail within ten seconds.
+ * Measures the time from a transition on the broker to the webhook, through {@code evenkeel run}. The reference is the
+ * time from an alert in Alertmanager's API to its webhook. Then a storm: many nodes that fail within ten seconds.
  */
 public final class AlertsBench implements Bench {
 
@@ -87,8 +87,7 @@ public final class AlertsBench implements Bench {
         var floor = new ArrayList<List<Double>>();
         var stages = new ArrayList<Stages>();
         try (var http = HttpClient.newHttpClient()) {
-            var api = URI.create(
-                    "http://127.0.0.1:" + Prometheus.alertmanager(world, theirs.url()) + "/api/v2/alerts");
+            var api = URI.create("http://127.0.0.1:" + Prometheus.alertmanager(world, theirs.url()) + "/api/v2/alerts");
             Traffic.await(SOON, "the start of Alertmanager", () -> isPosted(http, api, "warm"));
             posted(http, api, theirs, "warmer", samples);
             for (int round = 0; round < rounds; round++) {
@@ -99,16 +98,16 @@ public final class AlertsBench implements Bench {
                 measured.add(awaited(ours, name, samples, sent));
                 stages.add(Stages.of(trail, ours, name, sent));
                 healthy(traffic, name, samples);
-                options.log(
-                        "  round %d: %s; Alertmanager %s".formatted(round + 1, EvenPace.quantiles(measured.getLast()),
-                                EvenPace.quantiles(reference.getLast())));
+                options.log("  round %d: %s; Alertmanager %s".formatted(round + 1,
+                        EvenPace.quantiles(measured.getLast()), EvenPace.quantiles(reference.getLast())));
             }
         }
         var figures = new ArrayList<>(List.of(figure(0.5, rounds * samples, measured, reference),
                 figure(0.99, rounds * samples, measured, reference)));
         figures.addAll(Stages.figures(stages));
-        Stream.of(0.5, 0.99).forEach(share -> figures.add(Figure.of("an empty commit, p%.0f".formatted(100 * share),
-                "ms", Rounds.median(floor, share))));
+        Stream.of(0.5, 0.99)
+                .forEach(share -> figures.add(
+                        Figure.of("an empty commit, p%.0f".formatted(100 * share), "ms", Rounds.median(floor, share))));
         return figures;
     }
 
@@ -116,8 +115,8 @@ public final class AlertsBench implements Bench {
     private record Stages(List<Double> ordering, List<Double> alerting, List<Double> delivering) {
 
         static Stages of(PageTrail trail, AlertHook hook, String name, long[] sent) throws Exception {
-            Traffic.await(SOON, "each notification on its topic", () -> IntStream.range(0, sent.length)
-                    .allMatch(i -> trail.notifiedAt(name + "-" + i).isPresent()));
+            Traffic.await(SOON, "each notification on its topic",
+                    () -> IntStream.range(0, sent.length).allMatch(i -> trail.notifiedAt(name + "-" + i).isPresent()));
             var stages = new Stages(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
             for (int i = 0; i < sent.length; i++) {
                 long ordered = trail.orderedAt(name + "-" + i).orElseThrow();
@@ -130,10 +129,12 @@ public final class AlertsBench implements Bench {
         }
 
         static List<Figure> figures(List<Stages> rounds) {
-            return Stream.of(0.5, 0.99).flatMap(share -> Stream.of(
-                    figure("until it is on decision-inputs", share, rounds, Stages::ordering),
-                    figure("until its notification is on the topic", share, rounds, Stages::alerting),
-                    figure("until the webhook has it", share, rounds, Stages::delivering))).toList();
+            return Stream.of(0.5, 0.99)
+                    .flatMap(share -> Stream.of(
+                            figure("until it is on decision-inputs", share, rounds, Stages::ordering),
+                            figure("until its notification is on the topic", share, rounds, Stages::alerting),
+                            figure("until the webhook has it", share, rounds, Stages::delivering)))
+                    .toList();
         }
 
         private static Figure figure(String what, double share, List<Stages> rounds,
@@ -143,12 +144,9 @@ public final class AlertsBench implements Bench {
         }
     }
 
-    private static Figure figure(double share, int results, List<List<Double>> measured,
-            List<List<Double>> reference) {
+    private static Figure figure(double share, int results, List<List<Double>> measured, List<List<Double>> reference) {
         return Figure.beside("cluster FAILED to webhook, p%.0f, n = %,d".formatted(100 * share, results), "ms",
-                Rounds.median(measured, share),
-                Rounds.median(reference, share),
-                Goal.ratioAtMost(GOAL));
+                Rounds.median(measured, share), Rounds.median(reference, share), Goal.ratioAtMost(GOAL));
     }
 
     /** Lets clusters fail one after the other, and recover after the last message. */
@@ -176,8 +174,9 @@ public final class AlertsBench implements Bench {
 
     private static boolean isPosted(HttpClient http, URI api, String instance) {
         try {
-            var request = HttpRequest.newBuilder(api).header("Content-Type", "application/json").POST(
-                    HttpRequest.BodyPublishers.ofString("""
+            var request = HttpRequest.newBuilder(api)
+                    .header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofString("""
                             [{"labels": {"alertname": "ClusterFailed", "instance": "%s"}, "startsAt": "%s"}]
                             """.formatted(instance, Instant.now())))
                     .build();
@@ -191,9 +190,10 @@ public final class AlertsBench implements Bench {
     }
 
     private static List<Double> awaited(AlertHook hook, String name, int samples, long[] sent) throws Exception {
-        Traffic.await(SOON, "each alert", () -> IntStream.range(0, samples)
-                .allMatch(i -> hook.firedAt(name + "-" + i).isPresent()));
+        Traffic.await(SOON, "each alert",
+                () -> IntStream.range(0, samples).allMatch(i -> hook.firedAt(name + "-" + i).isPresent()));
         return IntStream.range(0, samples)
-                .mapToObj(i -> (hook.firedAt(name + "-" + i).orElseThrow() - sent[i]) / 1e6).toList();
+                .mapToObj(i -> (hook.firedAt(name + "-" + i).orElseThrow() - sent[i]) / 1e6)
+                .toList();
     }
 }

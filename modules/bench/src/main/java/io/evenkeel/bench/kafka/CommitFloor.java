@@ -13,9 +13,9 @@ import org.apache.kafka.streams.state.StoreBuilder;
 import org.apache.kafka.streams.state.Stores;
 
 /**
- * The minimum time of an exactly-once topology for one record. It has no rules, keeps a kilobyte in a
- * store with a changelog, writes the record to {@link KafkaWorld#REFERENCE} and commits. The difference is the cost of
- * HEALTH itself.
+ * The minimum time of an exactly-once topology for one record. It has no rules, keeps a kilobyte in a store with a
+ * changelog, writes the record to {@link KafkaWorld#REFERENCE} and commits. The difference is the cost of HEALTH
+ * itself.
  */
 final class CommitFloor extends ContextualProcessor<byte[], byte[], byte[], byte[]> {
 

@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Measures the time from kill -9 of a process to DOWN on the public topic, with probes every 30 s, and the same for a whole
- * cluster to FAILED. The references are
- * probes every second without confirmation, and Prometheus with Alertmanager on the
- * same nodes. Then checks that a pause of 400 ms and a reset of idle connections do not make a node DOWN.
+ * Measures the time from kill -9 of a process to DOWN on the public topic, with probes every 30 s, and the same for a
+ * whole cluster to FAILED. The references are probes every second without confirmation, and Prometheus with
+ * Alertmanager on the same nodes. Then checks that a pause of 400 ms and a reset of idle connections do not make a node
+ * DOWN.
  */
 public final class DetectionBench implements Bench {
 
@@ -94,8 +94,7 @@ public final class DetectionBench implements Bench {
         String id = DetectionWorld.whole(cluster);
         long before = System.nanoTime();
         world.whole().get(cluster).kill9();
-        Traffic.await(LIMIT, "FAILED of " + id,
-                () -> world.transitions().first(id, ClusterState.FAILED).isPresent());
+        Traffic.await(LIMIT, "FAILED of " + id, () -> world.transitions().first(id, ClusterState.FAILED).isPresent());
         whole.add((world.transitions().first(id, ClusterState.FAILED).orElseThrow() - before) / 1e6);
         options.log("  whole cluster, kill %d: FAILED after %.0f ms".formatted(cluster + 1, whole.getLast()));
     }
@@ -116,8 +115,8 @@ public final class DetectionBench implements Bench {
                 plain.getLast(), beside));
     }
 
-    private static Transitions.Seen await(DetectionWorld world, WatchedNode node,
-            Predicate<NodeTransition> wanted) throws Exception {
+    private static Transitions.Seen await(DetectionWorld world, WatchedNode node, Predicate<NodeTransition> wanted)
+            throws Exception {
         Traffic.await(LIMIT, "DOWN of " + node.name(),
                 () -> world.transitions().first(node.name(), wanted).isPresent());
         return world.transitions().first(node.name(), wanted).orElseThrow();

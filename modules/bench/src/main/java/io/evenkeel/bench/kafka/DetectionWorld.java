@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * {@code evenkeel run} and an agent in each of two zones, processes of their own, and the nodes they watch: those of
- * cluster {@code slow} by confirmations, those of cluster {@code plain} every second and by the threshold alone. Each of the
- * clusters {@code whole-0} and so on is one process, so that all its nodes die at once.
+ * cluster {@code slow} by confirmations, those of cluster {@code plain} every second and by the threshold alone. Each
+ * of the clusters {@code whole-0} and so on is one process, so that all its nodes die at once.
  */
 final class DetectionWorld implements AutoCloseable {
 
@@ -159,8 +159,10 @@ final class DetectionWorld implements AutoCloseable {
                         Stream.concat(Stream.concat(slow.stream().map(WatchedNode::name), Stream.of(paused.name())),
                                 Stream.of(resetName)))
                 + cluster(PLAIN, PLAIN_INTERVAL, PLAIN_TIMEOUT, 0, plain.stream().map(WatchedNode::name))
-                + IntStream.range(0, whole.size()).mapToObj(cluster -> cluster(whole(cluster), SLOW_INTERVAL,
-                        Duration.ofSeconds(3), 3, namesOfWhole(cluster))).collect(Collectors.joining());
+                + IntStream.range(0, whole.size())
+                        .mapToObj(cluster -> cluster(whole(cluster), SLOW_INTERVAL, Duration.ofSeconds(3), 3,
+                                namesOfWhole(cluster)))
+                        .collect(Collectors.joining());
     }
 
     private String cluster(String id, Duration interval, Duration timeout, int confirmations, Stream<String> nodes) {
@@ -169,10 +171,12 @@ final class DetectionWorld implements AutoCloseable {
                     nodes: [%s]
                     probe: {interval: %dms, timeout: %dms}
                     health: {failureThreshold: %d, recoveryThreshold: 1, minimumHealthy: 0s, confirmations: %d}
-                """.formatted(id,
-                nodes.map(name -> WatchedNode.item(name, WatchedNode.url(name, port)))
-                        .collect(Collectors.joining(", ")),
-                interval.toMillis(), timeout.toMillis(), THRESHOLD, confirmations).indent(2);
+                """
+                .formatted(id,
+                        nodes.map(name -> WatchedNode.item(name, WatchedNode.url(name, port)))
+                                .collect(Collectors.joining(", ")),
+                        interval.toMillis(), timeout.toMillis(), THRESHOLD, confirmations)
+                .indent(2);
     }
 
     @Override

@@ -42,7 +42,7 @@ final class FailingNodes {
                 "http://127.0.0.1:1", zone, List.of("data"), "", List.of(new Vantage("vantage-a", zone)),
                 NodeTarget.Phase.EXPECTED);
         return new NodeTransition(target, NodeState.SUSPECT, NodeState.DOWN, now, 1, 0, now,
-                new Cause(List.of(FailureReason.CONNECT_REFUSED), true, Consequence.REPLACE), "measured",
-                List.of(), List.of(), "bench");
+                new Cause(List.of(FailureReason.CONNECT_REFUSED), true, Consequence.REPLACE), "measured", List.of(),
+                List.of(), "bench");
     }
 }

@@ -12,13 +12,14 @@ final class Flips implements AutoCloseable {
     static final long EVERY_MILLIS = 500;
 
     private final Traffic traffic;
-    private final ScheduledExecutorService clock = Executors
-            .newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("bench-flips").factory());
+    private final ScheduledExecutorService clock =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("bench-flips").factory());
     private long turn;
 
     Flips(Traffic traffic) {
         this.traffic = traffic;
-        IntStream.range(0, Topics.SPREAD).mapToObj(SoloNode::new)
+        IntStream.range(0, Topics.SPREAD)
+                .mapToObj(SoloNode::new)
                 .forEach(node -> traffic.sendInBulk(KafkaWorld.TOPICS.targets(), node.target()));
         traffic.flush();
         var _ = clock.scheduleAtFixedRate(this::next, 0, EVERY_MILLIS, TimeUnit.MILLISECONDS);

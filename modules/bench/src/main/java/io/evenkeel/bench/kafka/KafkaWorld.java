@@ -36,8 +36,8 @@ final class KafkaWorld implements AutoCloseable {
 
     /** The JVM options of the launcher: for every server, and for agents. */
     private static final String TRIM = "-XX:TrimNativeHeapInterval=30000";
-    private static final List<String> AGENT_JVM = List.of("-Xmn24m", "-XX:SurvivorRatio=3", "-Xmx512m",
-            "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=30");
+    private static final List<String> AGENT_JVM =
+            List.of("-Xmn24m", "-XX:SurvivorRatio=3", "-Xmx512m", "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=30");
 
     private final Path folder;
     private final LabProcesses processes;
@@ -100,7 +100,8 @@ final class KafkaWorld implements AutoCloseable {
     /** Reads all committed records of a topic, from its beginning. */
     TopicReader read(TopicSpec topic, TopicReader.Listener<Object> listener) {
         return TopicReader.fromBeginning(kafka, "bench-" + topic.name(), wire.serdes().deserializer())
-                .follow(topic, Object.class, listener).start();
+                .follow(topic, Object.class, listener)
+                .start();
     }
 
     /** A producer and readers that share this world's broker. */

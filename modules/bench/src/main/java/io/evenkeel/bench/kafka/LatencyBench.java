@@ -15,8 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * Measures the time from the third failed result to the transition on the public topic, through {@code evenkeel run}. The reference is
- * the time to send and read one record on the same broker, at the same rate and load. An
+ * Measures the time from the third failed result to the transition on the public topic, through {@code evenkeel run}.
+ * The reference is the time to send and read one record on the same broker, at the same rate and load. An
  * {@linkplain CommitFloor empty commit} shows the cost of exactly-once processing.
  */
 public final class LatencyBench implements Bench {
@@ -49,8 +49,8 @@ public final class LatencyBench implements Bench {
         try (var world = KafkaWorld.start(options);
                 var traffic = world.traffic();
                 var _ = new OwnStreams(world, "floor", CommitFloor.topology(), 1)) {
-            var run = world.run("run", List.of("-Xmx512m"),
-                    KafkaWorld.clusters(SoloNode.clustersByPartition(), PATIENT));
+            var run =
+                    world.run("run", List.of("-Xmx512m"), KafkaWorld.clusters(SoloNode.clustersByPartition(), PATIENT));
             makeUp(options, traffic, run, warm + samples + 2 * rounds * samples);
             var figures = new ArrayList<Figure>();
             options.log("warming up");
@@ -68,8 +68,7 @@ public final class LatencyBench implements Bench {
                 failing(traffic, next, samples);
                 traffic.roundTrips(KafkaWorld.REFERENCE, "warm under load", samples, PACE, SOON);
                 next += samples;
-                figures.addAll(compared(options, traffic,
-                        "%,d results/s".formatted(load), rounds, samples, next));
+                figures.addAll(compared(options, traffic, "%,d results/s".formatted(load), rounds, samples, next));
             }
             return figures;
         }
@@ -86,7 +85,8 @@ public final class LatencyBench implements Bench {
             traffic.flush();
             for (long counter = 1; counter <= 2; counter++) {
                 long now = System.nanoTime() / 1_000_000 + counter;
-                all.stream().filter(node -> !traffic.has(node, NodeState.UP))
+                all.stream()
+                        .filter(node -> !traffic.has(node, NodeState.UP))
                         .forEach(node -> traffic.sendInBulk(KafkaWorld.TOPICS.probeResults(), node.healthy(now)));
             }
             traffic.flush();
@@ -119,8 +119,7 @@ public final class LatencyBench implements Bench {
     private static Figure figure(String what, double share, String when, int results, List<List<Double>> measured,
             List<List<Double>> reference, Goal... goals) {
         return Figure.beside("%s, %s, p%.0f, n = %,d".formatted(what, when, 100 * share, results), "ms",
-                Rounds.median(measured, share),
-                Rounds.median(reference, share), goals);
+                Rounds.median(measured, share), Rounds.median(reference, share), goals);
     }
 
     private static List<Double> failing(Traffic traffic, int first, int samples) throws Exception {
@@ -134,12 +133,12 @@ public final class LatencyBench implements Bench {
         Traffic.await(SOON, "SUSPECT of each node",
                 () -> nodes.stream().allMatch(node -> traffic.has(node, NodeState.SUSPECT)));
         long[] sent = EvenPace.sent(samples, PACE,
-                i -> traffic.send(KafkaWorld.TOPICS.probeResults(), nodes.get(i).failing(
-                        counter + 2)));
+                i -> traffic.send(KafkaWorld.TOPICS.probeResults(), nodes.get(i).failing(counter + 2)));
         Traffic.await(SOON, "DOWN of each node",
                 () -> nodes.stream().allMatch(node -> traffic.has(node, NodeState.DOWN)));
         retire(traffic, nodes);
-        return IntStream.range(0, samples).mapToObj(i -> millis(traffic.readAt(nodes.get(i), NodeState.DOWN) - sent[i]))
+        return IntStream.range(0, samples)
+                .mapToObj(i -> millis(traffic.readAt(nodes.get(i), NodeState.DOWN) - sent[i]))
                 .toList();
     }
 

@@ -8,8 +8,8 @@ import org.apache.kafka.streams.processor.api.ContextualProcessor;
 import org.apache.kafka.streams.processor.api.Record;
 
 /**
- * The reference topology: copies each record without decoding it, and responds to those
- * with a mark at once, as HEALTH does for a transition.
+ * The reference topology: copies each record without decoding it, and responds to those with a mark at once, as HEALTH
+ * does for a transition.
  */
 final class PassThrough {
 

@@ -45,8 +45,7 @@ public final class ProcessMemory {
                 options.log("watching at %,d results/s".formatted(perSecond));
                 Thread.sleep(WATCHED);
                 return Figure.of("resident memory of evenkeel run, %,d targets, %s".formatted(fleet.targets(), HEAP),
-                        "MiB",
-                        ProcessUse.residentMebibytes(run), Goal.atMost(GOAL_PIPELINE));
+                        "MiB", ProcessUse.residentMebibytes(run), Goal.atMost(GOAL_PIPELINE));
             }
         }
     }

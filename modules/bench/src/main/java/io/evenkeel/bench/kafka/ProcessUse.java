@@ -18,14 +18,18 @@ final class ProcessUse {
     }
 
     static Duration cpu(long pid) {
-        return ProcessHandle.of(pid).flatMap(handle -> handle.info().totalCpuDuration()).orElseThrow(
-                () -> new IllegalStateException("process " + pid + " has ended"));
+        return ProcessHandle.of(pid)
+                .flatMap(handle -> handle.info().totalCpuDuration())
+                .orElseThrow(() -> new IllegalStateException("process " + pid + " has ended"));
     }
 
     /** Reads /proc, so it needs Linux. */
     static double residentMebibytes(ChildProcess process) throws IOException {
-        return Files.readAllLines(Path.of("/proc", Long.toString(process.pid()), "status")).stream()
-                .filter(line -> line.startsWith("VmRSS:")).findFirst()
-                .map(line -> Double.parseDouble(line.replaceAll("\\D", "")) / 1024).orElseThrow();
+        return Files.readAllLines(Path.of("/proc", Long.toString(process.pid()), "status"))
+                .stream()
+                .filter(line -> line.startsWith("VmRSS:"))
+                .findFirst()
+                .map(line -> Double.parseDouble(line.replaceAll("\\D", "")) / 1024)
+                .orElseThrow();
     }
 }

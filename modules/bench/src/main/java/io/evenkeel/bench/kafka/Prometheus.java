@@ -29,13 +29,16 @@ record Prometheus(ChildProcess server, ChildProcess blackbox) {
         var missing = Stream.of(SERVER, BLACKBOX, ALERTMANAGER).filter(name -> find(name).isEmpty()).toList();
         return missing.isEmpty()
                 ? Optional.empty()
-                : Optional.of("NOT MEASURED: not found in PATH: "
-                        + String.join(", ", missing) + "; install: apt-get install " + String.join(" ", missing));
+                : Optional.of("NOT MEASURED: not found in PATH: " + String.join(", ", missing)
+                        + "; install: apt-get install " + String.join(" ", missing));
     }
 
     private static Optional<String> find(String program) {
         return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(Pattern.quote(File.pathSeparator), -1))
-                .map(folder -> Path.of(folder, program)).filter(Files::isExecutable).map(Path::toString).findFirst();
+                .map(folder -> Path.of(folder, program))
+                .filter(Files::isExecutable)
+                .map(Path::toString)
+                .findFirst();
     }
 
     /** Probes each node once in an interval. */
@@ -49,8 +52,8 @@ record Prometheus(ChildProcess server, ChildProcess blackbox) {
      *
      * @param webhook URL
      */
-    static Prometheus alerting(KafkaWorld world, List<String> urls, Duration interval, Duration timeout,
-            String webhook) throws IOException {
+    static Prometheus alerting(KafkaWorld world, List<String> urls, Duration interval, Duration timeout, String webhook)
+            throws IOException {
         int port = alertmanager(world, webhook);
         var rules = write(world, "rules.yml", """
                 groups:
@@ -71,9 +74,10 @@ record Prometheus(ChildProcess server, ChildProcess blackbox) {
                 receivers: [{name: hook, webhook_configs: [{url: "%s"}]}]
                 """.formatted(webhook));
         // Without a cluster address it would open a port for gossip.
-        world.program("alertmanager", List.of(ALERTMANAGER, "--config.file=" + config,
-                "--storage.path=" + world.folder().resolve("alertmanager"), "--web.listen-address=127.0.0.1:" + port,
-                "--cluster.listen-address="));
+        world.program("alertmanager",
+                List.of(ALERTMANAGER, "--config.file=" + config,
+                        "--storage.path=" + world.folder().resolve("alertmanager"),
+                        "--web.listen-address=127.0.0.1:" + port, "--cluster.listen-address="));
         return port;
     }
 
@@ -106,9 +110,10 @@ record Prometheus(ChildProcess server, ChildProcess blackbox) {
                       - {target_label: __address__, replacement: "127.0.0.1:%5$d"}
                 """.formatted(interval.toMillis(), Math.min(interval.toMillis(), timeout.toMillis() + 100), alerting,
                 targets, asks));
-        var server = world.program("prometheus", List.of(SERVER, "--config.file=" + config,
-                "--storage.tsdb.path=" + world.folder().resolve("prometheus"),
-                "--web.listen-address=127.0.0.1:" + FreePorts.find(), "--log.level=warn"));
+        var server = world.program("prometheus",
+                List.of(SERVER, "--config.file=" + config,
+                        "--storage.tsdb.path=" + world.folder().resolve("prometheus"),
+                        "--web.listen-address=127.0.0.1:" + FreePorts.find(), "--log.level=warn"));
         return new Prometheus(server, blackbox);
     }
 

@@ -19,9 +19,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.GroupState;
 
 /**
- * Kills one of two {@code evenkeel run} under load. Measures the time until each partition has a readable transition again,
- * and counts lost and repeated transitions. The slowest partition of each kill counts, so partitions that the survivor
- * already had do not improve the result.
+ * Kills one of two {@code evenkeel run} under load. Measures the time until each partition has a readable transition
+ * again, and counts lost and repeated transitions. The slowest partition of each kill counts, so partitions that the
+ * survivor already had do not improve the result.
  */
 public final class TakeoverBench implements Bench {
 
@@ -31,8 +31,8 @@ public final class TakeoverBench implements Bench {
     /** Results a second: three times what the largest fleet known to us needs. */
     private static final int LOAD = 2_000;
     /** A health policy in which each single result causes a transition. */
-    private static final String EACH_RESULT = "{failureThreshold: 1, recoveryThreshold: 1, minimumHealthy: 0s, "
-            + "flapping: {high: 1000, low: 999}}";
+    private static final String EACH_RESULT =
+            "{failureThreshold: 1, recoveryThreshold: 1, minimumHealthy: 0s, " + "flapping: {high: 1000, low: 999}}";
     /** Kafka's default timeouts, for comparison. */
     private static final String KAFKAS_OWN = "{consumer.session.timeout.ms: \"45000\", "
             + "consumer.heartbeat.interval.ms: \"3000\", producer.transaction.timeout.ms: \"10000\"}";
@@ -112,8 +112,12 @@ public final class TakeoverBench implements Bench {
 
     private static boolean isShared(KafkaWorld world, int members) {
         try (var admin = Admin.create(world.kafka().admin("bench"))) {
-            var group = admin.describeConsumerGroups(List.of(KafkaWorld.TOPICS.prefix() + "health")).all().get()
-                    .values().iterator().next();
+            var group = admin.describeConsumerGroups(List.of(KafkaWorld.TOPICS.prefix() + "health"))
+                    .all()
+                    .get()
+                    .values()
+                    .iterator()
+                    .next();
             return group.groupState() == GroupState.STABLE && group.members().size() == members
                     && group.members().stream().noneMatch(member -> member.assignment().topicPartitions().isEmpty());
         } catch (ExecutionException notYet) {

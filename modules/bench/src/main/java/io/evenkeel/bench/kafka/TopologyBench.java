@@ -31,8 +31,8 @@ import org.apache.kafka.streams.Topology;
 
 /**
  * Measures the throughput of HEALTH with a backlog. The reference is a topology that only copies the same records.
- * Rounds alternate. Each also measures a thousand targets alone, to show how much a large fleet costs. A backlog ends with a
- * marked record in each partition, and a round ends when the responses to all marks have been read.
+ * Rounds alternate. Each also measures a thousand targets alone, to show how much a large fleet costs. A backlog ends
+ * with a marked record in each partition, and a round ends when the responses to all marks have been read.
  */
 public final class TopologyBench implements Bench {
 
@@ -86,9 +86,11 @@ public final class TopologyBench implements Bench {
         double judged = Rounds.median(ofAll.stream().map(Rates::judged).toList());
         double few = Rounds.median(ofFew.stream().map(Rates::judged).toList());
         return List.of(
-                Figure.beside("HEALTH, %,d targets in %,d clusters, 3 vantages, %d threads".formatted(fleet.targets(),
-                        fleet.clusters(), THREADS), "results/s", judged,
-                        Rounds.median(ofAll.stream().map(Rates::passed).toList()), Goal.atLeast(GOAL_RATE)),
+                Figure.beside(
+                        "HEALTH, %,d targets in %,d clusters, 3 vantages, %d threads".formatted(fleet.targets(),
+                                fleet.clusters(), THREADS),
+                        "results/s", judged, Rounds.median(ofAll.stream().map(Rates::passed).toList()),
+                        Goal.atLeast(GOAL_RATE)),
                 Figure.beside("a result through HEALTH, of %,d targets instead of %,d".formatted(fleet.targets(),
                         FEW.targets()), "ns", 1e9 / judged, 1e9 / few, Goal.ratioAtMost(GOAL_GROWTH)));
     }
@@ -104,8 +106,8 @@ public final class TopologyBench implements Bench {
             health.pause();
             pass.pause();
             send(fleet, traffic, backlog, number);
-            double passed = rate(backlog, pass, () -> IntStream.range(0, Topics.SPREAD)
-                    .allMatch(i -> traffic.hasReference(mark(number, i))));
+            double passed = rate(backlog, pass,
+                    () -> IntStream.range(0, Topics.SPREAD).allMatch(i -> traffic.hasReference(mark(number, i))));
             pass.pause();
             double judged = rate(backlog, health, () -> IntStream.range(0, Topics.SPREAD)
                     .allMatch(i -> traffic.has(marker(number, i), NodeState.SUSPECT)));
@@ -117,8 +119,7 @@ public final class TopologyBench implements Bench {
         // HEALTH does not use the decision policy.
         var second = Duration.ofSeconds(1);
         var decision = new DecisionPolicy("bench", false, second, second, second, second, second, second, 1,
-                FailoverPolicy.DEFAULT,
-                List.of());
+                FailoverPolicy.DEFAULT, List.of());
         var policies = PolicySource.fixed(new PolicySet(patient(), new TreeMap<>(), decision));
         return new HealthTopology(KafkaWorld.TOPICS, world.wire().serdes(), policies).get();
     }
@@ -127,10 +128,11 @@ public final class TopologyBench implements Bench {
     private static HealthPolicy patient() {
         var usual = HealthPolicy.defaults("bench");
         var nodes = new EnumMap<NodeRole, NodePolicy>(NodeRole.class);
-        usual.nodes().forEach((role, numbers) -> nodes.put(role, new NodePolicy(numbers.classes(),
-                numbers.recoveryThreshold(), numbers.minimumHealthy(), numbers.startupGrace(), numbers.confirmations(),
-                numbers.contradictionAfter(), numbers.overrideFlappingAfter(), numbers.flapping(),
-                UP.multipliedBy(2))));
+        usual.nodes()
+                .forEach((role, numbers) -> nodes.put(role,
+                        new NodePolicy(numbers.classes(), numbers.recoveryThreshold(), numbers.minimumHealthy(),
+                                numbers.startupGrace(), numbers.confirmations(), numbers.contradictionAfter(),
+                                numbers.overrideFlappingAfter(), numbers.flapping(), UP.multipliedBy(2))));
         return new HealthPolicy(usual.revision(), nodes, usual.cluster(), UP.multipliedBy(2), usual.maxLateness());
     }
 
@@ -144,8 +146,8 @@ public final class TopologyBench implements Bench {
             Load.report(fleet, traffic, counter);
         }
         options.log("until all are UP");
-        awaitUp(traffic, IntStream.range(0, Topics.SPREAD).mapToObj(i -> new SoloNode(rounds * Topics.SPREAD + i))
-                .toList());
+        awaitUp(traffic,
+                IntStream.range(0, Topics.SPREAD).mapToObj(i -> new SoloNode(rounds * Topics.SPREAD + i)).toList());
     }
 
     /** Waits for nodes that are new to HEALTH: it has then processed all records that were sent before. */
@@ -170,8 +172,7 @@ public final class TopologyBench implements Bench {
         }
         traffic.flush();
         for (int i = 0; i < Topics.SPREAD; i++) {
-            traffic.sendMarked(KafkaWorld.TOPICS.probeResults(), marker(round, i).failing(1_000_000),
-                    mark(round, i));
+            traffic.sendMarked(KafkaWorld.TOPICS.probeResults(), marker(round, i).failing(1_000_000), mark(round, i));
         }
         traffic.flush();
     }
@@ -184,8 +185,7 @@ public final class TopologyBench implements Bench {
         return "round " + round + " partition " + partition;
     }
 
-    private static double rate(int backlog, OwnStreams streams, BooleanSupplier done)
-            throws Exception {
+    private static double rate(int backlog, OwnStreams streams, BooleanSupplier done) throws Exception {
         long begin = System.nanoTime();
         streams.resume();
         Traffic.await(WORKED_OFF, "the end of the backlog", done);

@@ -33,8 +33,7 @@ import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes events and records when the results can be read (committed records only). Times are
- * {@link System#nanoTime}.
+ * Writes events and records when the results can be read (committed records only). Times are {@link System#nanoTime}.
  */
 final class Traffic implements AutoCloseable {
 
@@ -63,7 +62,8 @@ final class Traffic implements AutoCloseable {
         bulk = producer(world, "bulk", Map.of("linger.ms", "5", "batch.size", "131072"));
         consumer = new KafkaConsumer<>(world.kafka().reader("bench"), new ByteArrayDeserializer(),
                 new ByteArrayDeserializer());
-        consumer.assign(IntStream.range(0, Topics.SPREAD).boxed()
+        consumer.assign(IntStream.range(0, Topics.SPREAD)
+                .boxed()
                 .flatMap(i -> Stream.of(KafkaWorld.TOPICS.nodeTransitions(), KafkaWorld.REFERENCE)
                         .map(topic -> new TopicPartition(topic.name(), i)))
                 .toList());
@@ -95,8 +95,8 @@ final class Traffic implements AutoCloseable {
         } else if (deserializer.deserialize(bytes.topic(), bytes.value()) instanceof NodeTransition transition) {
             transitions.putIfAbsent(transition.node() + " " + transition.to(), nanos);
             newest.put(bytes.partition(), new Seen(bytes.timestamp(), nanos));
-            long before = Objects.requireNonNullElse(versions.put(transition.node().toString(), transition.version()),
-                    0L);
+            long before =
+                    Objects.requireNonNullElse(versions.put(transition.node().toString(), transition.version()), 0L);
             if (transition.previousVersion() != before) {
                 brokenChains.incrementAndGet();
             }
@@ -122,8 +122,7 @@ final class Traffic implements AutoCloseable {
 
     /** A record with a name only. */
     void sendNamed(TopicSpec topic, String name, int partition) {
-        send(prompt, new ProducerRecord<>(topic.name(), partition % Topics.SPREAD, null,
-                name.getBytes(UTF_8)));
+        send(prompt, new ProducerRecord<>(topic.name(), partition % Topics.SPREAD, null, name.getBytes(UTF_8)));
     }
 
     private void send(KafkaProducer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> bytes) {
@@ -181,8 +180,8 @@ final class Traffic implements AutoCloseable {
     }
 
     /**
-     * Sends records to a topic at an even pace, and waits until {@link KafkaWorld#REFERENCE} has the response to each. Returns
-     * the time that each took, in milliseconds.
+     * Sends records to a topic at an even pace, and waits until {@link KafkaWorld#REFERENCE} has the response to each.
+     * Returns the time that each took, in milliseconds.
      */
     List<Double> roundTrips(TopicSpec topic, String name, int samples, Duration pace, Duration limit)
             throws TimeoutException, InterruptedException {

@@ -46,8 +46,9 @@ final class Transitions implements AutoCloseable {
 
     /** The first matching transition of a node. */
     Optional<Seen> first(String node, Predicate<NodeTransition> wanted) {
-        return seen.stream().filter(
-                candidate -> candidate.transition().node().name().equals(node) && wanted.test(candidate.transition()))
+        return seen.stream()
+                .filter(candidate -> candidate.transition().node().name().equals(node)
+                        && wanted.test(candidate.transition()))
                 .findFirst();
     }
 

@@ -40,7 +40,9 @@ record WatchedNode(String cluster, String name, int port, ChildProcess process) 
     static long headerOf(HttpClient http, String url, String header) {
         try {
             var request = HttpRequest.newBuilder(URI.create(url)).timeout(Duration.ofSeconds(3)).build();
-            return http.send(request, HttpResponse.BodyHandlers.discarding()).headers().firstValueAsLong(header)
+            return http.send(request, HttpResponse.BodyHandlers.discarding())
+                    .headers()
+                    .firstValueAsLong(header)
                     .orElse(-1);
         } catch (IOException notYet) {
             return -1;

@@ -52,9 +52,11 @@ record WatchingAgent(ChildProcess process, HttpClient http, URI metrics) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
                 var request = HttpRequest.newBuilder(metrics).timeout(Duration.ofSeconds(5)).build();
-                return http.send(request, HttpResponse.BodyHandlers.ofLines()).body()
+                return http.send(request, HttpResponse.BodyHandlers.ofLines())
+                        .body()
                         .filter(line -> line.startsWith(beginning))
-                        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1))).sum();
+                        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                        .sum();
             } catch (IOException notYet) {
                 // It is starting or very busy.
             } catch (InterruptedException interrupted) {

@@ -39,7 +39,8 @@ public record FarmTls(Path folder) {
         var all = new StringBuilder();
         for (int block = 0; block * NodeFarm.BLOCK < nodes; block++) {
             String names = IntStream.range(block * NodeFarm.BLOCK, Math.min(nodes, (block + 1) * NodeFarm.BLOCK))
-                    .mapToObj(node -> "ip:" + NodeFarm.address(node)).collect(Collectors.joining(","));
+                    .mapToObj(node -> "ip:" + NodeFarm.address(node))
+                    .collect(Collectors.joining(","));
             String store = made.store(block).toString();
             keytool("-genkeypair", "-alias", "a", "-keyalg", "EC", "-groupname", "secp256r1", "-dname",
                     "CN=farm-" + block, "-ext", "san=" + names, "-keystore", store, "-storepass", PASSWORD);

@@ -21,9 +21,9 @@ import java.util.concurrent.atomic.LongAdder;
 import javax.net.ssl.SSLContext;
 
 /**
- * Simulates the nodes of a cluster. Each address 127.0.x.y is a node with that name, and all use the same port. Responds to
- * every request like a healthy node, and keeps connections open. The headers {@link #WAITING} and {@link #REQUESTS} of each
- * response have counters of the farm.
+ * Simulates the nodes of a cluster. Each address 127.0.x.y is a node with that name, and all use the same port.
+ * Responds to every request like a healthy node, and keeps connections open. The headers {@link #WAITING} and
+ * {@link #REQUESTS} of each response have counters of the farm.
  */
 public final class NodeFarm implements AutoCloseable {
 
@@ -104,9 +104,7 @@ public final class NodeFarm implements AutoCloseable {
     }
 
     public static void main(String[] arguments) throws Exception {
-        var tls = arguments.length > 4
-                ? Optional.of(new FarmTls(Path.of(arguments[4])))
-                : Optional.<FarmTls>empty();
+        var tls = arguments.length > 4 ? Optional.of(new FarmTls(Path.of(arguments[4]))) : Optional.<FarmTls>empty();
         try (var _ = new NodeFarm(arguments[0], Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]),
                 Integer.parseInt(arguments[3]), tls)) {
             Thread.currentThread().join();
@@ -163,8 +161,7 @@ public final class NodeFarm implements AutoCloseable {
                 requests.increment();
                 String answer = "HTTP/1.1 200 OK\r\nX-elastic-product: Elasticsearch\r\n"
                         + "content-type: application/json\r\ncontent-length: " + content.length() + "\r\n" + WAITING
-                        + ": " + waiting.size() + "\r\n" + REQUESTS + ": " + requests.sum()
-                        + "\r\n\r\n" + content;
+                        + ": " + waiting.size() + "\r\n" + REQUESTS + ": " + requests.sum() + "\r\n\r\n" + content;
                 connection.getOutputStream().write(answer.getBytes(US_ASCII));
                 waiting.add(connection);
             }

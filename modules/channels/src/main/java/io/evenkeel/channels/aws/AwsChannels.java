@@ -23,8 +23,8 @@ import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.auth.StsAssumeRoleCredentialsProvider;
 
 /**
- * Channels on AWS. The SDK finds endpoint and credentials ({@code AWS_ENDPOINT_URL}, profile, role). The region is that of the
- * ARN; without an ARN the SDK finds it too. The SDK does not retry, because the delivery does.
+ * Channels on AWS. The SDK finds endpoint and credentials ({@code AWS_ENDPOINT_URL}, profile, role). The region is that
+ * of the ARN; without an ARN the SDK finds it too. The SDK does not retry, because the delivery does.
  */
 public final class AwsChannels {
 
@@ -104,16 +104,20 @@ public final class AwsChannels {
 
     private static <B extends AwsClientBuilder<B, C> & SdkSyncClientBuilder<B, C>, C> C build(B builder,
             SdkHttpClient http, String arn, Settings settings) {
-        var overrides = ClientOverrideConfiguration.builder().apiCallTimeout(settings.callTimeout())
+        var overrides = ClientOverrideConfiguration.builder()
+                .apiCallTimeout(settings.callTimeout())
                 .apiCallAttemptTimeout(settings.callTimeout())
-                .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder().maxAttempts(1).build()).build();
+                .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder().maxAttempts(1).build())
+                .build();
         UnaryOperator<B> placed = b -> region(arn).map(b::region).orElse(b);
         UnaryOperator<B> endpointed = b -> settings.endpoint().map(b::endpointOverride).orElse(b);
         if (!settings.role().isEmpty()) {
             var sts = build(StsClient.builder(), http, arn,
                     new Settings(settings.callTimeout(), settings.endpoint(), ""));
-            builder.credentialsProvider(StsAssumeRoleCredentialsProvider.builder().stsClient(sts)
-                    .refreshRequest(request -> request.roleArn(settings.role()).roleSessionName("evenkeel")).build());
+            builder.credentialsProvider(StsAssumeRoleCredentialsProvider.builder()
+                    .stsClient(sts)
+                    .refreshRequest(request -> request.roleArn(settings.role()).roleSessionName("evenkeel"))
+                    .build());
         }
         return endpointed.apply(placed.apply(builder.httpClient(http).overrideConfiguration(overrides))).build();
     }
@@ -130,7 +134,9 @@ public final class AwsChannels {
             try {
                 one.close();
             } catch (Exception e) {
-                LoggerFactory.getLogger(AwsChannels.class).atWarn().addKeyValue("error", e.getClass().getSimpleName())
+                LoggerFactory.getLogger(AwsChannels.class)
+                        .atWarn()
+                        .addKeyValue("error", e.getClass().getSimpleName())
                         .log("failed to close an AWS client");
             }
         }

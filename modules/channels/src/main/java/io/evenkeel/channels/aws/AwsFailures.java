@@ -15,8 +15,8 @@ public final class AwsFailures {
     /** Errors about the content of a message. All others, such as a missing permission, are problems of the channel. */
     static final Set<String> BAD_MESSAGE = Set.of("InvalidParameter", "InvalidParameterException",
             "InvalidParameterValue", "InvalidParameterCombination", "MissingParameter", "ParameterValueInvalid",
-            "ParameterValueInvalidException", "ValidationError",
-            "ValidationException", "MalformedDetail", "EventSizeExceededException");
+            "ParameterValueInvalidException", "ValidationError", "ValidationException", "MalformedDetail",
+            "EventSizeExceededException");
 
     private static final int MAX_DETAIL = 300;
 
@@ -45,7 +45,8 @@ public final class AwsFailures {
         var details = answer.awsErrorDetails();
         return details == null || details.sdkHttpResponse() == null
                 ? Optional.empty()
-                : details.sdkHttpResponse().firstMatchingHeader("Retry-After")
+                : details.sdkHttpResponse()
+                        .firstMatchingHeader("Retry-After")
                         .filter(value -> value.matches("[0-9]{1,4}"))
                         .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)));
     }

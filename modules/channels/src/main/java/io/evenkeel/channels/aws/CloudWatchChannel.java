@@ -10,8 +10,8 @@ import software.amazon.awssdk.services.cloudwatch.model.MetricDatum;
 import software.amazon.awssdk.services.cloudwatch.model.StandardUnit;
 
 /**
- * Writes a metric value to CloudWatch for each heartbeat (API reference of PutMetricData). An alarm that treats missing data as
- * breaching makes it a dead-man's switch.
+ * Writes a metric value to CloudWatch for each heartbeat (API reference of PutMetricData). An alarm that treats missing
+ * data as breaching makes it a dead-man's switch.
  */
 final class CloudWatchChannel implements Channel {
 
@@ -34,8 +34,8 @@ final class CloudWatchChannel implements Channel {
             return Receipt.Rejected.noHeartbeat(notification.kind());
         }
         try {
-            var answer = cloudWatch.putMetricData(
-                    request -> request.namespace(metric.namespace()).metricData(datum(notification)));
+            var answer = cloudWatch
+                    .putMetricData(request -> request.namespace(metric.namespace()).metricData(datum(notification)));
             return new Receipt.Accepted(String.valueOf(answer.responseMetadata().requestId()));
         } catch (SdkException e) {
             return AwsFailures.of(e);
@@ -43,9 +43,13 @@ final class CloudWatchChannel implements Channel {
     }
 
     private MetricDatum datum(Notification notification) {
-        return MetricDatum.builder().metricName(metric.name()).value(1.0).unit(StandardUnit.COUNT)
+        return MetricDatum.builder()
+                .metricName(metric.name())
+                .value(1.0)
+                .unit(StandardUnit.COUNT)
                 .timestamp(notification.at())
-                .dimensions(Dimension.builder().name(DIMENSION).value(metric.deployment()).build()).build();
+                .dimensions(Dimension.builder().name(DIMENSION).value(metric.deployment()).build())
+                .build();
     }
 
     @Override

@@ -64,21 +64,29 @@ final class EventBridgeChannel implements Channel {
             } catch (ResourceNotFoundException missing) {
                 throw missing;
             } catch (SdkException e) {
-                LOG.atWarn().addKeyValue("bus", bus)
+                LOG.atWarn()
+                        .addKeyValue("bus", bus)
                         .addKeyValue("error", AwsFailures.detail(String.valueOf(e.getMessage())))
                         .log("failed to check that the event bus exists");
-                checked = e instanceof AwsServiceException answer
-                        && AwsFailures.code(answer).startsWith("AccessDenied");
+                checked =
+                        e instanceof AwsServiceException answer && AwsFailures.code(answer).startsWith("AccessDenied");
             }
         }
     }
 
     private PutEventsRequestEntry entry(Notification notification) {
-        return PutEventsRequestEntry.builder().eventBusName(bus).source(SOURCE).detailType(DETAIL_TYPE)
+        return PutEventsRequestEntry.builder()
+                .eventBusName(bus)
+                .source(SOURCE)
+                .detailType(DETAIL_TYPE)
                 .time(notification.at())
                 .detail(NotificationJson.text(NotificationJson.fitting(notification, MAX_DETAIL_BYTES)))
-                .resources(notification.alerts().stream().map(Alert::subject).distinct()
-                        .map(subject -> TextLimits.cut(TextLimits.oneLine(subject), MAX_RESOURCE)).toList())
+                .resources(notification.alerts()
+                        .stream()
+                        .map(Alert::subject)
+                        .distinct()
+                        .map(subject -> TextLimits.cut(TextLimits.oneLine(subject), MAX_RESOURCE))
+                        .toList())
                 .build();
     }
 

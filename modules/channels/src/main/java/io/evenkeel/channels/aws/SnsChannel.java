@@ -42,7 +42,8 @@ final class SnsChannel implements Channel {
     private boolean hasSubscribers() {
         if (System.nanoTime() - checkedNanos > CHECK_EVERY.toNanos()) {
             try {
-                if ("0".equals(sns.getTopicAttributes(request -> request.topicArn(topicArn)).attributes()
+                if ("0".equals(sns.getTopicAttributes(request -> request.topicArn(topicArn))
+                        .attributes()
                         .get("SubscriptionsConfirmed"))) {
                     return false;
                 }

@@ -30,7 +30,8 @@ final class SnsMessage {
 
     static PublishRequest of(String topicArn, Notification notification) {
         var content = Content.of(notification);
-        var request = PublishRequest.builder().topicArn(topicArn)
+        var request = PublishRequest.builder()
+                .topicArn(topicArn)
                 .subject(TextLimits.cut(TextLimits.ascii(content.headline()), MAX_SUBJECT))
                 .message(TextLimits.fitting(PlainText.of(content), MAX_MESSAGE_BYTES))
                 .messageAttributes(attributes(notification));

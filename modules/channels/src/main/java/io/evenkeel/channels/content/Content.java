@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a notification says to people, in the order in which they need it. Each channel gives it a form. Every text is one
- * line, and nothing is escaped.
+ * What a notification says to people, in the order in which they need it. Each channel gives it a form. Every text is
+ * one line, and nothing is escaped.
  *
  * @param headline what is broken, and for which service: at most {@value #MAX_HEADLINE} characters
  * @param summary what Evenkeel does about the most urgent alert, or why it does nothing; empty if there is no alert
@@ -50,8 +50,8 @@ public record Content(String headline, String summary, List<String> commands, Li
 
     public static Content of(Notification notification) {
         return new Content(headline(notification), summary(notification), SuggestedCommands.next(notification),
-                facts(notification), items(notification), more(notification), notification.links(), "notification "
-                        + TextLimits.oneLine(notification.id()) + ", " + TimeText.utc(notification.at()));
+                facts(notification), items(notification), more(notification), notification.links(),
+                "notification " + TextLimits.oneLine(notification.id()) + ", " + TimeText.utc(notification.at()));
     }
 
     private static String headline(Notification notification) {
@@ -74,7 +74,11 @@ public record Content(String headline, String summary, List<String> commands, Li
     }
 
     private static String summary(Notification notification) {
-        return notification.alerts().stream().limit(1).flatMap(alert -> lines(alert.lines()).stream()).findFirst()
+        return notification.alerts()
+                .stream()
+                .limit(1)
+                .flatMap(alert -> lines(alert.lines()).stream())
+                .findFirst()
                 .orElse("");
     }
 
@@ -82,9 +86,10 @@ public record Content(String headline, String summary, List<String> commands, Li
         var facts = new ArrayList<Fact>();
         boolean incident = notification.kind().isIncident();
         if (incident) {
-            facts.add(new Fact("since", TimeText.utc(notification.since()) + ", "
-                    + (notification.kind() == Kind.RESOLVED ? "lasted " : "for ")
-                    + TimeText.between(notification.since(), notification.at())));
+            facts.add(new Fact("since",
+                    TimeText.utc(notification.since()) + ", "
+                            + (notification.kind() == Kind.RESOLVED ? "lasted " : "for ")
+                            + TimeText.between(notification.since(), notification.at())));
         }
         notification.labels()
                 .forEach((name, value) -> facts.add(new Fact(TextLimits.oneLine(name), TextLimits.oneLine(value))));

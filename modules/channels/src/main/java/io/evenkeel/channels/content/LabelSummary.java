@@ -14,7 +14,10 @@ public final class LabelSummary {
         return Stream
                 .concat(Stream.of(notification.labels().getOrDefault(label, "")),
                         notification.alerts().stream().map(alert -> alert.label(label)))
-                .map(TextLimits::oneLine).filter(value -> !value.isEmpty()).distinct().toList();
+                .map(TextLimits::oneLine)
+                .filter(value -> !value.isEmpty())
+                .distinct()
+                .toList();
     }
 
     /** All different values of a label, separated by commas. */

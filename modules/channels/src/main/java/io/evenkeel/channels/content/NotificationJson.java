@@ -12,8 +12,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 
 /**
- * A notification for programs. Fields may be added; any other change needs a new {@link #VERSION}. Times are ISO 8601 in UTC, in
- * milliseconds. docs/reference/channels.md has the fields.
+ * A notification for programs. Fields may be added; any other change needs a new {@link #VERSION}. Times are ISO 8601
+ * in UTC, in milliseconds. docs/reference/channels.md has the fields.
  */
 public final class NotificationJson {
 
@@ -54,11 +54,17 @@ public final class NotificationJson {
 
     private static ObjectNode of(Notification notification, int lines, int lineLength) {
         var json = JSON.createObjectNode();
-        json.put("version", VERSION).put("id", notification.id()).put("incident", notification.incident())
-                .put("sequence", notification.sequence()).put("kind", notification.kind().name())
-                .put("severity", notification.severity().label()).put("title", notification.title())
-                .put("firing", notification.firing()).put("resolved", notification.resolved())
-                .put("acknowledgedBy", notification.acknowledgedBy()).put("since", time(notification.since()))
+        json.put("version", VERSION)
+                .put("id", notification.id())
+                .put("incident", notification.incident())
+                .put("sequence", notification.sequence())
+                .put("kind", notification.kind().name())
+                .put("severity", notification.severity().label())
+                .put("title", notification.title())
+                .put("firing", notification.firing())
+                .put("resolved", notification.resolved())
+                .put("acknowledgedBy", notification.acknowledgedBy())
+                .put("since", time(notification.since()))
                 .put("at", time(notification.at()));
         json.set("labels", labels(notification.labels()));
         var alerts = json.putArray("alerts");
@@ -72,14 +78,21 @@ public final class NotificationJson {
 
     private static ObjectNode alert(Alert alert, int lines, int lineLength) {
         var json = JSON.createObjectNode();
-        json.put("key", TextLimits.cut(alert.key(), MAX_NAME)).put("sequence", alert.sequence())
-                .put("status", alert.status().name()).put("severity", alert.severity().label())
-                .put("subject", TextLimits.cut(alert.subject(), MAX_NAME)).put("title", alert.title())
-                .put("since", time(alert.since())).put("at", time(alert.at()));
+        json.put("key", TextLimits.cut(alert.key(), MAX_NAME))
+                .put("sequence", alert.sequence())
+                .put("status", alert.status().name())
+                .put("severity", alert.severity().label())
+                .put("subject", TextLimits.cut(alert.subject(), MAX_NAME))
+                .put("title", alert.title())
+                .put("since", time(alert.since()))
+                .put("at", time(alert.at()));
         json.set("labels", labels(alert.labels()));
         json.put("command", TextLimits.cut(alert.command(), lineLength));
         var array = json.putArray("lines");
-        alert.lines().stream().limit(lines).map(line -> TextLimits.oneLine(TextLimits.cut(line, lineLength)))
+        alert.lines()
+                .stream()
+                .limit(lines)
+                .map(line -> TextLimits.oneLine(TextLimits.cut(line, lineLength)))
                 .forEach(array::add);
         if (alert.lines().size() > lines) {
             json.put("omittedLines", alert.lines().size() - lines);
@@ -89,7 +102,9 @@ public final class NotificationJson {
 
     private static ObjectNode labels(Map<String, String> labels) {
         var json = JSON.createObjectNode();
-        labels.entrySet().stream().limit(MAX_LABELS)
+        labels.entrySet()
+                .stream()
+                .limit(MAX_LABELS)
                 .forEach(label -> json.put(TextLimits.cut(label.getKey(), MAX_NAME),
                         TextLimits.cut(label.getValue(), MAX_NAME)));
         return json;

@@ -36,7 +36,8 @@ public final class PlainText {
     private static List<String> facts(List<Content.Fact> facts) {
         int width = facts.stream().mapToInt(fact -> fact.name().length()).max().orElse(0);
         return facts.stream()
-                .map(fact -> fact.name() + ":" + " ".repeat(width - fact.name().length() + 1) + fact.value()).toList();
+                .map(fact -> fact.name() + ":" + " ".repeat(width - fact.name().length() + 1) + fact.value())
+                .toList();
     }
 
     private static List<String> item(Content.Item item) {

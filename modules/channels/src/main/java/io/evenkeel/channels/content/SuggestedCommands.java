@@ -16,7 +16,11 @@ final class SuggestedCommands {
     static List<String> next(Notification notification) {
         var commands = new ArrayList<String>();
         if (notification.kind().isIncident() && notification.firing() > 0) {
-            notification.alerts().stream().map(Alert::command).filter(command -> !command.isEmpty()).findFirst()
+            notification.alerts()
+                    .stream()
+                    .map(Alert::command)
+                    .filter(command -> !command.isEmpty())
+                    .findFirst()
                     .ifPresent(commands::add);
             if (notification.acknowledgedBy().isEmpty()) {
                 commands.add(CommandLine.evenkeel("acknowledge", notification.incident()) + " " + CommandLine.REASON);
@@ -28,8 +32,8 @@ final class SuggestedCommands {
     }
 
     /**
-     * The alert or its node if one alert fires, otherwise the cluster that all firing alerts have in common. Empty if one of
-     * them is a page, because a page must not be silenced out of habit.
+     * The alert or its node if one alert fires, otherwise the cluster that all firing alerts have in common. Empty if
+     * one of them is a page, because a page must not be silenced out of habit.
      */
     private static Optional<String> silenceable(Notification notification) {
         var firing = notification.alerts().stream().filter(Alert::fires).toList();

@@ -21,8 +21,7 @@ public final class TextLimits {
     public static String cut(String text, int max) {
         return text.length() <= max
                 ? text
-                : head(text, Math.max(0, max - CUT.length())) + CUT.substring(0,
-                        Math.min(max, CUT.length()));
+                : head(text, Math.max(0, max - CUT.length())) + CUT.substring(0, Math.min(max, CUT.length()));
     }
 
     private static String head(String text, int end) {

@@ -9,8 +9,8 @@ import java.util.Locale;
 /** Formats times in UTC, and durations in their two largest units. */
 final class TimeText {
 
-    private static final DateTimeFormatter UTC = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
-            .withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter UTC =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private TimeText() {}
 
@@ -27,9 +27,7 @@ final class TimeText {
         if (time.toHours() > 0) {
             return two(time.toHours(), "h", time.toMinutesPart(), "min");
         }
-        return time.toMinutes() > 0
-                ? two(time.toMinutes(), "min", time.toSecondsPart(), "s")
-                : time.toSeconds() + " s";
+        return time.toMinutes() > 0 ? two(time.toMinutes(), "min", time.toSecondsPart(), "s") : time.toSeconds() + " s";
     }
 
     private static String two(long large, String largeUnit, long small, String smallUnit) {

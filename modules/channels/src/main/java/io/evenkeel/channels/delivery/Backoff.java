@@ -14,7 +14,8 @@ final class Backoff {
     private Backoff() {}
 
     /**
-     * Doubles with each failure in a row, plus or minus a fifth, so that channels do not all retry at once after an outage.
+     * Doubles with each failure in a row, plus or minus a fifth, so that channels do not all retry at once after an
+     * outage.
      *
      * @param failures in a row, 1 for the first
      * @param requested by the receiver
@@ -23,8 +24,8 @@ final class Backoff {
     static Duration after(int failures, Optional<Duration> requested, double random) {
         long millis = Math.min(MAX.toMillis(), FIRST.toMillis() << Math.min(failures - 1, 16));
         var own = Duration.ofMillis(Math.round(millis * (0.8 + 0.4 * random)));
-        var bounded = requested.map(wish -> wish.compareTo(MAX_REQUESTED) > 0 ? MAX_REQUESTED : wish)
-                .orElse(Duration.ZERO);
+        var bounded =
+                requested.map(wish -> wish.compareTo(MAX_REQUESTED) > 0 ? MAX_REQUESTED : wish).orElse(Duration.ZERO);
         return bounded.compareTo(own) > 0 ? bounded : own;
     }
 }

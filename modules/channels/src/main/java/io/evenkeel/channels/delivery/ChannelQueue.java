@@ -20,10 +20,10 @@ import java.util.random.RandomGenerator;
  *
  * <ul>
  * <li>Notifications of an incident stay in order. Incidents with a page go first, then the oldest.
- * <li>While the channel fails or has reached its rate limit, only the newest notification of an incident is kept. A problem
- * that is resolved before anybody was notified is then sent once, as resolved.
- * <li>If the channel has failed for its {@code fallbackAfter}, the next channel takes over. The first one is tried again
- * whenever its backoff has expired. If no other channel works either, the receipt FAILING reports this once.
+ * <li>While the channel fails or has reached its rate limit, only the newest notification of an incident is kept. A
+ * problem that is resolved before anybody was notified is then sent once, as resolved.
+ * <li>If the channel has failed for its {@code fallbackAfter}, the next channel takes over. The first one is tried
+ * again whenever its backoff has expired. If no other channel works either, the receipt FAILING reports this once.
  * </ul>
  */
 final class ChannelQueue {
@@ -120,8 +120,8 @@ final class ChannelQueue {
         for (var each : List.copyOf(queue)) {
             if (each.notification().kind() == Notification.Kind.HEARTBEAT
                     && each.notification().at().plus(HEARTBEAT_AGE).isBefore(now)) {
-                receipts.add(end(each, own(), Outcome.EXPIRED, "", "older than " + HEARTBEAT_AGE.toSeconds() + " s",
-                        now));
+                receipts.add(
+                        end(each, own(), Outcome.EXPIRED, "", "older than " + HEARTBEAT_AGE.toSeconds() + " s", now));
             }
         }
     }
@@ -146,7 +146,8 @@ final class ChannelQueue {
                 pages.add(each.notification().incident());
             }
         }
-        return heads.values().stream()
+        return heads.values()
+                .stream()
                 .sorted(Comparator
                         .comparing((QueuedNotification head) -> !pages.contains(head.notification().incident()))
                         .thenComparingLong(QueuedNotification::offset))
@@ -169,8 +170,8 @@ final class ChannelQueue {
     }
 
     private void reportFailing(QueuedNotification head, Instant now, List<Delivery> receipts) {
-        boolean noneTakesOver = channels.stream().skip(1)
-                .allMatch(channel -> channel.isFailing() || head.isRefusedBy(channel));
+        boolean noneTakesOver =
+                channels.stream().skip(1).allMatch(channel -> channel.isFailing() || head.isRefusedBy(channel));
         if (!isFailingReported && own().isGivenUp(now) && noneTakesOver) {
             isFailingReported = true;
             receipts.add(receipt(head, own(), Outcome.FAILING, "", own().lastFailure(), now));

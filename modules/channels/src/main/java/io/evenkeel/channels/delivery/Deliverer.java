@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Delivers notifications. Each channel has a thread and a consumer group of its own (topic prefix, {@code channel-} and its
- * name), so that a slow receiver delays no other channel. At least once: the receipt is written before the offset, and a
- * process that dies before that repeats one notification per channel. Other processes stand by.
+ * Delivers notifications. Each channel has a thread and a consumer group of its own (topic prefix, {@code channel-} and
+ * its name), so that a slow receiver delays no other channel. At least once: the receipt is written before the offset,
+ * and a process that dies before that repeats one notification per channel. Other processes stand by.
  */
 public final class Deliverer implements AutoCloseable {
 

@@ -45,12 +45,17 @@ final class DeliveryLoop implements RestartingWorker.Task {
         }
 
         ChannelQueue emptyQueue() {
-            return new ChannelQueue(adapters.stream().map(adapter -> new ChannelState(adapter.name(),
-                    adapter.policy().rate(), adapter.policy().fallbackAfter())).toList(), new SplittableRandom());
+            return new ChannelQueue(adapters.stream()
+                    .map(adapter -> new ChannelState(adapter.name(), adapter.policy().rate(),
+                            adapter.policy().fallbackAfter()))
+                    .toList(), new SplittableRandom());
         }
 
         Channel channel(String wanted) {
-            return adapters.stream().filter(adapter -> adapter.name().equals(wanted)).findFirst().orElseThrow()
+            return adapters.stream()
+                    .filter(adapter -> adapter.name().equals(wanted))
+                    .findFirst()
+                    .orElseThrow()
                     .channel();
         }
     }
@@ -94,8 +99,10 @@ final class DeliveryLoop implements RestartingWorker.Task {
             return parts.channel(attempt.channel().name()).send(attempt.queued().notification());
         } catch (RuntimeException e) {
             // Adapters return their failures, so this is a bug. The message may contain a secret.
-            LOG.atError().addKeyValue("channel", attempt.channel().name())
-                    .addKeyValue("error", e.getClass().getSimpleName()).log("channel threw an exception");
+            LOG.atError()
+                    .addKeyValue("channel", attempt.channel().name())
+                    .addKeyValue("error", e.getClass().getSimpleName())
+                    .log("channel threw an exception");
             return new Receipt.RetryLater("threw " + e.getClass().getSimpleName(), Optional.empty());
         }
     }
@@ -104,22 +111,34 @@ final class DeliveryLoop implements RestartingWorker.Task {
         var id = attempt.queued().notification().id();
         var name = attempt.channel().name();
         switch (receipt) {
-            case Receipt.Accepted(var receiptId) -> LOG.atDebug().addKeyValue("channel", name)
-                    .addKeyValue("notification", id).addKeyValue("receipt", receiptId).log("notification delivered");
-            case Receipt.RetryLater(var detail, _) -> LOG.atWarn().addKeyValue("channel", name)
-                    .addKeyValue("notification", id).addKeyValue("error", detail)
+            case Receipt.Accepted(var receiptId) -> LOG.atDebug()
+                    .addKeyValue("channel", name)
+                    .addKeyValue("notification", id)
+                    .addKeyValue("receipt", receiptId)
+                    .log("notification delivered");
+            case Receipt.RetryLater(var detail, _) -> LOG.atWarn()
+                    .addKeyValue("channel", name)
+                    .addKeyValue("notification", id)
+                    .addKeyValue("error", detail)
                     .log("notification not delivered, retrying");
-            case Receipt.Rejected(var detail) -> LOG.atError().addKeyValue("channel", name)
-                    .addKeyValue("notification", id).addKeyValue("error", detail).log("notification rejected");
+            case Receipt.Rejected(var detail) -> LOG.atError()
+                    .addKeyValue("channel", name)
+                    .addKeyValue("notification", id)
+                    .addKeyValue("error", detail)
+                    .log("notification rejected");
         }
     }
 
     private void add(Delivery receipt) {
         switch (receipt.outcome()) {
-            case FAILING -> LOG.atError().addKeyValue("channel", receipt.channel())
-                    .addKeyValue("error", receipt.detail()).log("channel fails, and no other channel takes over");
-            case HANDED_OVER -> LOG.atWarn().addKeyValue("channel", receipt.channel())
-                    .addKeyValue("via", receipt.via()).addKeyValue("error", receipt.detail())
+            case FAILING -> LOG.atError()
+                    .addKeyValue("channel", receipt.channel())
+                    .addKeyValue("error", receipt.detail())
+                    .log("channel fails, and no other channel takes over");
+            case HANDED_OVER -> LOG.atWarn()
+                    .addKeyValue("channel", receipt.channel())
+                    .addKeyValue("via", receipt.via())
+                    .addKeyValue("error", receipt.detail())
                     .log("channel fails, another channel has taken over");
             case DELIVERED, REJECTED, SUPERSEDED, EXPIRED -> {
                 // The answer of the receiver is logged already, or there was no call.

@@ -10,6 +10,6 @@ import java.util.Optional;
  * @param fallbackAfter how long it may fail before another channel takes over, or before an alert fires
  */
 public record DeliveryPolicy(Optional<String> fallback, Duration fallbackAfter, RateLimit rate) {
-    public static final DeliveryPolicy DEFAULT = new DeliveryPolicy(Optional.empty(), Duration.ofMinutes(1),
-            RateLimit.DEFAULT);
+    public static final DeliveryPolicy DEFAULT =
+            new DeliveryPolicy(Optional.empty(), Duration.ofMinutes(1), RateLimit.DEFAULT);
 }

@@ -30,8 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills the queue of a channel from {@code notifications}, as a member of the channel's consumer group. The committed offset
- * is that of the oldest notification that is still in the queue. What was sent after it is known from the receipts.
+ * Fills the queue of a channel from {@code notifications}, as a member of the channel's consumer group. The committed
+ * offset is that of the oldest notification that is still in the queue. What was sent after it is known from the
+ * receipts.
  */
 final class NotificationReader implements AutoCloseable {
 
@@ -64,11 +65,11 @@ final class NotificationReader implements AutoCloseable {
         this.partition = new TopicPartition(topics.notifications().name(), 0);
         this.decoder = parts.serdes().deserializer();
         this.deadLetters = new DeadLetters(topics.deadLetters());
-        this.consumer = parts.clients().member(topics.prefix() + "channel-" + parts.name(), MAX_POLL_RECORDS,
-                MAX_POLL_INTERVAL, KafkaClients.IDLE_FETCH_WAIT);
-        this.deadLetterProducer = parts.writesDeadLetters()
-                ? Optional.of(parts.clients().idempotent("dead-letters"))
-                : Optional.empty();
+        this.consumer = parts.clients()
+                .member(topics.prefix() + "channel-" + parts.name(), MAX_POLL_RECORDS, MAX_POLL_INTERVAL,
+                        KafkaClients.IDLE_FETCH_WAIT);
+        this.deadLetterProducer =
+                parts.writesDeadLetters() ? Optional.of(parts.clients().idempotent("dead-letters")) : Optional.empty();
         consumer.subscribe(List.of(partition.topic()), new Assignments());
     }
 
@@ -88,7 +89,9 @@ final class NotificationReader implements AutoCloseable {
             try {
                 read(record);
             } catch (RegistryUnavailableException e) {
-                LOG.atWarn().addKeyValue("channel", parts.name()).addKeyValue("error", e.getMessage())
+                LOG.atWarn()
+                        .addKeyValue("channel", parts.name())
+                        .addKeyValue("error", e.getMessage())
                         .log("schema registry unavailable, notifications wait");
                 consumer.seek(partition, record.offset());
                 retryAtNanos = System.nanoTime() + PAUSE.toNanos();
@@ -133,7 +136,9 @@ final class NotificationReader implements AutoCloseable {
         if (deadLetterProducer.isEmpty()) {
             return;
         }
-        LOG.atError().addKeyValue("offset", record.offset()).addKeyValue("error", cause.getMessage())
+        LOG.atError()
+                .addKeyValue("offset", record.offset())
+                .addKeyValue("error", cause.getMessage())
                 .log("unreadable notification, written to the dead letters");
         try {
             deadLetterProducer.get().send(deadLetters.of(record, cause)).get();

@@ -15,8 +15,8 @@ public record RateLimit(Duration interval, int burst) {
 
     public RateLimit {
         if (interval.isZero() || interval.isNegative() || burst < 1) {
-            throw new IllegalArgumentException("rate must have an interval above zero and a burst of 1 or more, was "
-                    + interval + ", " + burst);
+            throw new IllegalArgumentException(
+                    "rate must have an interval above zero and a burst of 1 or more, was " + interval + ", " + burst);
         }
     }
 }

@@ -69,8 +69,8 @@ final class Receipts implements AutoCloseable {
     }
 
     /**
-     * Ids of the notifications that this channel has finished with since then. The process before may have sent them without
-     * committing their offset, because an older one was still waiting.
+     * Ids of the notifications that this channel has finished with since then. The process before may have sent them
+     * without committing their offset, because an older one was still waiting.
      */
     Set<String> finishedSince(Instant time) {
         var partition = new TopicPartition(topic.name(), 0);
@@ -78,8 +78,8 @@ final class Receipts implements AutoCloseable {
         try (var consumer = new KafkaConsumer<>(parts.clients().settings().reader(clientId()),
                 new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.assign(List.of(partition));
-            var start = consumer.offsetsForTimes(Map.of(partition, time.minus(CLOCK_SKEW).toEpochMilli()))
-                    .get(partition);
+            var start =
+                    consumer.offsetsForTimes(Map.of(partition, time.minus(CLOCK_SKEW).toEpochMilli())).get(partition);
             if (start != null) {
                 consumer.seek(partition, start.offset());
                 long end = consumer.endOffsets(List.of(partition)).getOrDefault(partition, 0L);
@@ -92,8 +92,10 @@ final class Receipts implements AutoCloseable {
                 }
             }
         }
-        return found.stream().filter(each -> each.channel().equals(parts.name()) && each.outcome().isEnd())
-                .map(each -> each.incident() + "#" + each.sequence()).collect(toSet());
+        return found.stream()
+                .filter(each -> each.channel().equals(parts.name()) && each.outcome().isEnd())
+                .map(each -> each.incident() + "#" + each.sequence())
+                .collect(toSet());
     }
 
     /** If a receipt is unreadable, its notification may be sent twice. */

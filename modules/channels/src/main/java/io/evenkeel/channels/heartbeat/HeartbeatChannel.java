@@ -8,7 +8,9 @@ import io.evenkeel.channels.http.HttpPoster;
 import io.evenkeel.core.notification.Notification;
 import java.util.List;
 
-/** Calls the URL of a dead-man's switch for each heartbeat. The service behind it raises the alarm when the calls stop. */
+/**
+ * Calls the URL of a dead-man's switch for each heartbeat. The service behind it raises the alarm when the calls stop.
+ */
 public final class HeartbeatChannel implements Channel {
 
     public enum Method {

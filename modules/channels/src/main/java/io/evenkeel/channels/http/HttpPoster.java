@@ -25,9 +25,9 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 
 /**
- * Calls receivers over HTTP/1.1, through the proxy of {@link EnvironmentProxy}. The call timeout covers everything from the connection to the last byte of the response.
- * Redirects are not followed, because a notification must not go to another receiver. Receipts never contain the message of an
- * exception, because it may quote a secret URL. Thread-safe.
+ * Calls receivers over HTTP/1.1, through the proxy of {@link EnvironmentProxy}. The call timeout covers everything from
+ * the connection to the last byte of the response. Redirects are not followed, because a notification must not go to
+ * another receiver. Receipts never contain the message of an exception, because it may quote a secret URL. Thread-safe.
  */
 public final class HttpPoster implements AutoCloseable {
 
@@ -48,16 +48,21 @@ public final class HttpPoster implements AutoCloseable {
         }
         this.callTimeout = callTimeout;
         this.clock = clock;
-        this.client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER).connectTimeout(callTimeout.dividedBy(2)).proxy(proxy)
-                .authenticator(proxy.login()).build();
+        this.client = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .connectTimeout(callTimeout.dividedBy(2))
+                .proxy(proxy)
+                .authenticator(proxy.login())
+                .build();
     }
 
     /**
      * Tries once.
      *
      * @param request builds the request; if it throws an {@link IllegalStateException}, a secret is unreadable now
-     * @param interpret turns a response into a receipt; never called for 3xx, 408, 429 and 5xx, which always ask for a retry
+     * @param interpret turns a response into a receipt; never called for 3xx, 408, 429 and 5xx, which always ask for a
+     *     retry
      */
     public Receipt send(Supplier<HttpCall> request, Function<HttpAnswer, Receipt> interpret) {
         HttpCall call;
@@ -87,12 +92,13 @@ public final class HttpPoster implements AutoCloseable {
             throws URISyntaxException, InterruptedException, ExecutionException, TimeoutException {
         var request = HttpRequest.newBuilder(call.uri()).header("User-Agent", "evenkeel");
         call.headers().forEach(request::header);
-        request.method(call.method(), call.body().length == 0
-                ? HttpRequest.BodyPublishers.noBody()
-                : HttpRequest.BodyPublishers.ofByteArray(call.body()));
+        request.method(call.method(),
+                call.body().length == 0
+                        ? HttpRequest.BodyPublishers.noBody()
+                        : HttpRequest.BodyPublishers.ofByteArray(call.body()));
         // The timeout of HttpRequest ends with the headers. This one includes the body.
-        CompletableFuture<HttpResponse<String>> running = client.sendAsync(request.build(),
-                _ -> new BoundedBody(MAX_ANSWER_BYTES));
+        CompletableFuture<HttpResponse<String>> running =
+                client.sendAsync(request.build(), _ -> new BoundedBody(MAX_ANSWER_BYTES));
         try {
             return answer(running.get(callTimeout.toNanos(), TimeUnit.NANOSECONDS), Redactor.of(call.secrets()));
         } finally {
@@ -101,8 +107,8 @@ public final class HttpPoster implements AutoCloseable {
     }
 
     private HttpAnswer answer(HttpResponse<String> response, Redactor redactor) {
-        var retryAfter = response.headers().firstValue("Retry-After")
-                .flatMap(value -> RetryAfter.of(value, clock.instant()));
+        var retryAfter =
+                response.headers().firstValue("Retry-After").flatMap(value -> RetryAfter.of(value, clock.instant()));
         String body = redactor.redacted(response.body());
         return new HttpAnswer(response.statusCode(), body,
                 redactor.detail("HTTP " + response.statusCode() + ": " + body), retryAfter);

@@ -19,7 +19,10 @@ import org.eclipse.angus.mail.smtp.SMTPTransport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends mail over SMTP, with one connection per mail. Accepted means that the server has queued it, not that it was delivered. */
+/**
+ * Sends mail over SMTP, with one connection per mail. Accepted means that the server has queued it, not that it was
+ * delivered.
+ */
 public final class MailChannel implements Channel {
 
     private static final Logger LOG = LoggerFactory.getLogger(MailChannel.class);
@@ -36,7 +39,10 @@ public final class MailChannel implements Channel {
         this.session = MailSession.of(settings, trust);
     }
 
-    /** The library limits only each read, so the whole call gets a timeout here. An interrupt closes a virtual thread's socket. */
+    /**
+     * The library limits only each read, so the whole call gets a timeout here. An interrupt closes a virtual thread's
+     * socket.
+     */
     @Override
     public Receipt send(Notification notification) {
         var call = new FutureTask<>(() -> sendNow(notification));
@@ -108,7 +114,8 @@ public final class MailChannel implements Channel {
             if (e.getValidSentAddresses() == null || e.getValidSentAddresses().length == 0) {
                 throw e;
             }
-            LOG.atWarn().addKeyValue("host", settings.host())
+            LOG.atWarn()
+                    .addKeyValue("host", settings.host())
                     .addKeyValue("error", redactor.detail(String.valueOf(e.getMessage())))
                     .log("some recipients were rejected");
         }

@@ -17,9 +17,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * A plain text mail. The Message-ID is derived from the id of the notification, so a redelivery is the same mail. All mails of
- * an incident refer to the first one, so that mail clients show one thread (RFC 5322, section 3.6.4). Header values are one line
- * each, so no text can add a header.
+ * A plain text mail. The Message-ID is derived from the id of the notification, so a redelivery is the same mail. All
+ * mails of an incident refer to the first one, so that mail clients show one thread (RFC 5322, section 3.6.4). Header
+ * values are one line each, so no text can add a header.
  */
 final class MailMessage extends MimeMessage {
 
@@ -28,8 +28,8 @@ final class MailMessage extends MimeMessage {
     private static final int MAX_TEXT_BYTES = 256 * 1024;
 
     /** RFC 5322, section 3.3, in UTC. The library would use the time zone of the host. */
-    private static final DateTimeFormatter DATE = DateTimeFormatter
-            .ofPattern("EEE, d MMM yyyy HH:mm:ss '+0000'", Locale.ENGLISH).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("EEE, d MMM yyyy HH:mm:ss '+0000'", Locale.ENGLISH).withZone(ZoneOffset.UTC);
 
     private final String id;
 

@@ -11,9 +11,9 @@ import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
 
 /**
- * Turns errors of a mail server into receipts. A reply 4yz is temporary, and 5yz is permanent (RFC 5321, section 4.2.1). But a
- * 5yz about login, sender or recipients is a problem of the channel, so the mail is tried again. Only a 5yz about the content or
- * the size rejects the mail.
+ * Turns errors of a mail server into receipts. A reply 4yz is temporary, and 5yz is permanent (RFC 5321, section
+ * 4.2.1). But a 5yz about login, sender or recipients is a problem of the channel, so the mail is tried again. Only a
+ * 5yz about the content or the size rejects the mail.
  */
 final class SmtpFailures {
 
@@ -35,8 +35,8 @@ final class SmtpFailures {
 
     private static Receipt ofCommand(SMTPSendFailedException failure, Redactor redactor) {
         int code = failure.getReturnCode();
-        boolean permanent = code / 100 == 5 && !isLogin(code) && !failure.getCommand().startsWith("MAIL")
-                && !isUnverified(failure);
+        boolean permanent =
+                code / 100 == 5 && !isLogin(code) && !failure.getCommand().startsWith("MAIL") && !isUnverified(failure);
         return permanent || code == TOO_LARGE
                 ? refused("mail not accepted", failure, redactor)
                 : later("mail not accepted", failure, redactor);

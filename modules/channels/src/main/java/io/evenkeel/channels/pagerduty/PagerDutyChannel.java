@@ -16,8 +16,8 @@ import java.util.Map;
 
 /**
  * Events API v2, {@code POST /v2/enqueue}. PagerDuty accepts with 202 and rejects with 400; 429 and 5xx ask for a retry
- * (PagerDuty/api-schema, reference/events-v2/openapiv3.json, "API Response Codes &amp; Retry Logic"). An incident has one
- * {@code dedup_key}, so a redelivery changes nothing.
+ * (PagerDuty/api-schema, reference/events-v2/openapiv3.json, "API Response Codes &amp; Retry Logic"). An incident has
+ * one {@code dedup_key}, so a redelivery changes nothing.
  */
 public final class PagerDutyChannel implements Channel {
 

@@ -12,8 +12,8 @@ import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.notification.Notification;
 
 /**
- * An event for the Events API v2, without the routing key. Fields: PagerDuty/api-schema, reference/events-v2/openapiv3.json.
- * Lengths: PagerDuty's pages "Send an Alert Event" and "PD-CEF".
+ * An event for the Events API v2, without the routing key. Fields: PagerDuty/api-schema,
+ * reference/events-v2/openapiv3.json. Lengths: PagerDuty's pages "Send an Alert Event" and "PD-CEF".
  */
 final class PagerDutyEvent {
 
@@ -48,7 +48,8 @@ final class PagerDutyEvent {
         var event = event(notification, "trigger").put("client", "evenkeel");
         var payload = event.putObject("payload");
         payload.put("summary", TextLimits.cut(Content.of(notification).headline(), MAX_SUMMARY))
-                .put("source", source(notification)).put("severity", severity(notification.severity()))
+                .put("source", source(notification))
+                .put("severity", severity(notification.severity()))
                 .put("timestamp", notification.at().toString());
         putUnlessEmpty(payload, "component", LabelSummary.text(notification, Labels.NODE));
         putUnlessEmpty(payload, "group", LabelSummary.text(notification, Labels.CLUSTER));
@@ -60,9 +61,12 @@ final class PagerDutyEvent {
     }
 
     private static String source(Notification notification) {
-        return notification.alerts().stream()
+        return notification.alerts()
+                .stream()
                 .map(alert -> TextLimits.cut(TextLimits.oneLine(alert.subject()), MAX_FIELD))
-                .filter(subject -> !subject.isEmpty()).findFirst().orElse("evenkeel");
+                .filter(subject -> !subject.isEmpty())
+                .findFirst()
+                .orElse("evenkeel");
     }
 
     private static void putUnlessEmpty(ObjectNode node, String name, String value) {

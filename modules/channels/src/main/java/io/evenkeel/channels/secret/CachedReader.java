@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Caches the result of a slow reader. If it cannot be read again, the old value stays in use, because a page must not fail
- * together with the secret store. Thread-safe.
+ * Caches the result of a slow reader. If it cannot be read again, the old value stays in use, because a page must not
+ * fail together with the secret store. Thread-safe.
  */
 public final class CachedReader implements Supplier<String> {
 
@@ -53,7 +53,9 @@ public final class CachedReader implements Supplier<String> {
             if (before == null) {
                 throw e;
             }
-            LOG.atWarn().addKeyValue("source", source).addKeyValue("error", e.getMessage())
+            LOG.atWarn()
+                    .addKeyValue("source", source)
+                    .addKeyValue("error", e.getMessage())
                     .log("failed to read the secret again, using the old one");
             return before;
         }

@@ -27,9 +27,10 @@ public final class Secrets {
 
     /** @param environment returns empty for a variable that is not set */
     public static Secret ofEnvironment(String name, Function<String, Optional<String>> environment) {
-        return new Secret("environment variable " + name, () -> environment.apply(name)
-                .filter(value -> !value.isBlank())
-                .orElseThrow(() -> new IllegalStateException("environment variable " + name + " is not set")));
+        return new Secret("environment variable " + name,
+                () -> environment.apply(name)
+                        .filter(value -> !value.isBlank())
+                        .orElseThrow(() -> new IllegalStateException("environment variable " + name + " is not set")));
     }
 
     /** The stripped content of a file. If all users may read it, there is one warning. */
@@ -42,7 +43,8 @@ public final class Secrets {
         String text;
         try {
             if (isOpenToAll(file) && !warned.getAndSet(true)) {
-                LOG.atWarn().addKeyValue("file", file)
+                LOG.atWarn()
+                        .addKeyValue("file", file)
                         .log("secret file is readable by all users, change its permissions");
             }
             text = Files.readString(file, UTF_8).strip();

@@ -4,7 +4,10 @@ import io.evenkeel.channels.content.TextLimits;
 import io.evenkeel.core.notification.Link;
 import java.util.List;
 
-/** Slack's markup. {@code & < >} are escaped ("Formatting text for app surfaces"), so that no text can mention people or add links. */
+/**
+ * Slack's markup. {@code & < >} are escaped ("Formatting text for app surfaces"), so that no text can mention people or
+ * add links.
+ */
 final class Mrkdwn {
 
     /** An escaped character can have five, so a line of this length always fits into a block of 3000. */

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An incoming webhook of Slack or a compatible service. Slack accepts with 200 and the body {@code ok}, so the login page of a
- * proxy does not count. 400 rejects the message. 403, 404 and 410 mean that the webhook, the channel or the team does not exist
- * (Slack changelog 2016-05-17, "Improving error conditions for Incoming Webhooks").
+ * An incoming webhook of Slack or a compatible service. Slack accepts with 200 and the body {@code ok}, so the login
+ * page of a proxy does not count. 400 rejects the message. 403, 404 and 410 mean that the webhook, the channel or the
+ * team does not exist (Slack changelog 2016-05-17, "Improving error conditions for Incoming Webhooks").
  */
 public final class SlackChannel implements Channel {
 

@@ -9,8 +9,8 @@ import io.evenkeel.core.notification.Notification;
 import java.util.ArrayList;
 
 /**
- * A message of Block Kit. Limits: Slack's reference pages of the blocks "header" (150 characters), "section" (text 3000, 10
- * fields of 2000), "context" (10 elements), and "Blocks" (50 in a message).
+ * A message of Block Kit. Limits: Slack's reference pages of the blocks "header" (150 characters), "section" (text
+ * 3000, 10 fields of 2000), "context" (10 elements), and "Blocks" (50 in a message).
  */
 final class SlackMessage {
 
@@ -64,7 +64,11 @@ final class SlackMessage {
     }
 
     private static void header(ArrayNode blocks, String text) {
-        blocks.addObject().put("type", "header").putObject("text").put("type", "plain_text").put("text", text)
+        blocks.addObject()
+                .put("type", "header")
+                .putObject("text")
+                .put("type", "plain_text")
+                .put("text", text)
                 .put("emoji", true);
     }
 
@@ -73,9 +77,11 @@ final class SlackMessage {
             return;
         }
         var fields = blocks.addObject().put("type", "section").putArray("fields");
-        content.facts().stream().limit(MAX_FIELDS).forEach(fact -> mrkdwn(fields.addObject(),
-                "*" + Mrkdwn.escaped(TextLimits.cut(fact.name(), 50)) + "*\n"
-                        + Mrkdwn.escaped(TextLimits.cut(fact.value(), 300))));
+        content.facts()
+                .stream()
+                .limit(MAX_FIELDS)
+                .forEach(fact -> mrkdwn(fields.addObject(), "*" + Mrkdwn.escaped(TextLimits.cut(fact.name(), 50))
+                        + "*\n" + Mrkdwn.escaped(TextLimits.cut(fact.value(), 300))));
     }
 
     private static String text(Content.Item item) {

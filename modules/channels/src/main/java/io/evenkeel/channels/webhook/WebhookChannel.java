@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Posts signed JSON to a receiver of your own. Each attempt is signed with its time. The receiver accepts with any 2xx, and
- * rejects with a status about the content of the request. Other statuses lead to a retry.
+ * Posts signed JSON to a receiver of your own. Each attempt is signed with its time. The receiver accepts with any 2xx,
+ * and rejects with a status about the content of the request. Other statuses lead to a retry.
  */
 public final class WebhookChannel implements Channel {
 

@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.util.regex.Pattern;
 
 /**
- * Checks signed notifications in a receiver. Within the window an attacker can send a recorded notification again, unless the
- * receiver remembers ids for that long.
+ * Checks signed notifications in a receiver. Within the window an attacker can send a recorded notification again,
+ * unless the receiver remembers ids for that long.
  */
 public final class WebhookVerifier {
 

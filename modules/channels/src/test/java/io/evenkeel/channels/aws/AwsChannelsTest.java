@@ -78,8 +78,9 @@ class AwsChannelsTest {
     }
 
     private static Receipt put(Answer answer) {
-        try (var server = new Receiver(request -> request.header("x-amz-target")
-                .endsWith("PutEvents") ? answer : AwsServer.eventBridge(request)); var channel = bus(server.url(""))) {
+        try (var server = new Receiver(request -> request.header("x-amz-target").endsWith("PutEvents")
+                ? answer
+                : AwsServer.eventBridge(request)); var channel = bus(server.url(""))) {
             var receipt = channel.send(FIRING);
             assertThat(server.requests()).as("the look at the bus, and one try").hasSize(2);
             return receipt;
@@ -90,8 +91,12 @@ class AwsChannelsTest {
         var text = new StringBuilder("Subject: " + form.get("Subject") + "\n");
         for (int i = 1; form.containsKey("MessageAttributes.entry." + i + ".Name"); i++) {
             String prefix = "MessageAttributes.entry." + i + ".";
-            text.append(form.get(prefix + "Name")).append(" (").append(form.get(prefix + "Value.DataType"))
-                    .append("): ").append(form.get(prefix + "Value.StringValue")).append("\n");
+            text.append(form.get(prefix + "Name"))
+                    .append(" (")
+                    .append(form.get(prefix + "Value.DataType"))
+                    .append("): ")
+                    .append(form.get(prefix + "Value.StringValue"))
+                    .append("\n");
         }
         return text.append("\n").append(form.get("Message")).toString();
     }
@@ -126,7 +131,8 @@ class AwsChannelsTest {
         try (var server = new Receiver(AwsServer::sns); var channel = sns(server.url(""))) {
             channel.send(FIRING);
             assertThat(server.requests().getFirst().headers().get("authorization"))
-                    .contains("/eu-central-1/sns/aws4_request").doesNotContain(KEY);
+                    .contains("/eu-central-1/sns/aws4_request")
+                    .doesNotContain(KEY);
         }
     }
 
@@ -140,7 +146,8 @@ class AwsChannelsTest {
     void aHugeMessageIsCutAtACharacter() {
         var alert = Notifications.alert("s", "t", Collections.nCopies(100, "\uD83D\uDE00".repeat(400)));
         assertThat(published(Notifications.with("i", 1, "t", Collections.nCopies(20, alert))).get("Message"))
-                .doesNotContain("\uFFFD").hasSizeGreaterThan(100_000);
+                .doesNotContain("\uFFFD")
+                .hasSizeGreaterThan(100_000);
     }
 
     @Test
@@ -186,8 +193,8 @@ class AwsChannelsTest {
     @Test
     void aTopicWithoutSubscribersDeliversNothing() {
         try (var server = new Receiver(AwsServer::withoutSubscribers); var channel = sns(server.url(""))) {
-            assertThat(channel.send(FIRING)).isEqualTo(new RetryLater(
-                    "the topic has no confirmed subscriber, so nobody gets this", Optional.empty()));
+            assertThat(channel.send(FIRING)).isEqualTo(
+                    new RetryLater("the topic has no confirmed subscriber, so nobody gets this", Optional.empty()));
         }
     }
 
@@ -213,8 +220,7 @@ class AwsChannelsTest {
             assertThat(entry.path("DetailType").asText()).isEqualTo("Evenkeel Notification");
             assertThat(entry.path("EventBusName").asText()).isEqualTo(BUS);
             assertThat(entry.path("Resources").toString()).isEqualTo("[\"primary\"]");
-            Golden.checkJson("eventbridge/firing.json",
-                    new ObjectMapper().readTree(entry.path("Detail").asText()));
+            Golden.checkJson("eventbridge/firing.json", new ObjectMapper().readTree(entry.path("Detail").asText()));
         }
     }
 

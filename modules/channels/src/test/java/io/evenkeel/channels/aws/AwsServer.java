@@ -24,9 +24,10 @@ final class AwsServer {
 
     /** Names and values of a Publish. */
     static Map<String, String> form(Request request) {
-        return Arrays.stream(request.text().split("&")).map(pair -> pair.split("=", 2)).collect(Collectors.toMap(
-                pair -> URLDecoder.decode(pair[0], UTF_8), pair -> URLDecoder.decode(pair[1], UTF_8), (a, _) -> a,
-                TreeMap::new));
+        return Arrays.stream(request.text().split("&"))
+                .map(pair -> pair.split("=", 2))
+                .collect(Collectors.toMap(pair -> URLDecoder.decode(pair[0], UTF_8),
+                        pair -> URLDecoder.decode(pair[1], UTF_8), (a, _) -> a, TreeMap::new));
     }
 
     static Answer sns(Request request) {
@@ -51,18 +52,20 @@ final class AwsServer {
         }
         return size == 0 || size > LIMIT || message.isEmpty()
                 ? error(400, "InvalidParameter", "Invalid parameter: Message too long or empty")
-                : Answer.of(200, "<PublishResponse xmlns=\"http://sns.amazonaws.com/doc/2010-03-31/\"><PublishResult>"
-                        + "<MessageId>567910cd-659e-55d4-8ccb-5aaf14679dc0</MessageId></PublishResult>"
-                        + "<ResponseMetadata><RequestId>r</RequestId></ResponseMetadata></PublishResponse>");
+                : Answer.of(200,
+                        "<PublishResponse xmlns=\"http://sns.amazonaws.com/doc/2010-03-31/\"><PublishResult>"
+                                + "<MessageId>567910cd-659e-55d4-8ccb-5aaf14679dc0</MessageId></PublishResult>"
+                                + "<ResponseMetadata><RequestId>r</RequestId></ResponseMetadata></PublishResponse>");
     }
 
     /** A topic as AWS creates it: it accepts messages, and nobody gets them. */
     static Answer withoutSubscribers(Request request) {
         return form(request).getOrDefault("Action", "").equals("GetTopicAttributes")
-                ? Answer.of(200, "<GetTopicAttributesResponse xmlns=\"http://sns.amazonaws.com/doc/2010-03-31/\">"
-                        + "<GetTopicAttributesResult><Attributes><entry><key>SubscriptionsConfirmed</key>"
-                        + "<value>0</value></entry></Attributes></GetTopicAttributesResult>"
-                        + "</GetTopicAttributesResponse>")
+                ? Answer.of(200,
+                        "<GetTopicAttributesResponse xmlns=\"http://sns.amazonaws.com/doc/2010-03-31/\">"
+                                + "<GetTopicAttributesResult><Attributes><entry><key>SubscriptionsConfirmed</key>"
+                                + "<value>0</value></entry></Attributes></GetTopicAttributesResult>"
+                                + "</GetTopicAttributesResponse>")
                 : sns(request);
     }
 
@@ -132,8 +135,8 @@ final class AwsServer {
 
     /** With 200, as the real one does. */
     static Answer failed(String code, String message) {
-        return Answer.of(200, "{\"FailedEntryCount\":1,\"Entries\":[{\"ErrorCode\":\"" + code
-                + "\",\"ErrorMessage\":\"" + message + "\"}]}");
+        return Answer.of(200, "{\"FailedEntryCount\":1,\"Entries\":[{\"ErrorCode\":\"" + code + "\",\"ErrorMessage\":\""
+                + message + "\"}]}");
     }
 
     static Answer jsonError(int status, String code, String message) {

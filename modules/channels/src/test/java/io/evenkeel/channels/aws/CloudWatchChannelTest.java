@@ -84,7 +84,8 @@ class CloudWatchChannelTest {
     @EnumSource(value = Kind.class, names = "HEARTBEAT", mode = EnumSource.Mode.EXCLUDE)
     void onlyHeartbeatsAreCounted(Kind kind) {
         try (var server = new Receiver(AwsServer::cloudWatch); var channel = channel(server.url(""))) {
-            assertThat(channel.send(Notifications.of(kind))).isInstanceOf(Rejected.class).asString()
+            assertThat(channel.send(Notifications.of(kind))).isInstanceOf(Rejected.class)
+                    .asString()
                     .contains("accepts only heartbeats, not " + kind);
             assertThat(server.requests()).isEmpty();
         }
@@ -104,8 +105,8 @@ class CloudWatchChannelTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"InvalidParameterValue", "InvalidParameterCombination", "MissingParameter",
-            "ValidationError"})
+    @ValueSource(
+            strings = {"InvalidParameterValue", "InvalidParameterCombination", "MissingParameter", "ValidationError"})
     void anInvalidMetricIsRejected(String code) {
         assertThat(put(AwsServer.error(400, code, "bad"))).isEqualTo(new Rejected(code + ": bad"));
     }

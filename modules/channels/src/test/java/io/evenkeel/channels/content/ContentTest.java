@@ -44,7 +44,8 @@ class ContentTest {
                 "evenkeel release search --id 3f9a1c2b",
                 "evenkeel acknowledge " + Notifications.INCIDENT + " --reason TEXT");
         assertThat(Content.of(Notifications.of(Kind.ACKNOWLEDGED)).commands())
-                .noneMatch(command -> command.contains("acknowledge")).hasSize(2);
+                .noneMatch(command -> command.contains("acknowledge"))
+                .hasSize(2);
     }
 
     @Test
@@ -56,8 +57,8 @@ class ContentTest {
 
     @Test
     void aSingleNodeIsSilencedWithoutItsCluster() {
-        var one = Notifications.with("i", 1, "t", List.of(
-                Notifications.alert("primary/data-2", "t", List.of()).withLabel(Labels.NODE, "data-2")));
+        var one = Notifications.with("i", 1, "t",
+                List.of(Notifications.alert("primary/data-2", "t", List.of()).withLabel(Labels.NODE, "data-2")));
         assertThat(Content.of(one).commands()).contains("evenkeel silence primary/data-2 --reason TEXT");
     }
 
@@ -80,9 +81,11 @@ class ContentTest {
 
     @Test
     void noTextBreaksALine() {
-        var text = PlainText.of(Content.of(Notifications.with("i\r\nBcc: x", 1, "a\rb", List.of(
-                Notifications.alert("s", "t", List.of("one\ntwo\u2028three\u0007"))))));
-        assertThat(text).contains("\none two three\n").contains("] a b (service search)\n").doesNotContain("\r")
+        var text = PlainText.of(Content.of(Notifications.with("i\r\nBcc: x", 1, "a\rb",
+                List.of(Notifications.alert("s", "t", List.of("one\ntwo\u2028three\u0007"))))));
+        assertThat(text).contains("\none two three\n")
+                .contains("] a b (service search)\n")
+                .doesNotContain("\r")
                 .doesNotContain("\u2028");
     }
 
@@ -113,22 +116,24 @@ class ContentTest {
 
     @Test
     void linesAreLimited() {
-        var many = Notifications.with("i", 1, "t",
-                List.of(Notifications.alert("s", "t", Collections.nCopies(70, "x"))));
+        var many =
+                Notifications.with("i", 1, "t", List.of(Notifications.alert("s", "t", Collections.nCopies(70, "x"))));
         assertThat(Content.of(many).items().getFirst().lines()).hasSize(65).endsWith("x", "and 5 more lines");
     }
 
     @Test
     void halfACharacterIsHarmless() {
         var odd = Notifications.with("i\uD83D", 1, "t\uDE00", List.of());
-        assertThatCode(() -> new String(NotificationJson.bytes(NotificationJson.fitting(odd, 1000)),
-                StandardCharsets.UTF_8)).doesNotThrowAnyException();
+        assertThatCode(
+                () -> new String(NotificationJson.bytes(NotificationJson.fitting(odd, 1000)), StandardCharsets.UTF_8))
+                .doesNotThrowAnyException();
     }
 
     @Test
     void aLongNameHasAStableShortId() {
         String a = ShortIds.shortened("a".repeat(300), 255);
-        assertThat(a).hasSize(255).isEqualTo(ShortIds.shortened("a".repeat(300), 255))
+        assertThat(a).hasSize(255)
+                .isEqualTo(ShortIds.shortened("a".repeat(300), 255))
                 .isNotEqualTo(ShortIds.shortened("a".repeat(301), 255));
         assertThat(ShortIds.shortened("short", 255)).isEqualTo("short");
     }

@@ -105,17 +105,20 @@ class ChannelQueueHistoryTest {
 
     private Receipt receipt(String path, SplittableRandom random) {
         if (!Boolean.TRUE.equals(works.get(path))) {
-            return new Receipt.RetryLater("down", random.nextInt(5) == 0
-                    ? Optional.of(Duration.ofSeconds(random.nextInt(40)))
-                    : Optional.empty());
+            return new Receipt.RetryLater("down",
+                    random.nextInt(5) == 0 ? Optional.of(Duration.ofSeconds(random.nextInt(40))) : Optional.empty());
         }
         return random.nextInt(20) == 19 ? new Receipt.Rejected("no") : new Receipt.Accepted("id");
     }
 
     private void settled(Delivery receipt) {
         if (receipt.outcome().isEnd()) {
-            long offset = came.entrySet().stream().filter(each -> each.getValue().id()
-                    .equals(receipt.incident() + "#" + receipt.sequence())).findFirst().orElseThrow().getKey();
+            long offset = came.entrySet()
+                    .stream()
+                    .filter(each -> each.getValue().id().equals(receipt.incident() + "#" + receipt.sequence()))
+                    .findFirst()
+                    .orElseThrow()
+                    .getKey();
             assertThat(ends.put(offset, receipt.outcome())).as("one end").isNull();
         } else {
             assertThat(mayReportFailing).as("an outage is reported once").isTrue();
@@ -140,8 +143,8 @@ class ChannelQueueHistoryTest {
             if (outcome == Outcome.SUPERSEDED) {
                 var old = Objects.requireNonNull(came.get(offset));
                 assertThat(old.kind()).isNotIn(Kind.TEST, Kind.EVENT);
-                assertThat(came.values()).anyMatch(newer -> newer.incident().equals(old.incident())
-                        && newer.sequence() > old.sequence());
+                assertThat(came.values()).anyMatch(
+                        newer -> newer.incident().equals(old.incident()) && newer.sequence() > old.sequence());
             }
         });
     }

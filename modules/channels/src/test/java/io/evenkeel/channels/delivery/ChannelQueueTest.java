@@ -57,8 +57,7 @@ class ChannelQueueTest {
             var attempt = step.attempt().get();
             boolean own = attempt.channel().name().equals("pager");
             sent.add(attempt.channel().name() + " " + attempt.queued().notification().id());
-            queue.answered(attempt, own ? pager : fallback[0], now)
-                    .ifPresent(deliveries::add);
+            queue.answered(attempt, own ? pager : fallback[0], now).ifPresent(deliveries::add);
         }
     }
 

@@ -36,8 +36,8 @@ class HeartbeatChannelTest implements HttpContract {
     @EnumSource(HeartbeatChannel.Method.class)
     void theRequestHasNoBody(HeartbeatChannel.Method method) {
         try (var server = Receiver.answering(204, "");
-                var channel = new HeartbeatChannel(Receiver.secret(server.url("/ping?id=1")), method,
-                        Receiver.poster())) {
+                var channel =
+                        new HeartbeatChannel(Receiver.secret(server.url("/ping?id=1")), method, Receiver.poster())) {
             assertThat(channel.send(notification())).isEqualTo(new Receipt.Accepted(""));
             assertThat(server.requests()).singleElement().satisfies(request -> {
                 assertThat(request.method() + " " + request.path()).isEqualTo(method + " /ping?id=1");
@@ -50,7 +50,8 @@ class HeartbeatChannelTest implements HttpContract {
     @EnumSource(value = Kind.class, names = "HEARTBEAT", mode = EnumSource.Mode.EXCLUDE)
     void onlyHeartbeatsAreSent(Kind kind) {
         try (var server = Receiver.answering(200, ""); var channel = channel(server.url(""), Receiver.poster())) {
-            assertThat(channel.send(Notifications.of(kind))).isInstanceOf(Receipt.Rejected.class).asString()
+            assertThat(channel.send(Notifications.of(kind))).isInstanceOf(Receipt.Rejected.class)
+                    .asString()
                     .contains("accepts only heartbeats, not " + kind);
             assertThat(server.requests()).isEmpty();
         }

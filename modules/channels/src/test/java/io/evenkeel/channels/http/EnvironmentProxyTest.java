@@ -30,8 +30,8 @@ final class EnvironmentProxyTest {
             "https://11.1.2.3/, true", "https://svc.internal/, false", "https://localhost/, false",
             "https://127.0.0.1/, false", "http://events.pagerduty.com/, false"})
     void onlyForeignHostsGoThroughTheProxy(URI target, boolean proxied) {
-        var environment = Map.of("https_proxy", "http://127.0.0.1:3128", "NO_PROXY",
-                "corp.example, 10.0.0.0/8,.internal");
+        var environment =
+                Map.of("https_proxy", "http://127.0.0.1:3128", "NO_PROXY", "corp.example, 10.0.0.0/8,.internal");
         assertThat(new EnvironmentProxy(environment::get).select(target)).singleElement()
                 .satisfies(proxy -> assertThat(proxy.equals(Proxy.NO_PROXY)).isNotEqualTo(proxied));
     }
@@ -40,7 +40,9 @@ final class EnvironmentProxyTest {
     void theErrorAboutAWrongProxyDoesNotShowItsPassword() {
         var environment = Map.of("HTTPS_PROXY", "http://ann:top secret@127.0.0.1:3128");
         assertThatThrownBy(() -> new EnvironmentProxy(environment::get).select(URI.create("https://pager.invalid/")))
-                .hasMessageContaining("HTTPS_PROXY").hasMessageNotContaining("secret").hasNoCause();
+                .hasMessageContaining("HTTPS_PROXY")
+                .hasMessageNotContaining("secret")
+                .hasNoCause();
     }
 
     /** As in a company whose hosts can't resolve names on the internet. */

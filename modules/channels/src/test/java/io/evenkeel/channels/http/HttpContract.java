@@ -102,8 +102,8 @@ public interface HttpContract {
     @Test
     default void noReceiptShowsAQuotedSecret() {
         for (int status : new int[]{200, 202, 400, 401, 404, 429, 500}) {
-            try (var receiver = new Receiver(request -> Answer.of(status,
-                    "{\"dedup_key\":\"" + KEY + "\",\"you\":\"" + request.path() + "\"}"));
+            try (var receiver = new Receiver(
+                    request -> Answer.of(status, "{\"dedup_key\":\"" + KEY + "\",\"you\":\"" + request.path() + "\"}"));
                     var channel = channel(receiver.url(""), Receiver.poster())) {
                 assertThat(channel.send(notification()).toString()).doesNotContain(KEY).doesNotContain("T00000000");
                 assertThat(channel.toString()).doesNotContain(KEY).doesNotContain("T00000000");
@@ -115,8 +115,11 @@ public interface HttpContract {
     default void noReceiptShowsAnInvalidUrl() {
         for (String url : new String[]{"http://", "nonsense " + KEY, "ftp://host", "http://no-such-host.invalid"}) {
             try (var channel = channel(url, Receiver.poster())) {
-                assertThat(channel.send(notification())).isInstanceOf(RetryLater.class).asString().doesNotContain(KEY)
-                        .doesNotContain("T00000000").doesNotContain("no-such-host");
+                assertThat(channel.send(notification())).isInstanceOf(RetryLater.class)
+                        .asString()
+                        .doesNotContain(KEY)
+                        .doesNotContain("T00000000")
+                        .doesNotContain("no-such-host");
             }
         }
     }

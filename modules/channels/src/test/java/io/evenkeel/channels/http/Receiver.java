@@ -96,8 +96,8 @@ public final class Receiver implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             var headers = new TreeMap<String, String>();
-            exchange.getRequestHeaders().forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT),
-                    values.getFirst()));
+            exchange.getRequestHeaders()
+                    .forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
             var request = new Request(exchange.getRequestMethod(), exchange.getRequestURI().toString(), headers,
                     new String(exchange.getRequestBody().readAllBytes(), UTF_8));
             requests.add(request);

@@ -103,8 +103,8 @@ class MailChannelTest {
 
     @Test
     void noTextAddsAHeaderOrARecipientOrEndsTheMail() throws Exception {
-        var evil = Notifications.with("i\r\nBcc: evil@example.com\r\n\r\n.", 2, "x\rBcc: evil@example.com", List.of(
-                Notifications.alert("s\r\n.\r\nMAIL FROM:<evil@example.com>", "t",
+        var evil = Notifications.with("i\r\nBcc: evil@example.com\r\n\r\n.", 2, "x\rBcc: evil@example.com",
+                List.of(Notifications.alert("s\r\n.\r\nMAIL FROM:<evil@example.com>", "t",
                         List.of(".", "\r\n.\r\nRCPT TO:<evil@example.com>"))));
         try (var server = new SmtpServer()) {
             assertThat(plain(server).send(evil)).isInstanceOf(Accepted.class);
@@ -118,8 +118,8 @@ class MailChannelTest {
 
     @Test
     void otherCharactersThanAsciiAreKept() throws Exception {
-        var mail = parsed(sent(Notifications.with("i", 1, "K\u00f6ln \uD83D\uDE00", List.of(
-                Notifications.alert("s", "t", List.of("\u20ac".repeat(2000)))))));
+        var mail = parsed(sent(Notifications.with("i", 1, "K\u00f6ln \uD83D\uDE00",
+                List.of(Notifications.alert("s", "t", List.of("\u20ac".repeat(2000)))))));
         assertThat(mail.getSubject()).isEqualTo("[page] K\u00f6ln \uD83D\uDE00 (service search)");
         assertThat(mail.getContent().toString()).contains("[page] K\u00f6ln \uD83D\uDE00", "\u20ac".repeat(800));
     }
@@ -127,8 +127,8 @@ class MailChannelTest {
     @Test
     void aHugeNotificationIsSent() {
         var alert = Notifications.alert("s", "t", Collections.nCopies(500, "x".repeat(5000)));
-        assertThat(sent(Notifications.with("i", 1, "t", Collections.nCopies(20, alert))))
-                .hasSizeBetween(200_000, 400_000);
+        assertThat(sent(Notifications.with("i", 1, "t", Collections.nCopies(20, alert)))).hasSizeBetween(200_000,
+                400_000);
     }
 
     @ParameterizedTest
@@ -190,22 +190,24 @@ class MailChannelTest {
             assertThat(over(server, tls, SmtpServer.PASSWORD, context).send(Notifications.of(Kind.FIRING)))
                     .isInstanceOf(Accepted.class);
             assertThat(over(server, tls, "hunter2hunter2", context).send(Notifications.of(Kind.FIRING)))
-                    .isInstanceOf(RetryLater.class).asString().contains("login failed", "535")
-                    .doesNotContain("hunter2").contains("AUTH PLAIN ***");
+                    .isInstanceOf(RetryLater.class)
+                    .asString()
+                    .contains("login failed", "535")
+                    .doesNotContain("hunter2")
+                    .contains("AUTH PLAIN ***");
         }
     }
 
     private static MailChannel over(SmtpServer server, Tls tls, String password, SSLContext context) {
-        return new MailChannel(
-                settings(server.port(), tls, Optional.of(login(password)), Duration.ofSeconds(10)),
+        return new MailChannel(settings(server.port(), tls, Optional.of(login(password)), Duration.ofSeconds(10)),
                 Optional.of(context.getSocketFactory()));
     }
 
     @Test
     void withoutRequiredTlsNothingIsSent() {
         try (var server = new SmtpServer()) {
-            var channel = new MailChannel(settings(server.port(), Tls.REQUIRED, Optional.of(login("secret-word")),
-                    Duration.ofSeconds(10)));
+            var channel = new MailChannel(
+                    settings(server.port(), Tls.REQUIRED, Optional.of(login("secret-word")), Duration.ofSeconds(10)));
             assertThat(channel.send(Notifications.of(Kind.FIRING))).isInstanceOf(RetryLater.class);
             assertThat(server.commands()).noneMatch(command -> command.startsWith("AUTH"));
             assertThat(server.mails()).isEmpty();
@@ -215,8 +217,8 @@ class MailChannelTest {
     @Test
     void anUnknownCertificateIsNotTrusted(@TempDir Path folder) throws Exception {
         try (var server = new SmtpServer(Optional.of(TestTls.context(folder)), false)) {
-            var channel = new MailChannel(
-                    settings(server.port(), Tls.REQUIRED, Optional.empty(), Duration.ofSeconds(10)));
+            var channel =
+                    new MailChannel(settings(server.port(), Tls.REQUIRED, Optional.empty(), Duration.ofSeconds(10)));
             assertThat(channel.send(Notifications.of(Kind.FIRING))).isInstanceOf(RetryLater.class);
             assertThat(server.mails()).isEmpty();
         }
@@ -227,9 +229,9 @@ class MailChannelTest {
         var context = TestTls.context(folder);
         try (var server = new SmtpServer(Optional.of(context), false); var bare = new SmtpServer()) {
             for (var one : List.of(server, bare)) {
-                var channel = new MailChannel(
-                        settings(one.port(), Tls.OPTIONAL, Optional.empty(), Duration.ofSeconds(10)),
-                        Optional.of(context.getSocketFactory()));
+                var channel =
+                        new MailChannel(settings(one.port(), Tls.OPTIONAL, Optional.empty(), Duration.ofSeconds(10)),
+                                Optional.of(context.getSocketFactory()));
                 assertThat(channel.send(Notifications.of(Kind.FIRING))).isInstanceOf(Accepted.class);
             }
             assertThat(server.commands()).contains("STARTTLS");

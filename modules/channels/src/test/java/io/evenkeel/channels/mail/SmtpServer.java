@@ -22,8 +22,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 /**
- * A mail server on loopback that minds RFC 5321: commands in order, lines ended by CR LF and no longer than 1000 bytes, dots
- * doubled. What it answers to a command can be set; {@code HANG} says nothing, {@code DROP} hangs up.
+ * A mail server on loopback that minds RFC 5321: commands in order, lines ended by CR LF and no longer than 1000 bytes,
+ * dots doubled. What it answers to a command can be set; {@code HANG} says nothing, {@code DROP} hangs up.
  */
 final class SmtpServer implements AutoCloseable {
 
@@ -50,8 +50,9 @@ final class SmtpServer implements AutoCloseable {
         this.implicit = implicit;
         try {
             listener = implicit
-                    ? tls.orElseThrow().getServerSocketFactory().createServerSocket(0, 5,
-                            InetAddress.getLoopbackAddress())
+                    ? tls.orElseThrow()
+                            .getServerSocketFactory()
+                            .createServerSocket(0, 5, InetAddress.getLoopbackAddress())
                     : new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -124,8 +125,7 @@ final class SmtpServer implements AutoCloseable {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 commands.add(line);
                 String verb = line.split("[ :]", 2)[0].toUpperCase(Locale.ROOT);
-                if (!say(answers.getOrDefault(verb, usual(verb, line))) || verb.equals("QUIT")
-                        || !after(verb)) {
+                if (!say(answers.getOrDefault(verb, usual(verb, line))) || verb.equals("QUIT") || !after(verb)) {
                     return;
                 }
             }
@@ -157,8 +157,9 @@ final class SmtpServer implements AutoCloseable {
         private boolean after(String verb) throws IOException {
             switch (verb) {
                 case "STARTTLS" -> {
-                    var layered = (SSLSocket) tls.orElseThrow().getSocketFactory().createSocket(socket,
-                            socket.getInetAddress().getHostAddress(), socket.getPort(), true);
+                    var layered = (SSLSocket) tls.orElseThrow()
+                            .getSocketFactory()
+                            .createSocket(socket, socket.getInetAddress().getHostAddress(), socket.getPort(), true);
                     layered.setUseClientMode(false);
                     use(layered, true);
                 }

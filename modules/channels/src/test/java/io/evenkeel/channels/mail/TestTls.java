@@ -24,8 +24,7 @@ final class TestTls {
         var tool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
         var process = new ProcessBuilder(tool, "-genkeypair", "-alias", "mail", "-keyalg", "EC", "-dname",
                 "CN=127.0.0.1", "-ext", "san=ip:127.0.0.1", "-validity", "2", "-keystore", file.toString(),
-                "-storepass",
-                PASSWORD).redirectErrorStream(true).start();
+                "-storepass", PASSWORD).redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), UTF_8);
         if (process.waitFor() != 0) {
             throw new IOException("keytool: " + said);

@@ -49,8 +49,8 @@ class PagerDutyChannelTest implements HttpContract {
 
     private static JsonNode taken(Notification notification) throws Exception {
         try (var server = new Receiver(PagerDutyServer::answer);
-                var channel = new PagerDutyChannel(URI.create(server.url("/")), Receiver.secret(KEY),
-                        Receiver.poster())) {
+                var channel =
+                        new PagerDutyChannel(URI.create(server.url("/")), Receiver.secret(KEY), Receiver.poster())) {
             var receipt = channel.send(notification);
             var event = JSON.readTree(server.requests().getFirst().text());
             assertThat(receipt).isEqualTo(new Receipt.Accepted(event.path("dedup_key").asText()));
@@ -62,8 +62,7 @@ class PagerDutyChannelTest implements HttpContract {
     @ParameterizedTest
     @EnumSource(value = Kind.class, names = {"EVENT", "HEARTBEAT"}, mode = EnumSource.Mode.EXCLUDE)
     void eachKindMatchesItsGoldenFile(Kind kind) throws Exception {
-        Golden.checkJson("pagerduty/" + kind.name().toLowerCase(Locale.ROOT) + ".json",
-                taken(Notifications.of(kind)));
+        Golden.checkJson("pagerduty/" + kind.name().toLowerCase(Locale.ROOT) + ".json", taken(Notifications.of(kind)));
     }
 
     @Test
@@ -95,7 +94,8 @@ class PagerDutyChannelTest implements HttpContract {
     void aHugeNotificationFits() throws Exception {
         var alert = Notifications.alert("primary/data-1", "t", Collections.nCopies(100, "\"\u20ac".repeat(5000)));
         assertThat(taken(Notifications.with("i", 1, "", Collections.nCopies(20, alert))).path("payload")
-                .path("custom_details").path("alerts")).hasSize(20);
+                .path("custom_details")
+                .path("alerts")).hasSize(20);
     }
 
     @Test
@@ -103,10 +103,11 @@ class PagerDutyChannelTest implements HttpContract {
         try (var refusing = Receiver.answering(400, "{\"errors\":[\"'payload.source' is missing\"]}");
                 var server = new Receiver(PagerDutyServer::answer);
                 var first = channel(refusing.url(""), Receiver.poster());
-                var second = new PagerDutyChannel(URI.create(server.url("")), Receiver.secret("short"),
-                        Receiver.poster())) {
+                var second =
+                        new PagerDutyChannel(URI.create(server.url("")), Receiver.secret("short"), Receiver.poster())) {
             assertThat(first.send(notification())).isInstanceOf(Receipt.Rejected.class);
-            assertThat(second.send(notification())).isInstanceOf(Receipt.RetryLater.class).asString()
+            assertThat(second.send(notification())).isInstanceOf(Receipt.RetryLater.class)
+                    .asString()
                     .contains("routing_key");
         }
     }

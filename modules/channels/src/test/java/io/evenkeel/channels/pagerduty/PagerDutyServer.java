@@ -31,8 +31,9 @@ final class PagerDutyServer {
             var event = JSON.readTree(request.text());
             var errors = errors(event, request.headers().getOrDefault("content-type", ""));
             return errors.isEmpty()
-                    ? Answer.of(202, "{\"status\":\"success\",\"message\":\"Event processed\",\"dedup_key\":"
-                            + event.path("dedup_key") + "}")
+                    ? Answer.of(202,
+                            "{\"status\":\"success\",\"message\":\"Event processed\",\"dedup_key\":"
+                                    + event.path("dedup_key") + "}")
                     : Answer.of(400, "{\"status\":\"invalid event\",\"message\":\"Event object is invalid\",\"errors\":"
                             + JSON.valueToTree(errors) + "}");
         } catch (JsonProcessingException _) {

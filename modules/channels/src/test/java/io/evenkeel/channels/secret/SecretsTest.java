@@ -39,7 +39,8 @@ class SecretsTest {
                 .hasMessage("file " + empty + " is empty");
         var noText = Files.write(folder.resolve("bytes"), new byte[]{'s', (byte) 0xff});
         assertThatThrownBy(() -> Secrets.ofFile(noText).value()).isInstanceOf(IllegalStateException.class)
-                .hasMessage("file " + noText + " cannot be read: MalformedInputException").hasNoCause();
+                .hasMessage("file " + noText + " cannot be read: MalformedInputException")
+                .hasNoCause();
     }
 
     @Test
@@ -58,7 +59,8 @@ class SecretsTest {
                 .isEqualTo("value");
         assertThatThrownBy(
                 () -> Secrets.ofEnvironment("BLANK", name -> Optional.ofNullable(variables.get(name))).value())
-                .isInstanceOf(IllegalStateException.class).hasMessage("environment variable BLANK is not set");
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessage("environment variable BLANK is not set");
     }
 
     @Test

@@ -70,8 +70,8 @@ class SlackChannelTest implements HttpContract {
 
     @Test
     void noTextAddsAMentionOrALink() throws Exception {
-        var message = taken(Notifications.with("i<!channel>", 1, "<!channel> a & b", List.of(
-                Notifications.alert("s", "<@U123>", List.of("<https://evil|click>", "&lt;", "`x`")))));
+        var message = taken(Notifications.with("i<!channel>", 1, "<!channel> a & b",
+                List.of(Notifications.alert("s", "<@U123>", List.of("<https://evil|click>", "&lt;", "`x`")))));
         assertThat(message.path("text").asText()).isEqualTo("[page] &lt;!channel&gt; a &amp; b (service search)");
         assertThat(message.at("/blocks/0/text").toString()).contains("plain_text", "<!channel> a & b");
         assertThat(message.at("/blocks/1/text/text").asText()).isEqualTo("&lt;https://evil|click&gt;");
@@ -102,7 +102,8 @@ class SlackChannelTest implements HttpContract {
     @CsvSource({"400, user_not_found", "403, action_prohibited", "403, invalid_token", "404, channel_not_found",
             "404, no_service", "410, channel_is_archived", "200, <html>sign in</html>", "500, rollup_error"})
     void anErrorOfTheChannelIsRetried(int status, String body) {
-        assertThat(answered(status, body)).isInstanceOf(Receipt.RetryLater.class).asString()
+        assertThat(answered(status, body)).isInstanceOf(Receipt.RetryLater.class)
+                .asString()
                 .contains("HTTP " + status + ": " + body);
     }
 

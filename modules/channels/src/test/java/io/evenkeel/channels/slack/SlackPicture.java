@@ -41,8 +41,7 @@ final class SlackPicture {
             case "section" -> section(block);
             case "context" -> {
                 y += LINE + 4;
-                text(LEFT, block.path("elements").path(0).path("text").asText(),
-                        "font-size=\"12\" fill=\"#616061\"");
+                text(LEFT, block.path("elements").path(0).path("text").asText(), "font-size=\"12\" fill=\"#616061\"");
             }
             default -> throw new IllegalArgumentException("no picture of " + block.path("type"));
         }

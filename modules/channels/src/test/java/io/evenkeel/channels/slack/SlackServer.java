@@ -19,8 +19,8 @@ final class SlackServer {
     private SlackServer() {}
 
     static Answer answer(Request request) {
-        if (!request.method().equals("POST") || !request.headers().getOrDefault("content-type", "").startsWith(
-                "application/json")) {
+        if (!request.method().equals("POST")
+                || !request.headers().getOrDefault("content-type", "").startsWith("application/json")) {
             return Answer.of(400, "invalid_payload");
         }
         try {
@@ -68,7 +68,9 @@ final class SlackServer {
     }
 
     private static boolean hasNoMarkup(JsonNode text) {
-        return text.asText().lines().filter(line -> !LINK.matcher(line).matches())
+        return text.asText()
+                .lines()
+                .filter(line -> !LINK.matcher(line).matches())
                 .noneMatch(line -> MARKUP.matcher(line).find());
     }
 

@@ -54,8 +54,8 @@ class WebhookChannelTest implements HttpContract {
     }
 
     private static Verdict verdict(Request request, Instant now) {
-        return VERIFIER.verdict(request.header("evenkeel-timestamp"),
-                request.header("evenkeel-signature"), request.body(), now);
+        return VERIFIER.verdict(request.header("evenkeel-timestamp"), request.header("evenkeel-signature"),
+                request.body(), now);
     }
 
     private Request taken(Notification notification) {
@@ -89,8 +89,8 @@ class WebhookChannelTest implements HttpContract {
     @Test
     void anIdCannotAddAHeader() {
         var request = taken(Notifications.with("i\r\nX-Evil: 1", 1, "t", List.of()));
-        assertThat(request.headers()).doesNotContainKey("x-evil").containsEntry("evenkeel-notification",
-                "i X-Evil: 1#1");
+        assertThat(request.headers()).doesNotContainKey("x-evil")
+                .containsEntry("evenkeel-notification", "i X-Evil: 1#1");
     }
 
     /** Made with {@code printf '%s' '1795342800.{"a":1}' | openssl dgst -sha256 -hmac KEY}. */

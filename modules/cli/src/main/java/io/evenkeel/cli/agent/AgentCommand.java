@@ -36,31 +36,38 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-@Command(name = "agent", header = "Probe the clusters from one vantage", description = """
-        Agents of one vantage share its targets. A changed configuration file takes effect within 10 s, or at SIGHUP. \
-        The agent also serves /health/live for an Auto Scaling group, and /health, /health/ready and /health/cluster.""", footer = """
-        evenkeel agent --config evenkeel.yaml --vantage us-east-1a""")
+@Command(name = "agent", header = "Probe the clusters from one vantage",
+        description = """
+                Agents of one vantage share its targets. A changed configuration file takes effect within 10 s, or at SIGHUP. \
+                The agent also serves /health/live for an Auto Scaling group, and /health, /health/ready and /health/cluster.""",
+        footer = """
+                evenkeel agent --config evenkeel.yaml --vantage us-east-1a""")
 public final class AgentCommand implements Callable<Integer> {
 
     @Mixin
     private ConfigOption config = new ConfigOption();
     @Spec
     private CommandSpec spec;
-    @Option(names = "--vantage", paramLabel = "NAME", required = true, defaultValue = "${env:EVENKEEL_VANTAGE}", description = "name of a vantage in the configuration; default: $EVENKEEL_VANTAGE")
+    @Option(names = "--vantage", paramLabel = "NAME", required = true, defaultValue = "${env:EVENKEEL_VANTAGE}",
+            description = "name of a vantage in the configuration; default: $EVENKEEL_VANTAGE")
     private String vantage = "";
-    @Option(names = "--health-listen", paramLabel = "HOST:PORT", description = "address of /health; default: agent.health.host and .port, otherwise 127.0.0.1:8080")
+    @Option(names = "--health-listen", paramLabel = "HOST:PORT",
+            description = "address of /health; default: agent.health.host and .port, otherwise 127.0.0.1:8080")
     private @Nullable String healthListen;
-    @Option(names = "--local-node", paramLabel = "URL", description = "the node that /health reports on; default: agent.health.localNode, otherwise http://localhost:9200")
+    @Option(names = "--local-node", paramLabel = "URL",
+            description = "the node that /health reports on; default: agent.health.localNode, otherwise http://localhost:9200")
     private @Nullable URI localNode;
 
     @Override
     public Integer call() throws InterruptedException {
         var read = config.read();
-        var own = read.vantages().stream().filter(candidate -> candidate.name().equals(vantage)).findFirst()
+        var own = read.vantages()
+                .stream()
+                .filter(candidate -> candidate.name().equals(vantage))
+                .findFirst()
                 .orElseThrow(() -> new ParameterException(spec.commandLine(),
                         "there is no vantage '" + vantage + "' in " + config.file() + ". There are: "
-                                + String.join(", ",
-                                        read.vantages().stream().map(Vantage::name).toList())));
+                                + String.join(", ", read.vantages().stream().map(Vantage::name).toList())));
         var topics = new Topics(read.kafka().topicPrefix());
         var kafka = new KafkaSettings(read.kafka().clientSettings());
         var used = List.of(topics.targets(), topics.probeResults(), topics.clusterFacts());
@@ -87,7 +94,9 @@ public final class AgentCommand implements Callable<Integer> {
                 agent.start();
                 readiness.started();
                 if (agent.healthEndpointPort() > 0) {
-                    LoggerFactory.getLogger(AgentCommand.class).atInfo().addKeyValue("port", agent.healthEndpointPort())
+                    LoggerFactory.getLogger(AgentCommand.class)
+                            .atInfo()
+                            .addKeyValue("port", agent.healthEndpointPort())
                             .log("health endpoint listens");
                 }
                 report.start();
@@ -100,8 +109,8 @@ public final class AgentCommand implements Callable<Integer> {
     }
 
     /** Waits as long as it takes. */
-    private static void awaitTopics(KafkaSettings kafka, List<TopicSpec> used, EvenkeelConfig read,
-            Readiness readiness) throws InterruptedException {
+    private static void awaitTopics(KafkaSettings kafka, List<TopicSpec> used, EvenkeelConfig read, Readiness readiness)
+            throws InterruptedException {
         try (var admin = Admin.create(kafka.admin("evenkeel-agent-bootstrap"))) {
             TopicBootstrap.ensure(admin, used, (short) read.kafka().replicationFactor(), TopicBootstrap.NO_LIMIT,
                     line -> readiness.set("topics", line));

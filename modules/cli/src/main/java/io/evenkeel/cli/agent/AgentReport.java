@@ -25,8 +25,8 @@ public final class AgentReport implements AutoCloseable {
     private final OpenFiles files = OpenFiles.OWN;
     private final Supplier<AgentStatus> agent;
     private final Supplier<ConfigStatus> config;
-    private final ScheduledExecutorService clock = Executors
-            .newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("agent-report").factory());
+    private final ScheduledExecutorService clock =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("agent-report").factory());
 
     public AgentReport(Supplier<AgentStatus> agent, Supplier<ConfigStatus> config) {
         this.agent = agent;
@@ -41,17 +41,26 @@ public final class AgentReport implements AutoCloseable {
         var now = agent.get();
         var file = config.get();
         var refusal = file.lastRefusal();
-        LOG.atInfo().addKeyValue("vantage", now.vantage()).addKeyValue("targets", now.targets())
-                .addKeyValue("shares", now.shares()).addKeyValue("probes", now.probes())
-                .addKeyValue("failures", now.failures()).addKeyValue("sent", now.sent())
-                .addKeyValue("dropped", now.dropped()).addKeyValue("undelivered", now.undelivered())
-                .addKeyValue("skipped", now.skipped()).addKeyValue("latenessP50Ms", millis(now.lateness().p50()))
+        LOG.atInfo()
+                .addKeyValue("vantage", now.vantage())
+                .addKeyValue("targets", now.targets())
+                .addKeyValue("shares", now.shares())
+                .addKeyValue("probes", now.probes())
+                .addKeyValue("failures", now.failures())
+                .addKeyValue("sent", now.sent())
+                .addKeyValue("dropped", now.dropped())
+                .addKeyValue("undelivered", now.undelivered())
+                .addKeyValue("skipped", now.skipped())
+                .addKeyValue("latenessP50Ms", millis(now.lateness().p50()))
                 .addKeyValue("latenessP99Ms", millis(now.lateness().p99()))
-                .addKeyValue("latenessMaxMs", millis(now.lateness().max())).addKeyValue("config", file.revision())
-                .addKeyValue("configSince", file.since()).addKeyValue("configReloads", file.reloads())
+                .addKeyValue("latenessMaxMs", millis(now.lateness().max()))
+                .addKeyValue("config", file.revision())
+                .addKeyValue("configSince", file.since())
+                .addKeyValue("configReloads", file.reloads())
                 .addKeyValue("configRefusals", file.refusals())
                 .addKeyValue("configRefusedAt", refusal == null ? "never" : refusal.at())
-                .addKeyValue("openFiles", files.open()).addKeyValue("openFilesLimit", files.limit())
+                .addKeyValue("openFiles", files.open())
+                .addKeyValue("openFilesLimit", files.limit())
                 .log("agent status");
         warnOfFiles(now.targets());
     }
@@ -59,7 +68,9 @@ public final class AgentReport implements AutoCloseable {
     /** An agent keeps a connection open to each target. */
     private void warnOfFiles(int targets) {
         if (targets + OTHER_FILES > files.limit()) {
-            LOG.atWarn().addKeyValue("targets", targets).addKeyValue("openFilesLimit", files.limit())
+            LOG.atWarn()
+                    .addKeyValue("targets", targets)
+                    .addKeyValue("openFilesLimit", files.limit())
                     .addKeyValue("needed", targets + OTHER_FILES)
                     .log("the limit of open files is too low for this many targets: raise it (ulimit -Hn, LimitNOFILE) "
                             + "or start another agent for this vantage");
@@ -86,10 +97,13 @@ public final class AgentReport implements AutoCloseable {
                 "Skipped probes: the one before was still running, or the agent was paused or overloaded",
                 AgentStatus::skipped);
         Gauge.builder("evenkeel.agent.open.files", files, OpenFiles::open)
-                .description("Open files and connections").strongReference(true)
+                .description("Open files and connections")
+                .strongReference(true)
                 .register(registry);
         Gauge.builder("evenkeel.agent.open.files.limit", files, OpenFiles::limit)
-                .description("Limit of open files and connections").strongReference(true).register(registry);
+                .description("Limit of open files and connections")
+                .strongReference(true)
+                .register(registry);
         lateness(registry, "0.5", status -> seconds(status.lateness().p50()));
         lateness(registry, "0.99", status -> seconds(status.lateness().p99()));
         lateness(registry, "1", status -> seconds(status.lateness().max()));
@@ -98,32 +112,42 @@ public final class AgentReport implements AutoCloseable {
 
     private void config(MeterRegistry registry) {
         FunctionCounter.builder("evenkeel.agent.config.reloads", config, from -> from.get().reloads())
-                .description("Configuration files that were loaded without a restart").register(registry);
+                .description("Configuration files that were loaded without a restart")
+                .register(registry);
         FunctionCounter.builder("evenkeel.agent.config.refusals", config, from -> from.get().refusals())
-                .description("Configuration files that were refused because of errors").register(registry);
+                .description("Configuration files that were refused because of errors")
+                .register(registry);
         Gauge.builder("evenkeel.agent.config.since", config, from -> from.get().since().toEpochMilli() / 1e3)
-                .description("When the current configuration was loaded, since the epoch").baseUnit("seconds")
-                .strongReference(true).register(registry);
+                .description("When the current configuration was loaded, since the epoch")
+                .baseUnit("seconds")
+                .strongReference(true)
+                .register(registry);
         Gauge.builder("evenkeel.agent.config.revision", config, from -> Long.parseLong(from.get().revision(), 16))
                 .description("Revision of the current configuration, its 12 hex digits as a number")
-                .strongReference(true).register(registry);
+                .strongReference(true)
+                .register(registry);
     }
 
     private void gauge(MeterRegistry registry, String name, String description, ToDoubleFunction<AgentStatus> value) {
         Gauge.builder("evenkeel.agent." + name, agent, from -> value.applyAsDouble(from.get()))
-                .description(description).strongReference(true).register(registry);
+                .description(description)
+                .strongReference(true)
+                .register(registry);
     }
 
-    private void counter(MeterRegistry registry, String name, String description,
-            ToDoubleFunction<AgentStatus> value) {
+    private void counter(MeterRegistry registry, String name, String description, ToDoubleFunction<AgentStatus> value) {
         FunctionCounter.builder("evenkeel.agent." + name, agent, from -> value.applyAsDouble(from.get()))
-                .description(description).register(registry);
+                .description(description)
+                .register(registry);
     }
 
     private void lateness(MeterRegistry registry, String quantile, ToDoubleFunction<AgentStatus> value) {
         Gauge.builder("evenkeel.agent.lateness", agent, from -> value.applyAsDouble(from.get()))
-                .description("How late the last 1024 probes started").baseUnit("seconds").tag("quantile", quantile)
-                .strongReference(true).register(registry);
+                .description("How late the last 1024 probes started")
+                .baseUnit("seconds")
+                .tag("quantile", quantile)
+                .strongReference(true)
+                .register(registry);
     }
 
     private static double seconds(Duration duration) {

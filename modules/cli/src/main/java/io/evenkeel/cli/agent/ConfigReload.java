@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Loads a changed configuration file while the process runs. A file is read once two checks in a row found the same
- * content, since half a file can be valid. A file with errors is refused: they are logged, and the old configuration stays.
- * Thread-safe.
+ * content, since half a file can be valid. A file with errors is refused: they are logged, and the old configuration
+ * stays. Thread-safe.
  */
 final class ConfigReload {
 
@@ -69,7 +69,9 @@ final class ConfigReload {
     synchronized void now() {
         seen = content();
         if (seen.equals(tried)) {
-            LOG.atInfo().addKeyValue("file", file).addKeyValue("revision", status.revision())
+            LOG.atInfo()
+                    .addKeyValue("file", file)
+                    .addKeyValue("revision", status.revision())
                     .addKeyValue("lastRefusal", status.lastRefusal())
                     .log("configuration file has not changed since it was last read");
         } else {
@@ -91,12 +93,18 @@ final class ConfigReload {
             var next = content.isEmpty() ? ConfigFile.read(file) : ConfigFile.parse(file.toString(), content);
             change.accept(next);
             status = status.applied(next.fingerprint(), clock.instant());
-            LOG.atInfo().addKeyValue("file", file).addKeyValue("revision", next.fingerprint())
-                    .addKeyValue("clusters", next.clusters().size()).log("configuration is in force");
+            LOG.atInfo()
+                    .addKeyValue("file", file)
+                    .addKeyValue("revision", next.fingerprint())
+                    .addKeyValue("clusters", next.clusters().size())
+                    .log("configuration is in force");
         } catch (ConfigException | IllegalArgumentException refused) {
             status = status.refused(String.valueOf(refused.getMessage()), clock.instant());
-            LOG.atError().addKeyValue("file", file).addKeyValue("stillInForce", status.revision())
-                    .addKeyValue("complaints", refused.getMessage()).log("configuration is refused, the old one stays");
+            LOG.atError()
+                    .addKeyValue("file", file)
+                    .addKeyValue("stillInForce", status.revision())
+                    .addKeyValue("complaints", refused.getMessage())
+                    .log("configuration is refused, the old one stays");
         }
     }
 }

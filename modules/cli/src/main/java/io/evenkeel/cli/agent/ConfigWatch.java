@@ -25,7 +25,8 @@ final class ConfigWatch implements AutoCloseable {
                 var _ = signals.offer("HUP");
             });
         } catch (ReflectiveOperationException notHere) {
-            LOG.atInfo().addKeyValue("error", notHere.toString())
+            LOG.atInfo()
+                    .addKeyValue("error", notHere.toString())
                     .log("SIGHUP is not supported here; the configuration file is still checked every 5 s");
         }
         thread.start();

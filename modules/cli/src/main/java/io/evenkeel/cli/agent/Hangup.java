@@ -5,8 +5,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 
 /**
- * Handles SIGHUP. Only {@code sun.misc.Signal} can do that. Naming it in the source is a warning that can't be suppressed,
- * and warnings are errors here, so this uses reflection.
+ * Handles SIGHUP. Only {@code sun.misc.Signal} can do that. Naming it in the source is a warning that can't be
+ * suppressed, and warnings are errors here, so this uses reflection.
  */
 final class Hangup {
 
@@ -22,7 +22,7 @@ final class Hangup {
         var handler = Class.forName("sun.misc.SignalHandler");
         var run = MethodHandles.lookup().bind(action, "run", MethodType.methodType(void.class));
         var called = MethodHandleProxies.asInterfaceInstance(handler, MethodHandles.dropArguments(run, 0, signal));
-        var _ = signal.getMethod("handle", signal, handler).invoke(null,
-                signal.getConstructor(String.class).newInstance("HUP"), called);
+        var _ = signal.getMethod("handle", signal, handler)
+                .invoke(null, signal.getConstructor(String.class).newInstance("HUP"), called);
     }
 }

@@ -40,9 +40,9 @@ public final class AlertsCommand implements Callable<Integer> {
         var now = Instant.now();
         var read = config.read();
         try (var kafka = new KafkaSession(read)) {
-            var firing = FiringAlert.of(read.alerts().policy(),
-                    kafka.reader().current(kafka.topics().alerts(), Alert.class),
-                    kafka.reader().current(kafka.topics().standingOrders(), StandingOrder.class), now);
+            var firing =
+                    FiringAlert.of(read.alerts().policy(), kafka.reader().current(kafka.topics().alerts(), Alert.class),
+                            kafka.reader().current(kafka.topics().standingOrders(), StandingOrder.class), now);
             if (output.isJson()) {
                 output.printJson(firing);
             } else {
@@ -62,8 +62,7 @@ public final class AlertsCommand implements Callable<Integer> {
         for (var each : firing) {
             var alert = each.alert();
             table.row(alert.severity().label(), ReportTimes.relative(alert.since(), now), alert.label(Labels.NAME),
-                    alert.title(), alert.key(),
-                    each.suppressed().isEmpty() ? "-" : each.suppressed());
+                    alert.title(), alert.key(), each.suppressed().isEmpty() ? "-" : each.suppressed());
         }
         table.print(out);
         out.println(

@@ -28,9 +28,12 @@ public final class ChannelAdapters {
 
     /** All channels by name. */
     public static Map<String, Deliverer.ConfiguredChannel> all(Alerts alerts) {
-        return alerts.channels().entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey,
-                entry -> new Deliverer.ConfiguredChannel(entry.getValue().terms(),
-                        () -> open(entry.getValue().config()))));
+        return alerts.channels()
+                .entrySet()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey,
+                        entry -> new Deliverer.ConfiguredChannel(entry.getValue().terms(),
+                                () -> open(entry.getValue().config()))));
     }
 
     /** Opens a channel for one thread, which closes it. */

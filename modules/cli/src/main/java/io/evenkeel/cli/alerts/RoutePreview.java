@@ -34,8 +34,7 @@ record RoutePreview(Alerts alerts, Alert alert) {
 
     /** Rules that could inhibit it. */
     List<Inhibition> inhibitions() {
-        return alerts.policy().inhibitions().stream()
-                .filter(each -> each.mayInhibit(alert)).toList();
+        return alerts.policy().inhibitions().stream().filter(each -> each.mayInhibit(alert)).toList();
     }
 
     /** Channels that get it now or by escalation, and those that take over if one fails. */
@@ -46,8 +45,8 @@ record RoutePreview(Alerts alerts, Alert alert) {
             route.escalation().forEach(step -> names.addAll(step.channels()));
         }
         for (var name : List.copyOf(names)) {
-            for (var next = channel(name).terms().fallback(); next.isPresent(); next = channel(next.get()).terms()
-                    .fallback()) {
+            for (var next = channel(name).terms().fallback(); next.isPresent(); next =
+                    channel(next.get()).terms().fallback()) {
                 names.add(next.get());
             }
         }

@@ -22,12 +22,14 @@ final class RouteReport {
         out.println("an alert with " + pairs(test.labels()) + " at " + test.alert().at() + ":");
         out.println();
         var routes = new TextTable("ROUTE", "CHANNELS", "GROUP", "FIRST", "AGAIN", "ESCALATION");
-        test.routes().forEach(route -> routes.row(route.path(), names(route), group(test, route), first(test, route),
-                again(test, route), escalation(route)));
+        test.routes()
+                .forEach(route -> routes.row(route.path(), names(route), group(test, route), first(test, route),
+                        again(test, route), escalation(route)));
         routes.print(out);
         printChannels(test);
-        test.inhibitions().forEach(each -> out.println("inhibited while " + String.join(" or ",
-                new TreeSet<>(each.sources())) + " fires with the same " + String.join(", ", each.equal())));
+        test.inhibitions()
+                .forEach(each -> out.println("inhibited while " + String.join(" or ", new TreeSet<>(each.sources()))
+                        + " fires with the same " + String.join(", ", each.equal())));
         if (!test.isSent()) {
             out.println("it would not be sent to any channel");
         }
@@ -38,8 +40,11 @@ final class RouteReport {
         var channels = new TextTable("CHANNEL", "TYPE", "FALLBACK");
         test.channels().forEach(name -> {
             var channel = test.channel(name);
-            channels.row(name, channel.config().type(), channel.terms().fallback()
-                    .map(next -> next + " after " + Durations.text(channel.terms().fallbackAfter())).orElse("-"));
+            channels.row(name, channel.config().type(),
+                    channel.terms()
+                            .fallback()
+                            .map(next -> next + " after " + Durations.text(channel.terms().fallbackAfter()))
+                            .orElse("-"));
         });
         out.println();
         if (!channels.isEmpty()) {
@@ -64,22 +69,24 @@ final class RouteReport {
     }
 
     private static String again(RoutePreview test, Route route) {
-        return "every " + Durations.text(test.alert().severity() == Alert.Severity.PAGE
-                ? route.pace().remind()
-                : route.pace().repeat());
+        return "every " + Durations
+                .text(test.alert().severity() == Alert.Severity.PAGE ? route.pace().remind() : route.pace().repeat());
     }
 
     private static String escalation(Route route) {
         return route.escalation().isEmpty()
                 ? "-"
-                : route.escalation().stream()
+                : route.escalation()
+                        .stream()
                         .map(step -> "after " + Durations.text(step.after()) + ": "
                                 + String.join(", ", step.channels()))
                         .collect(Collectors.joining("; "));
     }
 
     private static String pairs(Map<String, String> labels) {
-        return labels.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue())
+        return labels.entrySet()
+                .stream()
+                .map(each -> each.getKey() + "=" + each.getValue())
                 .collect(Collectors.joining(" "));
     }
 }

@@ -20,11 +20,13 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-@Command(name = "route-test", header = "Show where an alert with these labels would be sent", description = """
-        Reads only the configuration, and sends nothing. The default severity is page, and the default service is that of \
-        the cluster.""", exitCodeListHeading = "%nExit codes:%n", exitCodeList = {
-        " 0:it would be sent", " 1:it would not be sent to any channel",
-        " 2:wrong command line or configuration"}, footer = """
+@Command(name = "route-test", header = "Show where an alert with these labels would be sent",
+        description = """
+                Reads only the configuration, and sends nothing. The default severity is page, and the default service is that of \
+                the cluster.""",
+        exitCodeListHeading = "%nExit codes:%n", exitCodeList = {" 0:it would be sent",
+                " 1:it would not be sent to any channel", " 2:wrong command line or configuration"},
+        footer = """
                 evenkeel alerts route-test name=ClusterFailed cluster=primary
                 evenkeel alerts route-test severity=warn --at 2026-03-07T03:00:00+01:00""")
 public final class RouteTestCommand implements Callable<Integer> {
@@ -33,9 +35,11 @@ public final class RouteTestCommand implements Callable<Integer> {
     private AlertsCommand parent = new AlertsCommand();
     @Spec
     private CommandSpec spec;
-    @Parameters(paramLabel = "LABEL=VALUE", arity = "0..*", description = "a label and its value: name, severity, cluster, service, zone, node, vantage or channel")
+    @Parameters(paramLabel = "LABEL=VALUE", arity = "0..*",
+            description = "a label and its value: name, severity, cluster, service, zone, node, vantage or channel")
     private List<String> labels = new ArrayList<>();
-    @Option(names = "--at", paramLabel = "TIME", description = "when it would fire, such as 2026-03-07T03:00:00Z; default: now")
+    @Option(names = "--at", paramLabel = "TIME",
+            description = "when it would fire, such as 2026-03-07T03:00:00Z; default: now")
     private String at = "";
 
     @Override

@@ -27,9 +27,8 @@ final class SampleAlert {
             int equals = text.indexOf('=');
             String label = equals < 0 ? "" : text.substring(0, equals);
             if (!Labels.ALL.contains(label)) {
-                throw new IllegalArgumentException(
-                        "must be LABEL=VALUE with one of the labels " + String.join(", ", Labels.ALL)
-                                + ", was '" + text + "'");
+                throw new IllegalArgumentException("must be LABEL=VALUE with one of the labels "
+                        + String.join(", ", Labels.ALL) + ", was '" + text + "'");
             }
             labels.put(label, text.substring(equals + 1));
         }
@@ -42,15 +41,16 @@ final class SampleAlert {
 
     private static void checkName(@Nullable String name) {
         if (name != null && !AlertName.labels().contains(name)) {
-            throw new IllegalArgumentException("name must be one of "
-                    + String.join(", ", AlertName.labels()) + ", was '"
-                    + name + "'");
+            throw new IllegalArgumentException(
+                    "name must be one of " + String.join(", ", AlertName.labels()) + ", was '" + name + "'");
         }
     }
 
     private static Alert.Severity severity(String text) {
-        return Stream.of(Alert.Severity.values()).filter(each -> each.label().equals(text.toLowerCase(Locale.ROOT)))
-                .findFirst().orElseThrow(() -> new IllegalArgumentException(
-                        "severity must be page, warn or info, was '" + text + "'"));
+        return Stream.of(Alert.Severity.values())
+                .filter(each -> each.label().equals(text.toLowerCase(Locale.ROOT)))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalArgumentException("severity must be page, warn or info, was '" + text + "'"));
     }
 }

@@ -20,9 +20,11 @@ import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** Sends a test message to a channel, without Kafka, retries or failover. */
-@Command(name = "send-test", header = "Send a test message to a channel", description = """
-        Sends it from this machine, without Kafka, and prints the answer. To a heartbeat channel it sends one heartbeat.""", exitCodeListHeading = "%nExit codes:%n", exitCodeList = {
-        " 0:accepted", " 1:not accepted", " 2:wrong command line or configuration"}, footer = """
+@Command(name = "send-test", header = "Send a test message to a channel",
+        description = """
+                Sends it from this machine, without Kafka, and prints the answer. To a heartbeat channel it sends one heartbeat.""",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {" 0:accepted", " 1:not accepted", " 2:wrong command line or configuration"}, footer = """
                 evenkeel alerts send-test pager""")
 final class SendTestCommand implements Callable<Integer> {
 

@@ -33,19 +33,22 @@ import picocli.CommandLine.Spec;
         EVENKEEL_JAVA_OPTS=-Xmx4g evenkeel bench growth""")
 public final class BenchCommand implements Callable<Integer> {
 
-    private static final List<Bench> BENCHES = List.of(new MemoryBench(), new GrowthBench(), new LatencyBench(),
-            new TopologyBench(), new TakeoverBench(), new DetectionBench(), new AgentBench(), new AlertsBench(),
-            new IdleBench());
+    private static final List<Bench> BENCHES =
+            List.of(new MemoryBench(), new GrowthBench(), new LatencyBench(), new TopologyBench(), new TakeoverBench(),
+                    new DetectionBench(), new AgentBench(), new AlertsBench(), new IdleBench());
 
     @Spec
     private CommandSpec spec;
-    @Parameters(paramLabel = "NAME", description = "what to measure: ${COMPLETION-CANDIDATES}", completionCandidates = Names.class)
+    @Parameters(paramLabel = "NAME", description = "what to measure: ${COMPLETION-CANDIDATES}",
+            completionCandidates = Names.class)
     private String name = "";
-    @Option(names = "--rounds", paramLabel = "N", defaultValue = "0", description = "number of measurements; default: depends on the bench")
+    @Option(names = "--rounds", paramLabel = "N", defaultValue = "0",
+            description = "number of measurements; default: depends on the bench")
     private int rounds;
     @Option(names = "--quick", description = "a short run that shows that the bench works, not how fast Evenkeel is")
     private boolean quick;
-    @Option(names = "--targets", paramLabel = "N", defaultValue = "0", description = "bench agent: number of targets; default: 2000")
+    @Option(names = "--targets", paramLabel = "N", defaultValue = "0",
+            description = "bench agent: number of targets; default: 2000")
     private int targets;
     @Option(names = "--tls", description = "bench agent: probe over https")
     private boolean tls;
@@ -64,7 +67,9 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        var bench = BENCHES.stream().filter(candidate -> candidate.name().equals(name)).findFirst()
+        var bench = BENCHES.stream()
+                .filter(candidate -> candidate.name().equals(name))
+                .findFirst()
                 .orElseThrow(() -> new ParameterException(spec.commandLine(), "there is no bench '" + name
                         + "'. There are: " + BENCHES.stream().map(Bench::name).collect(Collectors.joining(", "))));
         var err = spec.commandLine().getErr();

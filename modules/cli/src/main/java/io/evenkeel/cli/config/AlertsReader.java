@@ -29,7 +29,8 @@ final class AlertsReader {
 
     /** @param topicPrefix of Kafka */
     AlertsReader(List<Service> services, String topicPrefix) {
-        this.services = services.stream().filter(service -> !service.primary().equals(service.standby()))
+        this.services = services.stream()
+                .filter(service -> !service.primary().equals(service.standby()))
                 .map(service -> new DecisionPolicy.Service(service.id(), service.primary(), service.standby()))
                 .toList();
         this.topicPrefix = topicPrefix;
@@ -56,11 +57,11 @@ final class AlertsReader {
 
     private static NotificationPolicy.Heartbeat heartbeat(Section section, RouteReader routes,
             SortedMap<String, Alerts.Channel> channels) {
-        var heartbeat = new NotificationPolicy.Heartbeat(routes.known(section, "channels"), section.duration("every",
-                Duration.ofMinutes(1), Duration.ofSeconds(5), Duration.ofHours(1)));
+        var heartbeat = new NotificationPolicy.Heartbeat(routes.known(section, "channels"),
+                section.duration("every", Duration.ofMinutes(1), Duration.ofSeconds(5), Duration.ofHours(1)));
         if (heartbeat.channels().isEmpty()) {
-            section.complain("channels", "must list at least one channel of this file ("
-                    + String.join(", ", channels.keySet()) + ")");
+            section.complain("channels",
+                    "must list at least one channel of this file (" + String.join(", ", channels.keySet()) + ")");
         }
         return heartbeat;
     }
@@ -78,14 +79,18 @@ final class AlertsReader {
         if (link.text().length() > MAX_LINK_TEXT) {
             section.complain("text", "must have at most " + MAX_LINK_TEXT + " characters");
         }
-        link.names().stream().filter(name -> !LinkTemplate.NAMES.contains(name)).findFirst()
-                .ifPresent(name -> section.complain("url", "has {" + name + "}; there are: "
-                        + LinkTemplate.NAMES.stream().map(known -> "{" + known + "}")
-                                .collect(Collectors.joining(", "))));
-        if (section.has("url") && (link.url().length() > MAX_LINK_URL
-                || Section.toUrl(link.example()).isEmpty())) {
-            section.complain("url", "must be an http:// or https:// address of at most " + MAX_LINK_URL
-                    + " characters");
+        link.names()
+                .stream()
+                .filter(name -> !LinkTemplate.NAMES.contains(name))
+                .findFirst()
+                .ifPresent(name -> section.complain("url",
+                        "has {" + name + "}; there are: "
+                                + LinkTemplate.NAMES.stream()
+                                        .map(known -> "{" + known + "}")
+                                        .collect(Collectors.joining(", "))));
+        if (section.has("url") && (link.url().length() > MAX_LINK_URL || Section.toUrl(link.example()).isEmpty())) {
+            section.complain("url",
+                    "must be an http:// or https:// address of at most " + MAX_LINK_URL + " characters");
         }
         return link;
     }
@@ -103,9 +108,13 @@ final class AlertsReader {
     private static Set<String> names(Section section, String key) {
         var names = section.texts(key);
         if (names.isEmpty() || !NAMES.containsAll(names)) {
-            section.complain(key, "must list names of alerts (" + String.join(", ", NAMES) + ")"
-                    + names.stream().filter(name -> !NAMES.contains(name)).findFirst()
-                            .map(name -> ", was '" + name + "'").orElse(""));
+            section.complain(key,
+                    "must list names of alerts (" + String.join(", ", NAMES) + ")"
+                            + names.stream()
+                                    .filter(name -> !NAMES.contains(name))
+                                    .findFirst()
+                                    .map(name -> ", was '" + name + "'")
+                                    .orElse(""));
         }
         return new TreeSet<>(names);
     }

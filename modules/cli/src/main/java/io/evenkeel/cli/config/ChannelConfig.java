@@ -26,8 +26,14 @@ public sealed interface ChannelConfig {
     /** Whether it takes heartbeats only. Such a channel can be in no route, and can replace no other. */
     default boolean takesHeartbeatsOnly() {
         return switch (this) {
-            case DeadManSwitch _,CloudWatch _ -> true;
-            case PagerDuty _,Slack _,Webhook _,Email _,Sns _,EventBridge _ -> false;
+            case DeadManSwitch _,
+                    CloudWatch _ -> true;
+            case PagerDuty _,
+                    Slack _,
+                    Webhook _,
+                    Email _,
+                    Sns _,
+                    EventBridge _ -> false;
         };
     }
 
@@ -48,8 +54,7 @@ public sealed interface ChannelConfig {
 
     /** @param login empty if the server needs none */
     record Email(String host, int port, Tls tls, String from, List<String> to, Optional<Login> login)
-            implements
-                ChannelConfig {
+            implements ChannelConfig {
 
         public Email {
             to = List.copyOf(to);

@@ -43,8 +43,7 @@ final class ChannelReader {
         sections.forEach((name, section) -> {
             if (!NAME.matcher(name).matches()) {
                 alerts.complain("channels",
-                        "a channel's name must be 1 to 64 letters, digits, '.', '_' and '-', was '"
-                                + name + "'");
+                        "a channel's name must be 1 to 64 letters, digits, '.', '_' and '-', was '" + name + "'");
             } else {
                 channels.put(name, channel(section));
             }
@@ -58,8 +57,7 @@ final class ChannelReader {
                 section.duration("fallbackAfter", DeliveryPolicy.DEFAULT.fallbackAfter(), Duration.ofSeconds(1),
                         Duration.ofHours(1)),
                 section.parsed("rate", RateLimit.DEFAULT,
-                        "must be 1 to 9999 per second, minute or hour, such as 1/s or 30/m",
-                        ChannelReader::rate));
+                        "must be 1 to 9999 per second, minute or hour, such as 1/s or 30/m", ChannelReader::rate));
         if (!section.has("type")) {
             section.complain("type", "is missing");
         }
@@ -86,8 +84,8 @@ final class ChannelReader {
             case "pagerduty" -> new ChannelConfig.PagerDuty(section.optionalUrl("url").orElse(PAGER_DUTY),
                     secrets.required(section, "routingKey"));
             case "slack" -> new ChannelConfig.Slack(secrets.required(section, "url"));
-            case "webhook" -> new ChannelConfig.Webhook(secrets.address(section, "url"),
-                    secrets.required(section, "secret"));
+            case "webhook" ->
+                new ChannelConfig.Webhook(secrets.address(section, "url"), secrets.required(section, "secret"));
             case "email" -> email(section);
             case "sns" -> new ChannelConfig.Sns(section.text("topicArn"), section.text("role", ""));
             case "eventbridge" -> new ChannelConfig.EventBridge(section.text("bus"), section.text("role", ""));
@@ -122,8 +120,8 @@ final class ChannelReader {
     }
 
     private Email email(Section section) {
-        var tls = Email.Tls.valueOf(
-                section.choice("tls", "starttls", "starttls", "implicit", "none").toUpperCase(Locale.ROOT));
+        var tls = Email.Tls
+                .valueOf(section.choice("tls", "starttls", "starttls", "implicit", "none").toUpperCase(Locale.ROOT));
         int port = switch (tls) {
             case STARTTLS -> 587;
             case IMPLICIT -> 465;
@@ -171,8 +169,8 @@ final class ChannelReader {
             return Optional.of("must not be a channel for heartbeats only, was '" + fallback + "'");
         }
         var chain = new ArrayList<>(List.of(name));
-        for (var step = Optional.of(fallback); step.isPresent(); step = Optional.ofNullable(channels.get(step.get()))
-                .flatMap(channel -> channel.terms().fallback())) {
+        for (var step = Optional.of(fallback); step.isPresent(); step =
+                Optional.ofNullable(channels.get(step.get())).flatMap(channel -> channel.terms().fallback())) {
             boolean again = chain.contains(step.get());
             chain.add(step.get());
             if (again) {

@@ -8,7 +8,8 @@ import java.util.Base64;
 import java.util.Objects;
 
 /**
- * The login to a cluster. Two are equal if they come from the same place, so that a new secret does not restart probing.
+ * The login to a cluster. Two are equal if they come from the same place, so that a new secret does not restart
+ * probing.
  *
  * @param place how the file names the secret
  * @param user empty for an API key

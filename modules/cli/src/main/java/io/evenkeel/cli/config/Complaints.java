@@ -14,9 +14,9 @@ final class Complaints {
 
     private final String file;
     // A set, since a key that is read twice is reported once.
-    private final SortedSet<Complaint> complaints = new TreeSet<>(
-            Comparator.comparingInt(Complaint::line).thenComparingInt(Complaint::column)
-                    .thenComparing(Complaint::text));
+    private final SortedSet<Complaint> complaints = new TreeSet<>(Comparator.comparingInt(Complaint::line)
+            .thenComparingInt(Complaint::column)
+            .thenComparing(Complaint::text));
 
     private record Complaint(int line, int column, String text) {}
 
@@ -33,7 +33,8 @@ final class Complaints {
     void throwIfAny() {
         if (!complaints.isEmpty()) {
             throw new ConfigException(complaints.stream()
-                    .map(each -> file + ":" + each.line() + ":" + each.column() + ": " + each.text()).toList());
+                    .map(each -> file + ":" + each.line() + ":" + each.column() + ": " + each.text())
+                    .toList());
         }
     }
 }

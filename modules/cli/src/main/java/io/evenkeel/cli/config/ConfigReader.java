@@ -99,8 +99,9 @@ final class ConfigReader {
     }
 
     private static Kafka kafka(Section section) {
-        return new Kafka(section.text("bootstrapServers"), section.parsed("topicPrefix", Topics.DEFAULT_PREFIX,
-                "must be at most 100 letters, digits, '.', '_' and '-'", ConfigReader::topicPrefix),
+        return new Kafka(section.text("bootstrapServers"),
+                section.parsed("topicPrefix", Topics.DEFAULT_PREFIX,
+                        "must be at most 100 letters, digits, '.', '_' and '-'", ConfigReader::topicPrefix),
 
                 replicationFactor(section), section.textMap("properties"),
                 Path.of(section.text("stateFolder", System.getProperty("java.io.tmpdir") + "/evenkeel-state")));
@@ -123,9 +124,12 @@ final class ConfigReader {
     private static Registry registry(Section section) {
         var settings = new HashMap<>(section.textMap("properties"));
         if (!section.has("serializer") && !section.has("deserializer")) {
-            settings.keySet().stream().filter(key -> !RegistrySettings.knows(key)).sorted()
-                    .forEach(key -> section.section("properties").complain(key,
-                            "is not a setting of the registry here"));
+            settings.keySet()
+                    .stream()
+                    .filter(key -> !RegistrySettings.knows(key))
+                    .sorted()
+                    .forEach(key -> section.section("properties")
+                            .complain(key, "is not a setting of the registry here"));
         }
         settings.put("schema.registry.url", section.url("url").toString());
         settings.put("auto.register.schemas", Boolean.toString(section.flag("autoRegister", false)));
@@ -161,11 +165,9 @@ final class ConfigReader {
         var roles = paces(probe.section("roles"), pace);
         health.put(id.value(), new HealthReader(pace, roles, actAfter).read(section.section("health")));
         var cluster = new Cluster(id, section.text("clusterName", ""), urls(section, "seeds"),
-                section.sections("nodes").stream().map(ConfigReader::staticNode).toList(),
-                groups(section), aws(section.section("aws")),
-                section.text("canaryIndex", "evenkeel-canary"), pace, roles,
-                ClusterLogin.read(section),
-                section.optionalText("caCertificate").map(Path::of));
+                section.sections("nodes").stream().map(ConfigReader::staticNode).toList(), groups(section),
+                aws(section.section("aws")), section.text("canaryIndex", "evenkeel-canary"), pace, roles,
+                ClusterLogin.read(section), section.optionalText("caCertificate").map(Path::of));
         if (cluster.seeds().isEmpty() && cluster.nodes().isEmpty()) {
             section.complain("seeds", "must list at least one address, unless 'nodes' is set");
         }
@@ -179,8 +181,9 @@ final class ConfigReader {
     /** A colon is in no name, only in {@code tag:KEY=VALUE}. */
     private static List<String> groups(Section section) {
         var groups = section.texts("autoScalingGroups");
-        groups.stream().filter(group -> group.contains(":") && !group.matches("tag:[^=]+=.*")).forEach(
-                group -> section.complain("autoScalingGroups",
+        groups.stream()
+                .filter(group -> group.contains(":") && !group.matches("tag:[^=]+=.*"))
+                .forEach(group -> section.complain("autoScalingGroups",
                         "must list names or tag:KEY=VALUE, was '" + group + "'"));
         return groups;
     }
@@ -189,8 +192,8 @@ final class ConfigReader {
         var interval = section.duration("interval", usual.interval(), Duration.ofMillis(100), HOUR);
         var timeout = section.duration("timeout", usual.timeout(), Duration.ofMillis(50), HOUR);
         if (timeout.compareTo(interval) >= 0) {
-            section.complain("timeout", "must be shorter than interval (" + Durations.text(interval) + "), was "
-                    + Durations.text(timeout));
+            section.complain("timeout",
+                    "must be shorter than interval (" + Durations.text(interval) + "), was " + Durations.text(timeout));
             return usual;
         }
         return new ProbePace(interval, timeout);
@@ -209,8 +212,9 @@ final class ConfigReader {
     private static List<URI> urls(Section section, String key) {
         var urls = new ArrayList<URI>();
         for (String text : section.texts(key)) {
-            Section.toUrl(text).ifPresentOrElse(urls::add,
-                    () -> section.complain(key, "each " + Section.URL_RULE + ", was '" + text + "'"));
+            Section.toUrl(text)
+                    .ifPresentOrElse(urls::add,
+                            () -> section.complain(key, "each " + Section.URL_RULE + ", was '" + text + "'"));
         }
         return urls;
     }
@@ -239,8 +243,8 @@ final class ConfigReader {
         var ids = clusters.stream().map(cluster -> cluster.id().value()).toList();
         String text = section.text(key);
         if (!ids.contains(text)) {
-            section.complain(key, "must be the id of a cluster in this file (" + String.join(", ", ids) + "), was '"
-                    + text + "'");
+            section.complain(key,
+                    "must be the id of a cluster in this file (" + String.join(", ", ids) + "), was '" + text + "'");
         }
         return checked(section, key, text, ClusterId::new, new ClusterId("missing"));
     }
@@ -279,7 +283,8 @@ final class ConfigReader {
                 new FailoverPolicy(
                         section.duration("failOverAfter", FailoverPolicy.DEFAULT.after(), Duration.ZERO, DAY),
                         section.flag("failOverOnQuorumLost", false), section.flag("failOverOnOverload", false)),
-                services.stream().filter(service -> !service.primary().equals(service.standby()))
+                services.stream()
+                        .filter(service -> !service.primary().equals(service.standby()))
                         .map(service -> new DecisionPolicy.Service(service.id(), service.primary(), service.standby()))
                         .toList(),
                 new SafetyReader(section).read());
@@ -321,8 +326,8 @@ final class ConfigReader {
             try {
                 references.add(Reference.address(text));
             } catch (IllegalArgumentException refused) {
-                section.complain("references", "must list http://host, https://host or tcp://host:port addresses, was '"
-                        + text + "'");
+                section.complain("references",
+                        "must list http://host, https://host or tcp://host:port addresses, was '" + text + "'");
             }
         }
         return references;

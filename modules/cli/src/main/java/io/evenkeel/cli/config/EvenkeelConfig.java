@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  * @param policies the numbers of the rules, which are published to the topic {@code policies}
  */
 public record EvenkeelConfig(String source, Kafka kafka, Registry registry, List<Vantage> vantages,
-        List<Cluster> clusters, List<Service> services, PolicySet policies, Actions actions,
-        Alerts alerts, Agent agent, Metrics metrics, Api api) {
+        List<Cluster> clusters, List<Service> services, PolicySet policies, Actions actions, Alerts alerts, Agent agent,
+        Metrics metrics, Api api) {
 
     /** The ids of all clusters, in the order of the file. */
     public List<ClusterId> clusterIds() {
@@ -68,13 +68,14 @@ public record EvenkeelConfig(String source, Kafka kafka, Registry registry, List
      */
     public record Cluster(ClusterId id, String clusterName, List<URI> seeds, List<StaticNode> nodes,
             List<String> autoScalingGroups, AwsPlace aws, String canaryIndex, ProbePace pace,
-            Map<NodeRole, ProbePace> roles,
-            Login login, Optional<Path> caCertificate) {
+            Map<NodeRole, ProbePace> roles, Login login, Optional<Path> caCertificate) {
 
         /** The longest interval of all its probes. */
         public Duration longestInterval() {
-            return Stream.concat(Stream.of(pace), roles.values().stream()).map(ProbePace::interval)
-                    .max(Comparator.naturalOrder()).orElseThrow();
+            return Stream.concat(Stream.of(pace), roles.values().stream())
+                    .map(ProbePace::interval)
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
         }
     }
 

@@ -35,8 +35,7 @@ record HealthReader(ProbePace pace, Map<NodeRole, ProbePace> paces, Duration act
 
     HealthPolicy read(Section section) {
         var cluster = new ClusterPolicy(failures(section, HealthDefaults.FAILURE_THRESHOLD),
-                recovery(section, HealthDefaults.RECOVERY_THRESHOLD),
-                healthy(section, HealthDefaults.MINIMUM_HEALTHY));
+                recovery(section, HealthDefaults.RECOVERY_THRESHOLD), healthy(section, HealthDefaults.MINIMUM_HEALTHY));
         var classes = HealthDefaults.classes(cluster.failureThreshold());
         override(classes, section.section(CLASSES));
         var staleAfter = staleAfter(section, usualStaleAfter(pace), pace);
@@ -100,9 +99,9 @@ record HealthReader(ProbePace pace, Map<NodeRole, ProbePace> paces, Duration act
     private Duration contradictionAfter(Section section, Duration usual) {
         var after = section.duration("contradictionAfter", usual, Duration.ZERO, DAY);
         if (after.compareTo(actAfter) > 0) {
-            section.complain("contradictionAfter", "must not be longer than decision.actAfter ("
-                    + Durations.text(actAfter) + "), was " + Durations.text(after)
-                    + ": a node that is still alive would be replaced first");
+            section.complain("contradictionAfter",
+                    "must not be longer than decision.actAfter (" + Durations.text(actAfter) + "), was "
+                            + Durations.text(after) + ": a node that is still alive would be replaced first");
         }
         return after;
     }
@@ -134,16 +133,14 @@ record HealthReader(ProbePace pace, Map<NodeRole, ProbePace> paces, Duration act
         int failures = section.integer("failures", usual.threshold().failures(), 1, Threshold.MAX_WINDOW);
         int of = section.integer("of", section.has("failures") ? failures : usual.threshold().of(), 1,
                 Threshold.MAX_WINDOW);
-        var follows = Consequence.valueOf(section.choice("allows", text(usual.mayFollow()),
-                text(Consequence.NOTHING), text(Consequence.ALERT), text(Consequence.REPLACE))
-                .toUpperCase(Locale.ROOT));
+        var follows = Consequence.valueOf(section.choice("allows", text(usual.mayFollow()), text(Consequence.NOTHING),
+                text(Consequence.ALERT), text(Consequence.REPLACE)).toUpperCase(Locale.ROOT));
         if (of < failures) {
             section.complain("of", "must be at least failures (" + failures + "), was " + of);
             return usual;
         }
         if (follows == Consequence.REPLACE && !Proof.of(reason).isDeath()) {
-            section.complain("allows", "must be nothing or alert: " + reason
-                    + " does not prove that the node is dead");
+            section.complain("allows", "must be nothing or alert: " + reason + " does not prove that the node is dead");
             return usual;
         }
         return new FailureClass(new Threshold(failures, of), follows);

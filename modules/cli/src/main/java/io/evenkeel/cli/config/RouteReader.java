@@ -48,9 +48,8 @@ final class RouteReader {
 
     private Route child(Section section, String path, Route parent) {
         var matchers = matchers(section);
-        var hours = section.has("hours")
-                ? Optional.of(hours(section.section("hours")))
-                : Optional.<OpeningHours>empty();
+        var hours =
+                section.has("hours") ? Optional.of(hours(section.section("hours"))) : Optional.<OpeningHours>empty();
         if (matchers.isEmpty() && hours.isEmpty()) {
             section.complain("match", "must have a condition, or hours: otherwise all alerts would take this route");
         }
@@ -81,16 +80,20 @@ final class RouteReader {
     /** Names of channels that can take alerts. */
     private List<String> channelNames(Section section, String key) {
         var names = known(section, key);
-        names.stream().filter(name -> channel(name).filter(ChannelConfig::takesHeartbeatsOnly).isPresent())
-                .findFirst().ifPresent(name -> section.complain(key,
+        names.stream()
+                .filter(name -> channel(name).filter(ChannelConfig::takesHeartbeatsOnly).isPresent())
+                .findFirst()
+                .ifPresent(name -> section.complain(key,
                         "must not list a channel for heartbeats only, was '" + name + "'"));
         return names;
     }
 
     List<String> eventChannels(Section section) {
         var names = channelNames(section, "eventChannels");
-        names.stream().filter(name -> channel(name).filter(ChannelConfig.PagerDuty.class::isInstance).isPresent())
-                .findFirst().ifPresent(name -> section.complain("eventChannels",
+        names.stream()
+                .filter(name -> channel(name).filter(ChannelConfig.PagerDuty.class::isInstance).isPresent())
+                .findFirst()
+                .ifPresent(name -> section.complain("eventChannels",
                         "must not list a pager, which would open an incident for each event, was '" + name + "'"));
         return names;
     }
@@ -98,8 +101,11 @@ final class RouteReader {
     /** Names of existing channels. */
     List<String> known(Section section, String key) {
         var names = section.texts(key);
-        names.stream().filter(name -> channel(name).isEmpty()).findFirst().ifPresent(name -> section.complain(key,
-                "must list channels of this file (" + String.join(", ", channels.keySet()) + "), was '" + name + "'"));
+        names.stream()
+                .filter(name -> channel(name).isEmpty())
+                .findFirst()
+                .ifPresent(name -> section.complain(key, "must list channels of this file ("
+                        + String.join(", ", channels.keySet()) + "), was '" + name + "'"));
         return names.stream().distinct().toList();
     }
 
@@ -115,9 +121,11 @@ final class RouteReader {
 
     static void checkLabels(Section section, String key, List<String> labels) {
         // A misspelled label would never match.
-        labels.stream().filter(label -> !Labels.ALL.contains(label)).findFirst()
-                .ifPresent(label -> section.complain(key, "label must be one of " + String.join(", ", Labels.ALL)
-                        + ", was '" + label + "'"));
+        labels.stream()
+                .filter(label -> !Labels.ALL.contains(label))
+                .findFirst()
+                .ifPresent(label -> section.complain(key,
+                        "label must be one of " + String.join(", ", Labels.ALL) + ", was '" + label + "'"));
     }
 
     private static List<Matcher> matchers(Section section) {
@@ -164,9 +172,9 @@ final class RouteReader {
         if (!section.has("at")) {
             section.complain("at", "is missing; write a time of day, such as \"09:00\"");
         }
-        var page = new TestPage(channelNames(section, "channels"),
-                section.parsed("at", LocalTime.MIDNIGHT, "must be a time of day from 00:00 to 23:59, such as \"09:00\"",
-                        RouteReader::time),
+        var page = new TestPage(
+                channelNames(section, "channels"), section.parsed("at", LocalTime.MIDNIGHT,
+                        "must be a time of day from 00:00 to 23:59, such as \"09:00\"", RouteReader::time),
                 days(section), zone(section));
         if (page.channels().isEmpty()) {
             section.complain("channels",

@@ -25,8 +25,7 @@ final class SafetyReader {
         return new SafetyPolicy(limits(section.section("limits")), storm(section.section("storm")),
                 zone(section.section("zone")), brake(section.section("brake")), facts(section.section("facts")),
                 section.duration("blockPeriod", usual.blockPeriod(), Duration.ZERO, Duration.ofDays(7)),
-                usual.approval())
-                .withApproval(approval());
+                usual.approval()).withApproval(approval());
     }
 
     private SafetyPolicy.Limits limits(Section limits) {
@@ -55,8 +54,8 @@ final class SafetyReader {
     }
 
     private SafetyPolicy.Facts facts(Section facts) {
-        String use = facts.choice("use", usual.facts().use().name().toLowerCase(Locale.ROOT), "required", "optional",
-                "off");
+        String use =
+                facts.choice("use", usual.facts().use().name().toLowerCase(Locale.ROOT), "required", "optional", "off");
         return new SafetyPolicy.Facts(SafetyPolicy.Facts.Use.valueOf(use.toUpperCase(Locale.ROOT)),
                 facts.duration("maxAge", usual.facts().maxAge(), Duration.ofSeconds(1), DAY));
     }
@@ -64,7 +63,10 @@ final class SafetyReader {
     private Set<Action> approval() {
         var actions = EnumSet.noneOf(Action.class);
         for (String label : section.texts("approval")) {
-            SafetyPolicy.doable().stream().filter(action -> action.label().equals(label)).findFirst()
+            SafetyPolicy.doable()
+                    .stream()
+                    .filter(action -> action.label().equals(label))
+                    .findFirst()
                     .ifPresentOrElse(actions::add, () -> section.complain("approval", "must list some of "
                             + SafetyPolicy.doable().stream().map(Action::label).collect(Collectors.joining(", "))
                             + ", was '" + label + "'"));

@@ -9,7 +9,8 @@ import java.util.Optional;
 
 /**
  * Reads where a secret is: {@code {env: NAME}}, {@code {file: PATH}}, {@code {secretsManager: ID}}, or a text with
- * <code>${NAME}</code>. The first three are read at each use, so that a process that does not use them does not need them.
+ * <code>${NAME}</code>. The first three are read at each use, so that a process that does not use them does not need
+ * them.
  */
 final class SecretReader {
 
@@ -52,7 +53,8 @@ final class SecretReader {
             section.complain(key, "is a secret and must not be in the file; write " + FORMS);
             return missing();
         }
-        return section.optionalText(key).map(text -> Secrets.known("the environment, by " + key, text))
+        return section.optionalText(key)
+                .map(text -> Secrets.known("the environment, by " + key, text))
                 .orElseGet(SecretReader::missing);
     }
 
@@ -66,7 +68,8 @@ final class SecretReader {
         }
         return name.map(variable -> Secrets.ofEnvironment(variable, section.environment()))
                 .or(() -> file.map(path -> Secrets.ofFile(Path.of(path))))
-                .or(() -> id.map(secretsManager::secret)).orElseThrow();
+                .or(() -> id.map(secretsManager::secret))
+                .orElseThrow();
     }
 
     /** Replaces a wrong value until all errors are reported. */

@@ -25,13 +25,12 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * One mapping of the file. Each read names the key, its rule and its default. A wrong value is reported, and the default
- * takes its place so that reading can continue. A key that is never read is reported too.
+ * One mapping of the file. Each read names the key, its rule and its default. A wrong value is reported, and the
+ * default takes its place so that reading can continue. A key that is never read is reported too.
  */
 final class Section {
 
-    private static final Pattern FROM_ENVIRONMENT = Pattern
-            .compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)(?::-([^}]*))?}");
+    private static final Pattern FROM_ENVIRONMENT = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)(?::-([^}]*))?}");
 
     /** A login in a URL would end up in logs, topics and alerts. */
     static final String URL_RULE = "must be an http:// or https:// address without user and password";
@@ -103,7 +102,10 @@ final class Section {
         return Optional.empty();
     }
 
-    /** Replaces {@code ${NAME}} and {@code ${NAME:-default}} by environment variables, which keep secrets out of the file. */
+    /**
+     * Replaces {@code ${NAME}} and {@code ${NAME:-default}} by environment variables, which keep secrets out of the
+     * file.
+     */
     private Optional<String> substituted(ScalarNode scalar, String key) {
         var matcher = FROM_ENVIRONMENT.matcher(scalar.getValue());
         var text = new StringBuilder();
@@ -120,8 +122,9 @@ final class Section {
     }
 
     Duration duration(String key, Duration fallback, Duration min, Duration max) {
-        return parsed(key, fallback, "must be a duration from " + Durations.text(min) + " to " + Durations.text(max)
-                + ", such as 500ms, 30s, 5m, 2h or 7d",
+        return parsed(key, fallback,
+                "must be a duration from " + Durations.text(min) + " to " + Durations.text(max)
+                        + ", such as 500ms, 30s, 5m, 2h or 7d",
                 text -> Durations.parse(text).filter(d -> d.compareTo(min) >= 0 && d.compareTo(max) <= 0));
     }
 
@@ -176,9 +179,7 @@ final class Section {
             var url = URI.create(text);
             String scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
             return url.getHost() != null && url.getUserInfo() == null
-                    && (scheme.equals("http") || scheme.equals("https"))
-                            ? Optional.of(url)
-                            : Optional.empty();
+                    && (scheme.equals("http") || scheme.equals("https")) ? Optional.of(url) : Optional.empty();
         } catch (IllegalArgumentException notAnAddress) {
             return Optional.empty();
         }
@@ -236,8 +237,8 @@ final class Section {
     /** The mapping under a key; an empty one if the key is absent. */
     Section section(String key) {
         known.add(key);
-        return child(key, values.getOrDefault(key, new MappingNode(Tag.MAP, true, List.of(), node.getStartMark(),
-                node.getEndMark(), FlowStyle.BLOCK)));
+        return child(key, values.getOrDefault(key,
+                new MappingNode(Tag.MAP, true, List.of(), node.getStartMark(), node.getEndMark(), FlowStyle.BLOCK)));
     }
 
     List<Section> sections(String key) {
@@ -264,7 +265,9 @@ final class Section {
         return values.get(key) instanceof MappingNode;
     }
 
-    /** Whether the file contains the value itself or a default for it, instead of only a reference to the environment. */
+    /**
+     * Whether the file contains the value itself or a default for it, instead of only a reference to the environment.
+     */
     boolean isWrittenOut(String key) {
         if (!(values.get(key) instanceof ScalarNode scalar)) {
             return false;

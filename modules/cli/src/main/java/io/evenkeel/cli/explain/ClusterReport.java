@@ -24,9 +24,10 @@ record ClusterReport(PrintWriter out, Instant now) {
         line("masters", why.voters().toString());
         line("votes needed", why.quorum() + " of " + why.views().size() + " vantages"
                 + (why.zonesNeeded() > 1 ? " from " + why.zonesNeeded() + " zones" : ""));
-        line("thresholds", "failed after " + why.policy().failureThreshold() + " failures in a row, healthy after "
-                + why.policy().recoveryThreshold() + " successes; after an outage also "
-                + Durations.text(why.policy().minimumHealthy()) + " without a failure");
+        line("thresholds",
+                "failed after " + why.policy().failureThreshold() + " failures in a row, healthy after "
+                        + why.policy().recoveryThreshold() + " successes; after an outage also "
+                        + Durations.text(why.policy().minimumHealthy()) + " without a failure");
         line("policy", why.revision());
         line("next check", ReportTimes.relative(why.nextCheck(), now));
         votes(why);
@@ -40,13 +41,11 @@ record ClusterReport(PrintWriter out, Instant now) {
 
     private void votes(ClusterExplanation why) {
         var table = new TextTable("VANTAGE", "ZONE", "VOTE", "UNUSABLE", "NO MASTER", "DEGRADED", "HEALTHY",
-                "LAST RESULT",
-                "DETAILS");
+                "LAST RESULT", "DETAILS");
         for (var view : why.views()) {
             table.row(view.vote().vantage(), view.vote().zone(), view.vote().state().name(),
-                    "" + view.counts().failing(),
-                    "" + view.counts().masterless(), "" + view.counts().unhealthy(), "" + view.counts().healthy(),
-                    ReportTimes.relative(view.observedAt(), now), view.newest());
+                    "" + view.counts().failing(), "" + view.counts().masterless(), "" + view.counts().unhealthy(),
+                    "" + view.counts().healthy(), ReportTimes.relative(view.observedAt(), now), view.newest());
         }
         out.println();
         table.print(out);
@@ -54,8 +53,9 @@ record ClusterReport(PrintWriter out, Instant now) {
 
     private void vantages(ClusterExplanation why) {
         var table = new TextTable("VANTAGE", "STATE", "SINCE", "LAST RESULT", "DOUBT");
-        why.vantages().forEach(watched -> table.row(watched.vantage(), watched.state().name(),
-                watched.since().toString(), ReportTimes.relative(watched.lastReportAt(), now), watched.doubt()));
+        why.vantages()
+                .forEach(watched -> table.row(watched.vantage(), watched.state().name(), watched.since().toString(),
+                        ReportTimes.relative(watched.lastReportAt(), now), watched.doubt()));
         out.println();
         table.print(out);
     }
@@ -64,8 +64,8 @@ record ClusterReport(PrintWriter out, Instant now) {
         var table = new TextTable("NODE", "ROLE", "STATE", "SINCE", "VOTES");
         for (var node : nodes) {
             long up = node.views().stream().filter(view -> view.vote().state() == State.UP).count();
-            table.row(node.target().node().name(), node.role().name().toLowerCase(Locale.ROOT),
-                    node.state().name(), ReportTimes.relative(node.since(), now),
+            table.row(node.target().node().name(), node.role().name().toLowerCase(Locale.ROOT), node.state().name(),
+                    ReportTimes.relative(node.since(), now),
                     node.target().isWatched()
                             ? up + " of " + node.views().size() + " UP"
                             : "not watched: " + node.target().member().problem());

@@ -57,8 +57,8 @@ final class Comparison {
     }
 
     private Pair pair(ClusterId cluster) {
-        return partition.computeIfAbsent(cluster.value(), _ -> new Pair(new ClusterReplay(cluster, policiesThen),
-                new ClusterReplay(cluster, policiesTried)));
+        return partition.computeIfAbsent(cluster.value(),
+                _ -> new Pair(new ClusterReplay(cluster, policiesThen), new ClusterReplay(cluster, policiesTried)));
     }
 
     private void apply(Pair pair, Instant appended, Object event) {
@@ -67,7 +67,9 @@ final class Comparison {
     }
 
     private void note(List<HealthOutput> outputs, boolean isTried, List<Line> lines) {
-        outputs.stream().map(output -> line(output, isTried)).filter(line -> !line.at().isBefore(begin))
+        outputs.stream()
+                .map(output -> line(output, isTried))
+                .filter(line -> !line.at().isBefore(begin))
                 .forEach(lines::add);
     }
 
@@ -77,9 +79,9 @@ final class Comparison {
                     moved.from().name(), moved.to().name(), moved.reason());
             case HealthOutput.ClusterChanged(var moved) -> new Line(tried, moved.at(), moved.cluster().value(),
                     moved.from().name(), moved.to().name(), moved.reason());
-            case HealthOutput.VantageChanged(var moved) -> new Line(tried, moved.at(),
-                    moved.cluster() + ", vantage " + moved.vantage().name(), moved.from().name(), moved.to().name(),
-                    moved.reason());
+            case HealthOutput.VantageChanged(var moved) ->
+                new Line(tried, moved.at(), moved.cluster() + ", vantage " + moved.vantage().name(),
+                        moved.from().name(), moved.to().name(), moved.reason());
         };
     }
 

@@ -20,13 +20,13 @@ public record GateTable(List<GateAnswer> gates) {
                 case YES -> "passes";
                 case WAIT -> "waits";
                 case NO -> "blocks";
-            },
-                    gate.nextCheckAt().equals(Instant.EPOCH) ? "" : ReportTimes.relative(gate.nextCheckAt(), now),
+            }, gate.nextCheckAt().equals(Instant.EPOCH) ? "" : ReportTimes.relative(gate.nextCheckAt(), now),
                     gate.detail());
         }
         out.println();
         table.print(out);
-        gates.stream().filter(gate -> !gate.isYes() && !gate.command().isEmpty())
+        gates.stream()
+                .filter(gate -> !gate.isYes() && !gate.command().isEmpty())
                 .forEach(gate -> out.println("  to pass " + gate.gate() + ": " + gate.command()));
     }
 }

@@ -20,20 +20,25 @@ record IncidentReport(PrintWriter out, Instant now) {
      */
     void print(List<Decision> decisions) {
         var newest = decisions.getLast();
-        out.println(newest.subject() + ": " + newest.action().label() + " " + newest.verdict() + " since "
-                + newest.at() + ", " + ReportTimes.relative(newest.at(), now));
+        out.println(newest.subject() + ": " + newest.action().label() + " " + newest.verdict() + " since " + newest.at()
+                + ", " + ReportTimes.relative(newest.at(), now));
         line("because", newest.reason());
-        line("next check", newest.nextCheckAt().isAfter(newest.at())
-                ? newest.nextCheckAt() + ", " + ReportTimes.relative(newest.nextCheckAt(), now)
-                : "when something changes");
+        line("next check",
+                newest.nextCheckAt().isAfter(newest.at())
+                        ? newest.nextCheckAt() + ", " + ReportTimes.relative(newest.nextCheckAt(), now)
+                        : "when something changes");
         line("request", newest.requestId().isEmpty() ? "none" : newest.requestId());
         line("policy", newest.policyRevision());
         line("facts", newest.factAges().isEmpty()
                 ? "none known"
-                : newest.factAges().stream()
+                : newest.factAges()
+                        .stream()
                         .map(fact -> fact.group().toLowerCase(Locale.ROOT) + " " + ReportTimes.length(fact.age()))
                         .collect(Collectors.joining(", ")));
-        decisions.reversed().stream().filter(decision -> !decision.gates().isEmpty()).findFirst()
+        decisions.reversed()
+                .stream()
+                .filter(decision -> !decision.gates().isEmpty())
+                .findFirst()
                 .ifPresent(decision -> new GateTable(decision.gates()).print(out, now));
         history(decisions);
     }
@@ -45,8 +50,8 @@ record IncidentReport(PrintWriter out, Instant now) {
     private void history(List<Decision> decisions) {
         var table = new TextTable("AT", "SUBJECT", "ACTION", "VERDICT", "REASON");
         decisions.subList(Math.max(0, decisions.size() - SHOWN), decisions.size())
-                .forEach(decision -> table.row(decision.at().toString(), decision.subject(),
-                        decision.action().label(), decision.verdict().name(), decision.reason()));
+                .forEach(decision -> table.row(decision.at().toString(), decision.subject(), decision.action().label(),
+                        decision.verdict().name(), decision.reason()));
         out.println();
         table.print(out);
     }

@@ -28,7 +28,8 @@ public final class KnownIncidents {
     }
 
     /**
-     * The incident that has decisions. An alert keeps the key of its first symptom, and the cluster may have failed later.
+     * The incident that has decisions. An alert keeps the key of its first symptom, and the cluster may have failed
+     * later.
      *
      * @param key of an incident or an alert. An alert that no longer fires is returned as it is
      */
@@ -43,7 +44,8 @@ public final class KnownIncidents {
         String subject = key.substring(0, key.lastIndexOf('@') + 1);
         return decided.stream()
                 .filter(incident -> incident.startsWith(subject) && incident.compareTo(key) >= 0)
-                .max(Comparator.naturalOrder()).orElse(key);
+                .max(Comparator.naturalOrder())
+                .orElse(key);
     }
 
     /** The error for an unknown incident. */

@@ -52,8 +52,8 @@ record NodeReport(PrintWriter out, Instant now) {
     }
 
     private void votes(NodeExplanation why) {
-        var table = new TextTable("VANTAGE", "ZONE", "VOTE", "NEEDED", "CONFIRMED", "LAST RESULT",
-                "RESULTS, NEWEST FIRST");
+        var table =
+                new TextTable("VANTAGE", "ZONE", "VOTE", "NEEDED", "CONFIRMED", "LAST RESULT", "RESULTS, NEWEST FIRST");
         for (var view : why.views()) {
             table.row(view.vote().vantage(), view.vote().zone(), view.vote().state().name(), view.threshold(),
                     view.confirmations() == 0 ? "" : view.confirmations() + " of " + why.policy().confirmations(),
@@ -75,9 +75,7 @@ record NodeReport(PrintWriter out, Instant now) {
             runs.add(results.get(i) + (end - i > 1 ? " x" + (end - i) : ""));
             i = end;
         }
-        return runs.size() > SHOWN
-                ? String.join(", ", runs.subList(0, SHOWN)) + ", ..."
-                : String.join(", ", runs);
+        return runs.size() > SHOWN ? String.join(", ", runs.subList(0, SHOWN)) + ", ..." : String.join(", ", runs);
     }
 
     private void evidence(List<Evidence> evidence) {
@@ -92,8 +90,9 @@ record NodeReport(PrintWriter out, Instant now) {
 
     private void lifeSigns(NodeExplanation why) {
         var table = new TextTable("OTHER EVIDENCE", "SHOWS", "OBSERVED");
-        why.lifeSigns().forEach(life -> table.row(life.kind().name(), life.alive() ? "alive" : "gone",
-                ReportTimes.relative(life.observedAt(), now)));
+        why.lifeSigns()
+                .forEach(life -> table.row(life.kind().name(), life.alive() ? "alive" : "gone",
+                        ReportTimes.relative(life.observedAt(), now)));
         if (!table.isEmpty()) {
             out.println();
             table.print(out);

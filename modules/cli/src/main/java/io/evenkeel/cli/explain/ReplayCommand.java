@@ -31,10 +31,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-@Command(name = "replay", header = "Show what a new policy would have changed in the past", description = """
-        Evaluates past probe results with both policies and shows the state changes that differ. Results are kept for 7 days.""", footer = """
-        evenkeel replay --from 24h --policy new.yaml
-        evenkeel replay --from 48h --to 24h --policy new.yaml --cluster primary""")
+@Command(name = "replay", header = "Show what a new policy would have changed in the past",
+        description = """
+                Evaluates past probe results with both policies and shows the state changes that differ. Results are kept for 7 days.""",
+        footer = """
+                evenkeel replay --from 24h --policy new.yaml
+                evenkeel replay --from 48h --to 24h --policy new.yaml --cluster primary""")
 public final class ReplayCommand implements Callable<Integer> {
 
     private static final Duration PROGRESS_EVERY = Duration.ofSeconds(2);
@@ -45,11 +47,13 @@ public final class ReplayCommand implements Callable<Integer> {
     private ConfigOption config = new ConfigOption();
     @Spec
     private CommandSpec spec;
-    @Option(names = "--from", paramLabel = "TIME", required = true, description = "start: a time such as 2026-11-22T10:00:00Z, or how long ago, such as 24h")
+    @Option(names = "--from", paramLabel = "TIME", required = true,
+            description = "start: a time such as 2026-11-22T10:00:00Z, or how long ago, such as 24h")
     private String from = "";
     @Option(names = "--to", paramLabel = "TIME", description = "end, in the same form; default: now")
     private @Nullable String to;
-    @Option(names = "--policy", paramLabel = "FILE", required = true, description = "configuration file with the new health keys")
+    @Option(names = "--policy", paramLabel = "FILE", required = true,
+            description = "configuration file with the new health keys")
     private Path policy = Path.of("evenkeel.yaml");
     @Option(names = "--cluster", paramLabel = "ID", description = "only this cluster; can be repeated; default: all")
     private List<String> clusters = List.of();
@@ -75,8 +79,8 @@ public final class ReplayCommand implements Callable<Integer> {
             var comparison = new Comparison(kafka.policies(), PolicySource.fixed(tried), begin);
             long records = 0;
             for (int partition : partitions(wanted)) {
-                records += kafka.reader().read(partition, begin.minus(warmUp(read)), end,
-                        selected, (appended, event, left) -> {
+                records += kafka.reader()
+                        .read(partition, begin.minus(warmUp(read)), end, selected, (appended, event, left) -> {
                             progress(partition, left);
                             comparison.apply(appended, event);
                         });
@@ -90,13 +94,19 @@ public final class ReplayCommand implements Callable<Integer> {
     private static List<Integer> partitions(Set<String> wanted) {
         return wanted.isEmpty()
                 ? IntStream.range(0, Partitioning.SPREAD.partitions()).boxed().toList()
-                : wanted.stream().map(id -> Partitioning.SPREAD.forCluster(new ClusterId(id)))
-                        .distinct().sorted().toList();
+                : wanted.stream()
+                        .map(id -> Partitioning.SPREAD.forCluster(new ClusterId(id)))
+                        .distinct()
+                        .sorted()
+                        .toList();
     }
 
     private static Duration warmUp(EvenkeelConfig read) {
-        var longest = read.clusters().stream().map(EvenkeelConfig.Cluster::longestInterval)
-                .max(Duration::compareTo).orElse(ProbePace.USUAL.interval());
+        var longest = read.clusters()
+                .stream()
+                .map(EvenkeelConfig.Cluster::longestInterval)
+                .max(Duration::compareTo)
+                .orElse(ProbePace.USUAL.interval());
         return longest.multipliedBy(WARM_UP_RESULTS);
     }
 

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 record ServiceReport(PrintWriter out, Instant now) {
 
     static boolean concerns(Alert alert, String service, List<EvenkeelConfig.Service> services) {
-        return alert.label(Labels.SERVICE).equals(service)
-                || services.stream().filter(known -> known.id().value().equals(service))
-                        .flatMap(known -> Stream.of(known.primary(), known.standby()))
-                        .anyMatch(cluster -> cluster.value().equals(alert.label(Labels.CLUSTER)));
+        return alert.label(Labels.SERVICE).equals(service) || services.stream()
+                .filter(known -> known.id().value().equals(service))
+                .flatMap(known -> Stream.of(known.primary(), known.standby()))
+                .anyMatch(cluster -> cluster.value().equals(alert.label(Labels.CLUSTER)));
     }
 
     void print(String service, Optional<ServiceStatus> status, List<Alert> alerts) {

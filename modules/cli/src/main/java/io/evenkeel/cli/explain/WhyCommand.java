@@ -63,9 +63,11 @@ public final class WhyCommand implements Callable<Integer> {
     private ConfigOption config = new ConfigOption();
     @Spec
     private CommandSpec spec;
-    @Parameters(paramLabel = "SUBJECT", description = "a cluster, CLUSTER/NODE, a service, the name of an alert, or the id of an incident, which has an @")
+    @Parameters(paramLabel = "SUBJECT",
+            description = "a cluster, CLUSTER/NODE, a service, the name of an alert, or the id of an incident, which has an @")
     private String subject = "";
-    @Option(names = "--window", paramLabel = "DURATION", description = "how far back to read probe results; default: 17 probe intervals, at least 10m")
+    @Option(names = "--window", paramLabel = "DURATION",
+            description = "how far back to read probe results; default: 17 probe intervals, at least 10m")
     private @Nullable Duration window;
     @Mixin
     private OutputOption output = new OutputOption();
@@ -94,14 +96,14 @@ public final class WhyCommand implements Callable<Integer> {
         var cluster = cluster();
         var from = Instant.now().minus(window(read, cluster));
         var replay = new ClusterReplay(cluster, kafka.policies());
-        long records = kafka.reader().read(Partitioning.SPREAD.forCluster(cluster), from, NOW_AND_LATER,
-                cluster.value()::equals, (appended, event, _) -> replay.apply(appended, event));
+        long records = kafka.reader()
+                .read(Partitioning.SPREAD.forCluster(cluster), from, NOW_AND_LATER, cluster.value()::equals,
+                        (appended, event, _) -> replay.apply(appended, event));
         if (replay.cluster().nodes().isEmpty() && replay.cluster().clusterLevel().vantages().isEmpty()) {
             throw new ParameterException(spec.commandLine(), read.clusterIds().contains(cluster)
                     ? "no agent watches cluster '" + cluster + "'. To find out why: evenkeel doctor"
                     : "there is no cluster or service '" + cluster + "'. Clusters in " + config.file() + ": "
-                            + String.join(", ",
-                                    read.clusters().stream().map(known -> known.id().value()).toList()));
+                            + String.join(", ", read.clusters().stream().map(known -> known.id().value()).toList()));
         }
         if (subject.indexOf('/') > 0) {
             node(kafka, replay, from, records);
@@ -111,8 +113,9 @@ public final class WhyCommand implements Callable<Integer> {
     }
 
     private void incident(KafkaSession kafka) throws InterruptedException, JsonProcessingException {
-        var decisions = kafka.reader().all(kafka.topics().decisions(), 0,
-                KnownIncidents.decidedOn(kafka.reader(), kafka.topics(), subject), Decision.class);
+        var decisions = kafka.reader()
+                .all(kafka.topics().decisions(), 0, KnownIncidents.decidedOn(kafka.reader(), kafka.topics(), subject),
+                        Decision.class);
         var alerts = alerts(kafka);
         if (decisions.isEmpty() && alerts.isEmpty()) {
             throw new ParameterException(spec.commandLine(), KnownIncidents.unknown(subject));
@@ -130,15 +133,21 @@ public final class WhyCommand implements Callable<Integer> {
 
     /** The alert with this key, otherwise those of the notification about this incident. */
     private List<Alert> alerts(KafkaSession kafka) {
-        return kafka.reader().newest(kafka.topics().alerts(), 0, subject, Alert.class).map(List::of)
-                .or(() -> kafka.reader().newest(kafka.topics().notifications(), 0, subject, Notification.class)
+        return kafka.reader()
+                .newest(kafka.topics().alerts(), 0, subject, Alert.class)
+                .map(List::of)
+                .or(() -> kafka.reader()
+                        .newest(kafka.topics().notifications(), 0, subject, Notification.class)
                         .map(Notification::alerts))
                 .orElse(List.of());
     }
 
     private void firingAlerts(KafkaSession kafka) throws JsonProcessingException {
-        var alerts = kafka.reader().current(kafka.topics().alerts(), Alert.class).stream()
-                .filter(alert -> alert.fires() && alert.label(Labels.NAME).equals(subject)).toList();
+        var alerts = kafka.reader()
+                .current(kafka.topics().alerts(), Alert.class)
+                .stream()
+                .filter(alert -> alert.fires() && alert.label(Labels.NAME).equals(subject))
+                .toList();
         var out = spec.commandLine().getOut();
         if (output.isJson()) {
             output.printJson(alerts);
@@ -151,11 +160,14 @@ public final class WhyCommand implements Callable<Integer> {
 
     private void service(EvenkeelConfig read, KafkaSession kafka) throws InterruptedException, JsonProcessingException {
         var status = kafka.reader().newest(kafka.topics().serviceStates(), 0, subject, ServiceStatus.class);
-        var alerts = kafka.reader().current(kafka.topics().alerts(), Alert.class).stream().filter(Alert::fires)
-                .filter(alert -> ServiceReport.concerns(alert, subject, read.services())).toList();
+        var alerts = kafka.reader()
+                .current(kafka.topics().alerts(), Alert.class)
+                .stream()
+                .filter(Alert::fires)
+                .filter(alert -> ServiceReport.concerns(alert, subject, read.services()))
+                .toList();
         if (output.isJson()) {
-            output.printJson(
-                    Map.of("service", subject, "state", status.stream().toList(), "alerts", alerts));
+            output.printJson(Map.of("service", subject, "state", status.stream().toList(), "alerts", alerts));
         } else {
             new ServiceReport(spec.commandLine().getOut(), Instant.now()).print(subject, status, alerts);
         }
@@ -165,8 +177,8 @@ public final class WhyCommand implements Callable<Integer> {
         try {
             return new ClusterId(subject.split("/", 2)[0]);
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), "SUBJECT must be a cluster id or CLUSTER/NODE: "
-                    + e.getMessage(), e);
+            throw new ParameterException(spec.commandLine(),
+                    "SUBJECT must be a cluster id or CLUSTER/NODE: " + e.getMessage(), e);
         }
     }
 
@@ -174,11 +186,16 @@ public final class WhyCommand implements Callable<Integer> {
         if (window != null) {
             return window;
         }
-        var interval = read.clusters().stream().filter(known -> known.id().equals(cluster)).findFirst()
-                .map(EvenkeelConfig.Cluster::longestInterval).orElse(ProbePace.USUAL.interval());
+        var interval = read.clusters()
+                .stream()
+                .filter(known -> known.id().equals(cluster))
+                .findFirst()
+                .map(EvenkeelConfig.Cluster::longestInterval)
+                .orElse(ProbePace.USUAL.interval());
         var health = read.policies().of(cluster);
-        var stale = Stream.concat(Stream.of(health.staleAfter()),
-                health.nodes().values().stream().map(NodePolicy::staleAfter)).max(Comparator.naturalOrder());
+        var stale = Stream
+                .concat(Stream.of(health.staleAfter()), health.nodes().values().stream().map(NodePolicy::staleAfter))
+                .max(Comparator.naturalOrder());
         var enough = interval.multipliedBy(RESULTS).plus(stale.orElse(health.staleAfter()));
         return enough.compareTo(SHORTEST) > 0 ? enough : SHORTEST;
     }
@@ -186,11 +203,11 @@ public final class WhyCommand implements Callable<Integer> {
     private void node(KafkaSession kafka, ClusterReplay replay, Instant from, long records)
             throws JsonProcessingException {
         var id = node(replay.cluster());
-        var explanation = replay.cluster().explain(id.name(), replay.policies().of(id.cluster()), replay.moment())
-                .orElseThrow();
-        var status = kafka.reader().newest(kafka.topics().nodeStates(),
-                Partitioning.SPREAD.forCluster(id.cluster()),
-                id.toString(), NodeStatus.class);
+        var explanation =
+                replay.cluster().explain(id.name(), replay.policies().of(id.cluster()), replay.moment()).orElseThrow();
+        var status = kafka.reader()
+                .newest(kafka.topics().nodeStates(), Partitioning.SPREAD.forCluster(id.cluster()), id.toString(),
+                        NodeStatus.class);
         if (output.isJson()) {
             print(status, explanation, replay, from, records);
         } else {
@@ -201,8 +218,10 @@ public final class WhyCommand implements Callable<Integer> {
 
     private NodeId node(ClusterHealth cluster) {
         try {
-            return NodeSearch.find(cluster.id(), subject.split("/", 2)[1],
-                    cluster.nodes().stream().map(NodeHealth::target).toList()).node();
+            return NodeSearch
+                    .find(cluster.id(), subject.split("/", 2)[1],
+                            cluster.nodes().stream().map(NodeHealth::target).toList())
+                    .node();
         } catch (IllegalArgumentException unclear) {
             throw new ParameterException(spec.commandLine(), unclear.getMessage(), unclear);
         }
@@ -212,15 +231,20 @@ public final class WhyCommand implements Callable<Integer> {
             throws JsonProcessingException {
         var id = replay.cluster().id();
         ClusterExplanation explanation = replay.cluster().explain(replay.policies().of(id), replay.moment());
-        var status = kafka.reader().newest(kafka.topics().clusterStates(), Partitioning.SPREAD.forCluster(id),
-                subject, ClusterStatus.class);
+        var status = kafka.reader()
+                .newest(kafka.topics().clusterStates(), Partitioning.SPREAD.forCluster(id), subject,
+                        ClusterStatus.class);
         if (output.isJson()) {
             print(status, explanation, replay, from, records);
         } else {
-            var nodes = replay.cluster().nodes().stream()
-                    .flatMap(node -> replay.cluster().explain(node.target().node().name(), replay.policies().of(id),
-                            replay.moment()).stream())
-                    .sorted(Comparator.comparing((NodeExplanation node) -> node.target().node())).toList();
+            var nodes = replay.cluster()
+                    .nodes()
+                    .stream()
+                    .flatMap(node -> replay.cluster()
+                            .explain(node.target().node().name(), replay.policies().of(id), replay.moment())
+                            .stream())
+                    .sorted(Comparator.comparing((NodeExplanation node) -> node.target().node()))
+                    .toList();
             new ClusterReport(spec.commandLine().getOut(), replay.moment().now()).print(status, explanation, nodes);
             footer(status.map(ClusterStatus::state).map(Enum::name), explanation.state().name(), from, records);
         }
@@ -243,8 +267,8 @@ public final class WhyCommand implements Callable<Integer> {
         out.println();
         out.println("based on " + records + " records since " + from);
         state.filter(known -> !known.equals(replayed))
-                .ifPresent(known -> out.println("The records in this window result in " + replayed
-                        + ", but the current state is " + known
-                        + ". If 'evenkeel run' is running, try a longer --window."));
+                .ifPresent(known -> out
+                        .println("The records in this window result in " + replayed + ", but the current state is "
+                                + known + ". If 'evenkeel run' is running, try a longer --window."));
     }
 }

@@ -35,8 +35,10 @@ final class BackgroundLab {
         if (secured) {
             command.add("--secured");
         }
-        var process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile())
-                .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile())).start();
+        var process = new ProcessBuilder(command).redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
+                .start();
         long deadline = System.nanoTime() + UP_WITHIN.toNanos();
         int shown = 0;
         while (RunningLab.find().isEmpty()) {

@@ -20,10 +20,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-@Command(name = "lab", header = "Start the pipeline and two clusters on this machine", description = """
-        Runs Kafka, a schema registry, Elasticsearch, an AWS endpoint and a name server on loopback. Ctrl-C stops all of \
-        it.""", subcommands = {
-        LabStatusCommand.class, LabStopCommand.class, LabEnvCommand.class}, footer = """
+@Command(name = "lab", header = "Start the pipeline and two clusters on this machine",
+        description = """
+                Runs Kafka, a schema registry, Elasticsearch, an AWS endpoint and a name server on loopback. Ctrl-C stops all of \
+                it.""",
+        subcommands = {LabStatusCommand.class, LabStopCommand.class, LabEnvCommand.class}, footer = """
                 evenkeel lab
                 evenkeel lab --scenario kill-data-node
                 evenkeel lab --background
@@ -32,11 +33,14 @@ public final class LabCommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec;
-    @Option(names = "--scenario", paramLabel = "NAME", description = "play a scenario and exit; several with commas between them: ${COMPLETION-CANDIDATES}", completionCandidates = ScenarioNames.class)
+    @Option(names = "--scenario", paramLabel = "NAME",
+            description = "play a scenario and exit; several with commas between them: ${COMPLETION-CANDIDATES}",
+            completionCandidates = ScenarioNames.class)
     private List<String> scenarios = new ArrayList<>();
     @Option(names = "--background", description = "return when the lab is up")
     private boolean background;
-    @Option(names = "--dns-strategy", defaultValue = "health-check", description = "how a failover changes DNS: health-check or record-set; default: ${DEFAULT-VALUE}")
+    @Option(names = "--dns-strategy", defaultValue = "health-check",
+            description = "how a failover changes DNS: health-check or record-set; default: ${DEFAULT-VALUE}")
     private LabDnsStrategy strategy = LabDnsStrategy.HEALTH_CHECK;
     @Option(names = "--secured", description = "use three Kafka brokers with TLS, logins and the least rights")
     private boolean secured;
@@ -104,10 +108,12 @@ public final class LabCommand implements Callable<Integer> {
         out.println();
         out.println("  configuration, ARMED: " + addresses.config());
         out.println("  data nodes by instance id, with the pid to kill:");
-        lab.instances().forEach((id, node) -> out.println("    %s  %-28s  pid %s".formatted(id, node.url(),
-                node.serverPid().isPresent() ? node.serverPid().getAsLong() : "unknown")));
-        lab.masters().forEach(node -> out.println("    %-19s  %-28s  pid %s".formatted(node.spec().name(), node.url(),
-                node.serverPid().isPresent() ? node.serverPid().getAsLong() : "unknown")));
+        lab.instances()
+                .forEach((id, node) -> out.println("    %s  %-28s  pid %s".formatted(id, node.url(),
+                        node.serverPid().isPresent() ? node.serverPid().getAsLong() : "unknown")));
+        lab.masters()
+                .forEach(node -> out.println("    %-19s  %-28s  pid %s".formatted(node.spec().name(), node.url(),
+                        node.serverPid().isPresent() ? node.serverPid().getAsLong() : "unknown")));
         out.println();
         out.println("  try: kill -9 one of these pids; curl " + addresses.primaryUrls().getFirst() + "/_cat/nodes;");
         out.println(

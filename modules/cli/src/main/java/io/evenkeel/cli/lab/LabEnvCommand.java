@@ -15,8 +15,10 @@ final class LabEnvCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        RunningLab.require().addresses().environment().forEach(
-                (name, value) -> spec.commandLine().getOut().println("export " + name + "='" + value + "'"));
+        RunningLab.require()
+                .addresses()
+                .environment()
+                .forEach((name, value) -> spec.commandLine().getOut().println("export " + name + "='" + value + "'"));
         return 0;
     }
 }

@@ -54,13 +54,16 @@ final class LabStatusCommand implements Callable<Integer> {
     private static List<Row> rows(LabAddresses addresses) {
         var rows = new ArrayList<Row>();
         try (var kafka = new KafkaSession(ConfigFile.read(Path.of(addresses.config())))) {
-            kafka.reader().current(kafka.topics().serviceStates(), ServiceStatus.class)
+            kafka.reader()
+                    .current(kafka.topics().serviceStates(), ServiceStatus.class)
                     .forEach(status -> rows.add(new Row("service", status.service().value(), status.state().name(),
                             status.since().toString(), "active: " + status.active())));
-            kafka.reader().current(kafka.topics().clusterStates(), ClusterStatus.class)
+            kafka.reader()
+                    .current(kafka.topics().clusterStates(), ClusterStatus.class)
                     .forEach(status -> rows.add(new Row("cluster", status.cluster().value(), status.state().name(),
                             status.since().toString(), status.reason())));
-            kafka.reader().current(kafka.topics().nodeStates(), NodeStatus.class)
+            kafka.reader()
+                    .current(kafka.topics().nodeStates(), NodeStatus.class)
                     .forEach(status -> rows.add(new Row("node", status.target().node().toString(),
                             status.state().name(), status.since().toString(), status.reason())));
         }

@@ -22,7 +22,8 @@ final class LabStopCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        var process = RunningLab.require().process()
+        var process = RunningLab.require()
+                .process()
                 .orElseThrow(() -> new LabException("the lab has just stopped by itself"));
         process.destroy();
         try {

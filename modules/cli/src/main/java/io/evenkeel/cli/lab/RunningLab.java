@@ -22,7 +22,8 @@ final class RunningLab {
     record Entry(long startedAtMillis, LabAddresses addresses) {
 
         Optional<ProcessHandle> process() {
-            return ProcessHandle.of(addresses.pid()).filter(ProcessHandle::isAlive)
+            return ProcessHandle.of(addresses.pid())
+                    .filter(ProcessHandle::isAlive)
                     .filter(process -> startMillis(process) == startedAtMillis);
         }
     }

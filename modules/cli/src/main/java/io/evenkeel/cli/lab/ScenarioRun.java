@@ -56,8 +56,7 @@ final class ScenarioRun {
             }
             if (json) {
                 var all = played.stream().map(ScenarioRun::report).toList();
-                spec.commandLine().getOut()
-                        .println(Json.pretty(list.scenarios().size() == 1 ? all.getFirst() : all));
+                spec.commandLine().getOut().println(Json.pretty(list.scenarios().size() == 1 ? all.getFirst() : all));
                 spec.commandLine().getOut().flush();
             }
         }
@@ -73,8 +72,7 @@ final class ScenarioRun {
     }
 
     private Played play(Lab lab, Scenario scenario, boolean after) throws InterruptedException {
-        Consumer<String> out = json ? _ -> {
-        } : LabCommand.flushed(spec.commandLine().getOut());
+        Consumer<String> out = json ? _ -> {} : LabCommand.flushed(spec.commandLine().getOut());
         out.accept(scenario.title());
         var stage = new Stage(lab, out);
         try {
@@ -108,8 +106,9 @@ final class ScenarioRun {
 
     private static Map<String, Object> report(Played played) {
         var stages = new ArrayList<Map<String, Object>>();
-        played.stages().forEach(reached -> stages.add(Map.of("stage", reached.name(), "afterMillis",
-                reached.after().toMillis(), "detail", reached.detail())));
+        played.stages()
+                .forEach(reached -> stages.add(Map.of("stage", reached.name(), "afterMillis",
+                        reached.after().toMillis(), "detail", reached.detail())));
         var report = new LinkedHashMap<String, Object>();
         report.put("scenario", played.scenario().title());
         report.put("passed", played.failure().isEmpty());

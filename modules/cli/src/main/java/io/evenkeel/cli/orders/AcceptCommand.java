@@ -31,25 +31,33 @@ public final class AcceptCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var kafka = new KafkaSession(config.read())) {
-            var known = kafka.reader().current(kafka.topics().targets(), ClusterExpected.class).stream()
-                    .filter(expected -> expected.cluster().value().equals(cluster)).findFirst()
-                    .orElseThrow(() -> new ParameterException(spec.commandLine(),
-                            "no agent has found a cluster '" + cluster
-                                    + "'. Check the name, and the agents: evenkeel doctor"));
+            var known = kafka.reader()
+                    .current(kafka.topics().targets(), ClusterExpected.class)
+                    .stream()
+                    .filter(expected -> expected.cluster().value().equals(cluster))
+                    .findFirst()
+                    .orElseThrow(() -> new ParameterException(spec.commandLine(), "no agent has found a cluster '"
+                            + cluster + "'. Check the name, and the agents: evenkeel doctor"));
             if (known.uuids().found().isEmpty()) {
-                spec.commandLine().getOut().println("The addresses of " + cluster
-                        + " lead to no unknown cluster. There is nothing to accept.");
+                spec.commandLine()
+                        .getOut()
+                        .println("The addresses of " + cluster
+                                + " lead to no unknown cluster. There is nothing to accept.");
                 return 1;
             }
             // First, so that no agent adds the old nodes again.
             var changes = new ArrayList<Object>();
             changes.add(new ClusterExpected(known.cluster(), known.vantages(), known.uuids().accept()));
-            kafka.reader().current(kafka.topics().targets(), NodeTarget.class).stream()
+            kafka.reader()
+                    .current(kafka.topics().targets(), NodeTarget.class)
+                    .stream()
                     .filter(target -> isOld(target, known.cluster()))
                     .forEach(target -> changes.add(target.withPhase(Phase.RETIRED)));
             kafka.publish(kafka.topics().targets(), changes);
-            spec.commandLine().getOut().println(cluster + " is the cluster with the UUID " + known.uuids().found()
-                    + " from now on. Agents find its nodes within their discovery interval.");
+            spec.commandLine()
+                    .getOut()
+                    .println(cluster + " is the cluster with the UUID " + known.uuids().found()
+                            + " from now on. Agents find its nodes within their discovery interval.");
         }
         return 0;
     }

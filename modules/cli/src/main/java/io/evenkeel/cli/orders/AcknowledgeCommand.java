@@ -29,10 +29,10 @@ public final class AcknowledgeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var kafka = new KafkaSession(options.read())) {
-            String what = described(kafka).orElseThrow(
-                    () -> options.refused(KnownIncidents.unknown(incident)));
-            kafka.operatorLog().give(OneTimeOrder.acknowledgement(UUID.randomUUID().toString(), incident, options.by(),
-                    reason.text(), Instant.now().truncatedTo(ChronoUnit.MILLIS)));
+            String what = described(kafka).orElseThrow(() -> options.refused(KnownIncidents.unknown(incident)));
+            kafka.operatorLog()
+                    .give(OneTimeOrder.acknowledgement(UUID.randomUUID().toString(), incident, options.by(),
+                            reason.text(), Instant.now().truncatedTo(ChronoUnit.MILLIS)));
             options.print("acknowledged: " + what);
         }
         return 0;

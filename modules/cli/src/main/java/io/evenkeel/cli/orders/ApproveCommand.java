@@ -19,20 +19,24 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "approve", header = "Approve the action that an incident waits for", description = """
-        Allows one action on one subject, once, if all other gates pass. The alert shows the whole command.""", footer = """
-        evenkeel approve primary/data-1@1795341720000000 --reason "it is dead"
-        evenkeel approve primary@1795341720000000 search --reason "it is dead\"""")
+        Allows one action on one subject, once, if all other gates pass. The alert shows the whole command.""",
+        footer = """
+                evenkeel approve primary/data-1@1795341720000000 --reason "it is dead"
+                evenkeel approve primary@1795341720000000 search --reason "it is dead\"""")
 public final class ApproveCommand implements Callable<Integer> {
 
     @Mixin
     private OrderOptions options = new OrderOptions();
     @Mixin
     private ReasonOption reason = new ReasonOption();
-    @Parameters(index = "0", paramLabel = "INCIDENT", description = "id of the incident, as alerts and decisions show it")
+    @Parameters(index = "0", paramLabel = "INCIDENT",
+            description = "id of the incident, as alerts and decisions show it")
     private String incident = "";
-    @Parameters(index = "1", arity = "0..1", paramLabel = "SERVICE", description = "needed if several services use the cluster that failed")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "SERVICE",
+            description = "needed if several services use the cluster that failed")
     private String service = "";
-    @Option(names = "--for", paramLabel = "DURATION", defaultValue = "30m", converter = OrderDuration.class, description = "when it expires, 1s to 30d; default: ${DEFAULT-VALUE}")
+    @Option(names = "--for", paramLabel = "DURATION", defaultValue = "30m", converter = OrderDuration.class,
+            description = "when it expires, 1s to 30d; default: ${DEFAULT-VALUE}")
     private Duration lasting = Duration.ZERO;
 
     /**
@@ -48,8 +52,10 @@ public final class ApproveCommand implements Callable<Integer> {
         try (var kafka = new KafkaSession(options.read())) {
             var approved = approved(kafka);
             var now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-            kafka.operatorLog().give(new OneTimeOrder(UUID.randomUUID().toString(), OneTimeOrder.Kind.APPROVE, incident,
-                    approved.subject(), options.by(), reason.text(), now, now.plus(lasting), approved.version()));
+            kafka.operatorLog()
+                    .give(new OneTimeOrder(UUID.randomUUID().toString(), OneTimeOrder.Kind.APPROVE, incident,
+                            approved.subject(), options.by(), reason.text(), now, now.plus(lasting),
+                            approved.version()));
             options.print(approved.message());
         }
         return 0;
@@ -72,16 +78,18 @@ public final class ApproveCommand implements Callable<Integer> {
     /** The newest decision on the subject: a failed cluster may have several services. */
     private Approved decided(KafkaSession kafka) {
         var newest = new TreeMap<String, Decision>();
-        kafka.reader().all(kafka.topics().decisions(), 0, incident, Decision.class)
+        kafka.reader()
+                .all(kafka.topics().decisions(), 0, incident, Decision.class)
                 .forEach(decision -> newest.put(decision.subject(), decision));
         if (newest.isEmpty()) {
             throw unknown();
         }
         var decision = service.isEmpty() && newest.size() == 1 ? newest.firstEntry().getValue() : newest.get(service);
         if (decision == null) {
-            throw options.refused("say which action you approve:" + newest.values().stream()
-                    .map(each -> "%n  %s".formatted(
-                            OneTimeOrder.approveCommand(incident, each.action(), each.subject())))
+            throw options.refused("say which action you approve:" + newest.values()
+                    .stream()
+                    .map(each -> "%n  %s"
+                            .formatted(OneTimeOrder.approveCommand(incident, each.action(), each.subject())))
                     .collect(Collectors.joining()));
         }
         return new Approved(decision.subject(), decision.transitionVersion(), decision.action().label() + " of "

@@ -22,7 +22,8 @@ public final class ArmCommand implements Callable<Integer> {
     private ReasonOption reason = new ReasonOption();
     @Mixin
     private ArmedSubject armed = new ArmedSubject();
-    @Option(names = "--for", paramLabel = "DURATION", converter = OrderDuration.class, description = "when it expires, 1s to 30d; default: never")
+    @Option(names = "--for", paramLabel = "DURATION", converter = OrderDuration.class,
+            description = "when it expires, 1s to 30d; default: never")
     private @Nullable Duration lasting;
 
     @Override
@@ -35,13 +36,15 @@ public final class ArmCommand implements Callable<Integer> {
             if (lasting == null) {
                 orders.end(orders.of(Kind.DISARM, subject));
             }
-            var disarmed = orders.active().stream()
-                    .filter(other -> other.kind() == Kind.DISARM && !other.subject().equals(subject)).toList();
+            var disarmed = orders.active()
+                    .stream()
+                    .filter(other -> other.kind() == Kind.DISARM && !other.subject().equals(subject))
+                    .toList();
             options.print(subject + " is armed" + (lasting == null ? "" : " until " + order.expiresAt())
                     + ". To end it: " + order.releaseCommand());
             if (!disarmed.isEmpty()) {
-                options.print("These orders still disarm what they cover. To end them:"
-                        + StandingOrders.listed(disarmed));
+                options.print(
+                        "These orders still disarm what they cover. To end them:" + StandingOrders.listed(disarmed));
             }
         }
         return 0;

@@ -28,7 +28,8 @@ final class OrderOptions {
     private ConfigOption config = new ConfigOption();
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
-    @Option(names = "--by", paramLabel = "NAME", defaultValue = "${env:SUDO_USER:-${sys:user.name}}", description = "your name; default: your account")
+    @Option(names = "--by", paramLabel = "NAME", defaultValue = "${env:SUDO_USER:-${sys:user.name}}",
+            description = "your name; default: your account")
     private String by = "";
 
     String by() {
@@ -71,12 +72,12 @@ final class OrderOptions {
      * @param lasting null for an order that never expires
      */
     StandingOrder give(KafkaSession kafka, StandingOrder.Kind kind, String subject, String reason,
-            @Nullable Duration lasting)
-            throws InterruptedException {
+            @Nullable Duration lasting) throws InterruptedException {
         var now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         String id = kind == StandingOrder.Kind.BRAKE ? "" : UUID.randomUUID().toString().substring(0, ID_LENGTH);
-        return kafka.operatorLog().set(new StandingOrder(id, kind, subject, by, reason, now,
-                lasting == null ? Instant.MAX : now.plus(lasting)));
+        return kafka.operatorLog()
+                .set(new StandingOrder(id, kind, subject, by, reason, now,
+                        lasting == null ? Instant.MAX : now.plus(lasting)));
     }
 
     /** Prints what the order stops, what it does not stop, and how to end it. */

@@ -27,7 +27,8 @@ public final class ReleaseCommand implements Callable<Integer> {
 
     @Mixin
     private OrderOptions options = new OrderOptions();
-    @Parameters(arity = "0..1", paramLabel = "SUBJECT", description = "as 'evenkeel orders' shows it; needed except with --brake")
+    @Parameters(arity = "0..1", paramLabel = "SUBJECT",
+            description = "as 'evenkeel orders' shows it; needed except with --brake")
     private String subject = "";
     @ArgGroup
     private What what = new What();
@@ -42,7 +43,8 @@ public final class ReleaseCommand implements Callable<Integer> {
         private boolean maintenance;
         @Option(names = "--silence", description = "end a silence")
         private boolean silence;
-        @Option(names = "--disarm", description = "end a 'disarm' order, so that the configuration applies again; to arm, use 'evenkeel arm'")
+        @Option(names = "--disarm",
+                description = "end a 'disarm' order, so that the configuration applies again; to arm, use 'evenkeel arm'")
         private boolean disarm;
         @Option(names = "--brake", description = "release the brake; only a person can do this")
         private boolean brake;
@@ -73,15 +75,16 @@ public final class ReleaseCommand implements Callable<Integer> {
         if (orders.of(Kind.BRAKE, StandingOrder.EVERYTHING).isEmpty()) {
             throw options.refused(orders.missing(Kind.BRAKE, StandingOrder.EVERYTHING));
         }
-        kafka.operatorLog().set(
-                StandingOrder.brakeRelease(options.by(), reason, Instant.now().truncatedTo(ChronoUnit.MILLIS)));
+        kafka.operatorLog()
+                .set(StandingOrder.brakeRelease(options.by(), reason, Instant.now().truncatedTo(ChronoUnit.MILLIS)));
         options.print("brake is released");
     }
 
     private void release(KafkaSession kafka, Kind kind) throws InterruptedException {
         var orders = StandingOrders.read(kafka);
         var all = orders.of(kind, subject);
-        var ended = all.stream().filter(order -> id.isEmpty() ? order.by().equals(options.by()) : order.id().equals(id))
+        var ended = all.stream()
+                .filter(order -> id.isEmpty() ? order.by().equals(options.by()) : order.id().equals(id))
                 .toList();
         var others = all.stream().filter(order -> !ended.contains(order)).toList();
         if (!ended.isEmpty()) {
@@ -128,7 +131,9 @@ public final class ReleaseCommand implements Callable<Integer> {
 
     /** After a rule error, DECISION takes no action on the cluster until a hold is released, even if there was none. */
     private boolean hasRuleError(KafkaSession kafka) {
-        return kafka.reader().current(kafka.topics().alerts(), Alert.class).stream()
+        return kafka.reader()
+                .current(kafka.topics().alerts(), Alert.class)
+                .stream()
                 .filter(alert -> alert.status() == Alert.Status.FIRING
                         && alert.label(Labels.NAME).equals(AlertName.RULE_ERROR.label()))
                 .anyMatch(alert -> subject.equals(StandingOrder.EVERYTHING)

@@ -34,12 +34,13 @@ public final class ResumeCommand implements Callable<Integer> {
                     + String.join(", ", read.clusterIds().stream().map(Object::toString).toList()) + ", zone:NAME");
         }
         try (var kafka = new KafkaSession(read)) {
-            kafka.operatorLog().give(OneTimeOrder.resumption(UUID.randomUUID().toString(), subject, options.by(),
-                    reason.text(), Instant.now().truncatedTo(ChronoUnit.MILLIS)));
+            kafka.operatorLog()
+                    .give(OneTimeOrder.resumption(UUID.randomUUID().toString(), subject, options.by(), reason.text(),
+                            Instant.now().truncatedTo(ChronoUnit.MILLIS)));
         }
         options.print("Evenkeel may replace the failing nodes of " + subject
-                + " one after the other. To stop that: evenkeel hold "
-                + (subject.startsWith(ZONE) ? "'*'" : subject) + " --reason TEXT");
+                + " one after the other. To stop that: evenkeel hold " + (subject.startsWith(ZONE) ? "'*'" : subject)
+                + " --reason TEXT");
         return 0;
     }
 }

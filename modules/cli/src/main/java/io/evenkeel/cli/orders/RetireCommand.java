@@ -45,8 +45,11 @@ public final class RetireCommand implements Callable<Integer> {
 
     private String node(EvenkeelConfig config, KafkaSession kafka) throws InterruptedException {
         String name = options.checked(() -> options.subjects(config, kafka).checkWithNodes(subject));
-        var target = kafka.reader().current(kafka.topics().targets(), NodeTarget.class).stream()
-                .filter(known -> known.node().toString().equals(name)).findFirst()
+        var target = kafka.reader()
+                .current(kafka.topics().targets(), NodeTarget.class)
+                .stream()
+                .filter(known -> known.node().toString().equals(name))
+                .findFirst()
                 .orElseThrow(() -> options.refused("there is no node '" + subject + "'. Write it as CLUSTER/NODE"));
         refuseIfAlive(target, kafka);
         kafka.publish(kafka.topics().targets(), List.of(target.withPhase(Phase.RETIRED)));
@@ -63,12 +66,17 @@ public final class RetireCommand implements Callable<Integer> {
             throw options.refused(subject + " is still in the policy in force. Check that your configuration file is"
                     + " up to date, then type: evenkeel publish-policy");
         }
-        var expected = kafka.reader().current(kafka.topics().targets(), ClusterExpected.class).stream()
-                .filter(known -> known.cluster().value().equals(subject)).findFirst()
+        var expected = kafka.reader()
+                .current(kafka.topics().targets(), ClusterExpected.class)
+                .stream()
+                .filter(known -> known.cluster().value().equals(subject))
+                .findFirst()
                 .orElseThrow(() -> options.refused("there is no cluster '" + subject + "'"));
         // First its nodes, so that none of them is judged without vantages.
         var changes = new ArrayList<Object>();
-        kafka.reader().current(kafka.topics().targets(), NodeTarget.class).stream()
+        kafka.reader()
+                .current(kafka.topics().targets(), NodeTarget.class)
+                .stream()
                 .filter(target -> target.node().cluster().equals(expected.cluster()))
                 .forEach(target -> changes.add(target.withPhase(Phase.RETIRED)));
         changes.add(new ClusterExpected(expected.cluster(), List.of(), ClusterUuids.NONE));
@@ -77,13 +85,19 @@ public final class RetireCommand implements Callable<Integer> {
     }
 
     private void refuseIfAlive(NodeTarget target, KafkaSession kafka) {
-        kafka.reader().current(kafka.topics().nodeStates(), NodeStatus.class).stream()
+        kafka.reader()
+                .current(kafka.topics().nodeStates(), NodeStatus.class)
+                .stream()
                 .filter(status -> status.target().node().equals(target.node()))
-                .filter(status -> !SILENT.contains(status.state())).findFirst().ifPresent(status -> {
-                    throw options.refused(target.node() + " is " + status.state()
-                            + ". Stop it, and retire it when it is DOWN");
+                .filter(status -> !SILENT.contains(status.state()))
+                .findFirst()
+                .ifPresent(status -> {
+                    throw options.refused(
+                            target.node() + " is " + status.state() + ". Stop it, and retire it when it is DOWN");
                 });
-        boolean isMember = kafka.reader().current(kafka.topics().clusterFacts(), ClusterFacts.class).stream()
+        boolean isMember = kafka.reader()
+                .current(kafka.topics().clusterFacts(), ClusterFacts.class)
+                .stream()
                 .filter(facts -> facts.cluster().equals(target.node().cluster()))
                 .anyMatch(facts -> facts.membership().members().contains(target.node().name()));
         if (isMember) {

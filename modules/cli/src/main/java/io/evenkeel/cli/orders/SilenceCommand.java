@@ -27,7 +27,8 @@ public final class SilenceCommand implements Callable<Integer> {
             labels, separated by commas: LABEL=VALUE, LABEL!=VALUE, LABEL=~REGEX, LABEL!~REGEX. Labels: name, \
             severity, cluster, service, zone, node, vantage, channel""")
     private String subject = "";
-    @Option(names = "--for", paramLabel = "DURATION", defaultValue = Silences.DEFAULT_DURATION, converter = OrderDuration.class, description = "when it expires, 1s to 30d; default: ${DEFAULT-VALUE}")
+    @Option(names = "--for", paramLabel = "DURATION", defaultValue = Silences.DEFAULT_DURATION,
+            converter = OrderDuration.class, description = "when it expires, 1s to 30d; default: ${DEFAULT-VALUE}")
     private Duration lasting = Duration.ZERO;
 
     @Override

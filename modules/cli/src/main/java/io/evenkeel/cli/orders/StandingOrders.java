@@ -20,10 +20,13 @@ record StandingOrders(KafkaSession kafka, Instant now, List<StandingOrder> activ
 
     static StandingOrders read(KafkaSession kafka) {
         var now = Stream.of(kafka.topics().healthProgress(), kafka.topics().standingOrders())
-                .flatMap(topic -> kafka.reader().newestAppendTime(topic).stream()).max(Comparator.naturalOrder())
+                .flatMap(topic -> kafka.reader().newestAppendTime(topic).stream())
+                .max(Comparator.naturalOrder())
                 .orElseGet(Instant::now);
         return new StandingOrders(kafka, now,
-                kafka.reader().current(kafka.topics().standingOrders(), StandingOrder.class).stream()
+                kafka.reader()
+                        .current(kafka.topics().standingOrders(), StandingOrder.class)
+                        .stream()
                         .filter(order -> order.activeAt(now))
                         .sorted(Comparator.comparing(StandingOrder::kind).thenComparing(StandingOrder::subject))
                         .toList());
@@ -43,16 +46,17 @@ record StandingOrders(KafkaSession kafka, Instant now, List<StandingOrder> activ
     String missing(Kind kind, String subject) {
         // To end an arm, a person disarms the subject. That stops failovers, so it is not suggested here.
         var others = active.stream().filter(order -> order.kind() != Kind.ARM).toList();
-        return "there is no " + named(kind, subject) + (others.isEmpty()
-                ? ", and nothing else to release"
-                : ". To end what is in force:" + listed(others));
+        return "there is no " + named(kind, subject)
+                + (others.isEmpty() ? ", and nothing else to release" : ". To end what is in force:" + listed(others));
     }
 
     /** One line for each order: who gave it, and the command that ends it. */
     static String listed(List<StandingOrder> orders) {
-        return orders.stream().map(order -> "%n  %s  # %s of %s by %s%s".formatted(order.releaseCommand(),
-                order.kind().name().toLowerCase(Locale.ROOT), order.subject(), order.by(),
-                order.reason().isEmpty() ? "" : ": " + order.reason())).collect(Collectors.joining());
+        return orders.stream()
+                .map(order -> "%n  %s  # %s of %s by %s%s".formatted(order.releaseCommand(),
+                        order.kind().name().toLowerCase(Locale.ROOT), order.subject(), order.by(),
+                        order.reason().isEmpty() ? "" : ": " + order.reason()))
+                .collect(Collectors.joining());
     }
 
     static String named(Kind kind, String subject) {

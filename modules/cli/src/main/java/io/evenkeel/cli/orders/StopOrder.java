@@ -16,7 +16,8 @@ final class StopOrder {
     private ReasonOption reason = new ReasonOption();
     @Parameters(paramLabel = "SUBJECT", description = "cluster id, service name, CLUSTER/NODE, or * for everything")
     private String subject = "";
-    @Option(names = "--for", paramLabel = "DURATION", defaultValue = "4h", converter = OrderDuration.class, description = "when it expires, 1s to 30d; default: ${DEFAULT-VALUE}")
+    @Option(names = "--for", paramLabel = "DURATION", defaultValue = "4h", converter = OrderDuration.class,
+            description = "when it expires, 1s to 30d; default: ${DEFAULT-VALUE}")
     private Duration lasting = Duration.ZERO;
 
     /** @param state of the subject from now on, for the message */

@@ -52,9 +52,10 @@ public final class CheckConfigCommand implements Callable<Integer> {
                 + " clusters, " + summary.services() + " services, " + summary.vantages() + " vantages, "
                 + (summary.armed() ? "ARMED" : "dry-run"));
         for (var check : summary.rehearsals()) {
-            out.println(check.service() + ": " + (check.problems().isEmpty()
-                    ? "could fail over, it is on " + check.record()
-                    : "could not fail over"));
+            out.println(check.service() + ": "
+                    + (check.problems().isEmpty()
+                            ? "could fail over, it is on " + check.record()
+                            : "could not fail over"));
             check.problems().forEach(problem -> out.println("  problem: " + problem));
             check.notChecked().forEach(part -> out.println("  not checked: " + part));
         }

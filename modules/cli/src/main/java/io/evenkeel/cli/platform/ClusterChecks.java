@@ -21,7 +21,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
-/** Whether clusters, Auto Scaling groups, Route 53 and channels are as the configuration says, as seen from this machine. */
+/**
+ * Whether clusters, Auto Scaling groups, Route 53 and channels are as the configuration says, as seen from this
+ * machine.
+ */
 record ClusterChecks(EvenkeelConfig config) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
@@ -29,8 +32,10 @@ record ClusterChecks(EvenkeelConfig config) {
     List<Finding> clusters() throws InterruptedException, ExecutionException {
         var findings = new ArrayList<Finding>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var asked = config.clusters().stream()
-                    .map(cluster -> threads.submit((Callable<List<Finding>>) () -> cluster(cluster))).toList();
+            var asked = config.clusters()
+                    .stream()
+                    .map(cluster -> threads.submit((Callable<List<Finding>>) () -> cluster(cluster)))
+                    .toList();
             for (var answer : asked) {
                 findings.addAll(answer.get());
             }
@@ -40,12 +45,14 @@ record ClusterChecks(EvenkeelConfig config) {
 
     private static List<Finding> cluster(Cluster cluster) {
         var seed = Stream.concat(cluster.seeds().stream(), cluster.nodes().stream().map(EvenkeelConfig.StaticNode::url))
-                .findFirst().orElseThrow();
+                .findFirst()
+                .orElseThrow();
         try (var http = new ProbeHttp(new Credentials(cluster.login(), cluster.caCertificate().orElse(null)), 1)) {
             var reached = reached(cluster, seed, http.get(at(seed, "/_cluster/health"), TIMEOUT));
             return reached.level() == Finding.Level.OK
-                    ? List.of(reached, canary(cluster, seed,
-                            http.get(at(seed, "/" + cluster.canaryIndex() + "/_search?size=1"), TIMEOUT)))
+                    ? List.of(reached,
+                            canary(cluster, seed,
+                                    http.get(at(seed, "/" + cluster.canaryIndex() + "/_search?size=1"), TIMEOUT)))
                     : List.of(reached);
         } catch (IllegalArgumentException | IllegalStateException unusable) {
             return List
@@ -59,12 +66,12 @@ record ClusterChecks(EvenkeelConfig config) {
 
     private static Finding reached(Cluster cluster, URI seed, ProbeResponse answer) {
         return switch (answer) {
-            case ProbeResponse.Response(var status, _) when status == 401 || status == 403 -> Finding.failed(
-                    cluster.id() + " refuses the login with " + status, "correct apiKey, or user and password");
+            case ProbeResponse.Response(var status, _) when status == 401 || status == 403 -> Finding
+                    .failed(cluster.id() + " refuses the login with " + status, "correct apiKey, or user and password");
             case ProbeResponse.Response _ -> Finding.OK;
-            case ProbeResponse.Failed(var reason, var detail) when reason == FailureReason.TLS -> Finding.failed(
-                    cluster.id() + " at " + seed + ": " + detail,
-                    "correct caCertificate, or the certificate of the node");
+            case ProbeResponse.Failed(var reason, var detail) when reason == FailureReason.TLS ->
+                Finding.failed(cluster.id() + " at " + seed + ": " + detail,
+                        "correct caCertificate, or the certificate of the node");
             case ProbeResponse.Failed(_, var detail) -> Finding.warning(
                     cluster.id() + " can't be reached from here: " + detail, "open " + seed + " to this machine");
         };
@@ -95,10 +102,16 @@ record ClusterChecks(EvenkeelConfig config) {
         var found = aws.autoScalingGroups().states(cluster.autoScalingGroups());
         var all = Finding.failed(cluster.id() + ": " + found.problem(),
                 "correct autoScalingGroups, aws.region or the rights on AWS").when(!found.problem().isEmpty());
-        return Stream.concat(Stream.of(all), found.groups().entrySet().stream().map(group -> Finding.warning(
-                group.getKey() + " has suspended processes: " + String.join(", ", group.getValue().suspended()),
-                "aws autoscaling resume-processes --auto-scaling-group-name " + group.getKey())
-                .when(!group.getValue().suspended().isEmpty())));
+        return Stream.concat(Stream.of(all),
+                found.groups()
+                        .entrySet()
+                        .stream()
+                        .map(group -> Finding
+                                .warning(
+                                        group.getKey() + " has suspended processes: "
+                                                + String.join(", ", group.getValue().suspended()),
+                                        "aws autoscaling resume-processes --auto-scaling-group-name " + group.getKey())
+                                .when(!group.getValue().suspended().isEmpty())));
     }
 
     List<Finding> traffic() throws InterruptedException {
@@ -115,10 +128,12 @@ record ClusterChecks(EvenkeelConfig config) {
     private static Stream<Finding> traffic(TrafficCheck check) {
         return check.problems().isEmpty()
                 ? Stream.of(Finding.ok(check.service() + " is on " + check.record()))
-                : check.problems().stream().map(problem -> problem.startsWith(DnsRouting.UNREADABLE)
-                        ? Finding.skipped(check.service() + ": " + problem)
-                        : Finding.failed(check.service() + ": " + problem,
-                                "correct it, then: evenkeel check-config --live"));
+                : check.problems()
+                        .stream()
+                        .map(problem -> problem.startsWith(DnsRouting.UNREADABLE)
+                                ? Finding.skipped(check.service() + ": " + problem)
+                                : Finding.failed(check.service() + ": " + problem,
+                                        "correct it, then: evenkeel check-config --live"));
     }
 
     List<Finding> alerts() {
@@ -128,8 +143,10 @@ record ClusterChecks(EvenkeelConfig config) {
         findings.add(Finding
                 .warning("there is no heartbeat, so nobody notices when Evenkeel is down", "set alerts.heartbeat")
                 .when(config.alerts().policy().heartbeat().isEmpty()));
-        config.alerts().channels().forEach((name, channel) -> secrets(channel.config())
-                .forEach(secret -> findings.add(readable(name, secret))));
+        config.alerts()
+                .channels()
+                .forEach((name, channel) -> secrets(channel.config())
+                        .forEach(secret -> findings.add(readable(name, secret))));
         return findings;
     }
 
@@ -140,7 +157,9 @@ record ClusterChecks(EvenkeelConfig config) {
             case ChannelConfig.Webhook(var url, var secret) -> List.of(url, secret);
             case ChannelConfig.Email email -> email.login().map(ChannelConfig.Email.Login::password).stream().toList();
             case ChannelConfig.DeadManSwitch(var url) -> List.of(url);
-            case ChannelConfig.Sns _,ChannelConfig.EventBridge _,ChannelConfig.CloudWatch _ -> List.of();
+            case ChannelConfig.Sns _,
+                    ChannelConfig.EventBridge _,
+                    ChannelConfig.CloudWatch _ -> List.of();
         };
     }
 

@@ -25,8 +25,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 @Command(name = "doctor", header = "Check the whole installation, and print how to repair it", description = """
-        Checks run at the same time, for 10 s at most. Nothing is changed.""", exitCodeListHeading = "%nExit codes:%n", exitCodeList = {
-        " 0:nothing failed", " 1:a check failed", " 2:wrong command line or configuration"}, footer = """
+        Checks run at the same time, for 10 s at most. Nothing is changed.""", exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {" 0:nothing failed", " 1:a check failed", " 2:wrong command line or configuration"},
+        footer = """
                 evenkeel doctor
                 evenkeel doctor --before   before the first start""")
 public final class DoctorCommand implements Callable<Integer> {
@@ -101,8 +102,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
     /** What can't be checked is unknown, not well. */
     private static List<Finding> result(EvenkeelConfig read, String group, CompletableFuture<List<Finding>> running,
-            long nanos)
-            throws InterruptedException {
+            long nanos) throws InterruptedException {
         try {
             return running.get(Math.max(1, nanos), TimeUnit.NANOSECONDS);
         } catch (TimeoutException late) {
@@ -121,9 +121,10 @@ public final class DoctorCommand implements Callable<Integer> {
         var out = spec.commandLine().getOut();
         results.forEach((group, findings) -> {
             var wrong = findings.stream().filter(finding -> finding.level() != Level.OK).toList();
-            out.printf("%-4s  %-16s %s%n", word(findings), group, wrong.isEmpty()
-                    ? findings.size() + (findings.size() == 1 ? " check" : " checks") + details(findings)
-                    : wrong.size() + " of " + findings.size());
+            out.printf("%-4s  %-16s %s%n", word(findings), group,
+                    wrong.isEmpty()
+                            ? findings.size() + (findings.size() == 1 ? " check" : " checks") + details(findings)
+                            : wrong.size() + " of " + findings.size());
             for (var finding : wrong) {
                 out.println("      " + finding.text());
                 if (!finding.fix().isEmpty()) {
@@ -137,7 +138,9 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private static String details(List<Finding> findings) {
-        return findings.stream().filter(finding -> !finding.text().isEmpty()).map(finding -> ", " + finding.text())
+        return findings.stream()
+                .filter(finding -> !finding.text().isEmpty())
+                .map(finding -> ", " + finding.text())
                 .collect(Collectors.joining());
     }
 
@@ -151,7 +154,6 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private static long count(Map<String, List<Finding>> results, Level level) {
-        return results.values().stream().flatMap(List::stream)
-                .filter(finding -> finding.level() == level).count();
+        return results.values().stream().flatMap(List::stream).filter(finding -> finding.level() == level).count();
     }
 }

@@ -43,11 +43,12 @@ record KafkaChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka) {
     private List<Finding> topics(Admin admin) throws InterruptedException {
         var all = Stream.concat(topics.all().stream(), Changelogs.of(topics).stream()).toList();
         try {
-            return TopicReview.of(admin, all).entrySet().stream()
+            return TopicReview.of(admin, all)
+                    .entrySet()
+                    .stream()
                     .map(topic -> topic.getValue().equals(TopicReview.MISSING)
                             ? Finding.failed("topic " + topic.getKey() + " is missing",
-                                    "evenkeel run, or create it: see"
-                                            + " evenkeel topics")
+                                    "evenkeel run, or create it: see" + " evenkeel topics")
                             : Finding.failed("topic " + topic.getKey() + " " + topic.getValue(), "evenkeel topics")
                                     .when(!topic.getValue().isEmpty()))
                     .toList();

@@ -41,21 +41,23 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
             var members = members(admin, topics.prefix() + "health");
             var hosts = members.stream().map(MemberDescription::host).distinct().toList();
             findings.add(Finding.failed("no 'evenkeel run' is running", START).when(members.isEmpty()));
-            findings.add(Finding.warning("only one 'evenkeel run' is running, on " + String.join("", hosts)
-                    + ": if it dies, nothing acts", "on another host: " + START).when(members.size() == 1));
+            findings.add(Finding.warning(
+                    "only one 'evenkeel run' is running, on " + String.join("", hosts) + ": if it dies, nothing acts",
+                    "on another host: " + START).when(members.size() == 1));
             var ahead = ahead(session.reader(), now);
-            findings.add(Finding.warning("the clocks of this machine and of Kafka differ by " + ahead.abs().toSeconds()
-                    + " s",
-                    "on the machine whose clock is wrong: sudo chronyc makestep").when(!ahead.isZero()));
-            findings.add(progress(session.reader().last(topics.healthProgress(), HealthProgress.class),
-                    now.minus(ahead)));
+            findings.add(Finding
+                    .warning("the clocks of this machine and of Kafka differ by " + ahead.abs().toSeconds() + " s",
+                            "on the machine whose clock is wrong: sudo chronyc makestep")
+                    .when(!ahead.isZero()));
+            findings.add(
+                    progress(session.reader().last(topics.healthProgress(), HealthProgress.class), now.minus(ahead)));
         }
         return findings;
     }
 
     /**
-     * How far the clock of this machine is ahead of Kafka's; zero if they agree. Each {@code run} process writes a record every
-     * second, and Kafka adds its time.
+     * How far the clock of this machine is ahead of Kafka's; zero if they agree. Each {@code run} process writes a
+     * record every second, and Kafka adds its time.
      */
     private Duration ahead(PartitionReader reader, Instant now) throws InterruptedException {
         var newest = reader.newestAppendTime(topics.decisionInputs());
@@ -72,8 +74,10 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
     List<Finding> deliveries(Instant now) {
         var newest = new HashMap<String, Delivery>();
         try (var session = new KafkaSession(config)) {
-            session.reader().all(topics.alertDeliveries(), Delivery.class).forEach(delivery -> newest
-                    .merge(delivery.channel(), delivery, BinaryOperator.maxBy(Comparator.comparing(Delivery::at))));
+            session.reader()
+                    .all(topics.alertDeliveries(), Delivery.class)
+                    .forEach(delivery -> newest.merge(delivery.channel(), delivery,
+                            BinaryOperator.maxBy(Comparator.comparing(Delivery::at))));
         }
         return config.alerts().channels().keySet().stream().map(name -> delivery(name, newest.get(name), now)).toList();
     }
@@ -94,9 +98,10 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
     private static Finding progress(List<HealthProgress> partitions, Instant now) {
         long late = partitions.stream().filter(each -> each.evaluatedUpTo().isBefore(now.minus(FRESH))).count()
                 + Topics.SPREAD - partitions.size();
-        return Finding.failed(late + " of " + Topics.SPREAD + " partitions were not evaluated in the last "
-                + FRESH.toSeconds() + " s: failures there go unnoticed",
-                "curl http://127.0.0.1:9464/ready, on each host of 'run'")
+        return Finding
+                .failed(late + " of " + Topics.SPREAD + " partitions were not evaluated in the last "
+                        + FRESH.toSeconds() + " s: failures there go unnoticed",
+                        "curl http://127.0.0.1:9464/ready, on each host of 'run'")
                 .when(late > 0);
     }
 
@@ -119,8 +124,13 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
     private static Collection<MemberDescription> members(Admin admin, String group)
             throws InterruptedException, ExecutionException {
         try {
-            return admin.describeConsumerGroups(List.of(group)).all().get().values().stream()
-                    .flatMap(described -> described.members().stream()).toList();
+            return admin.describeConsumerGroups(List.of(group))
+                    .all()
+                    .get()
+                    .values()
+                    .stream()
+                    .flatMap(described -> described.members().stream())
+                    .toList();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof GroupIdNotFoundException) {
                 return List.of();
@@ -132,7 +142,9 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
     List<Finding> orders(Instant now) {
         try (var session = new KafkaSession(config)) {
             var findings = new ArrayList<>(List.of(Finding.OK));
-            session.reader().current(topics.standingOrders(), StandingOrder.class).stream()
+            session.reader()
+                    .current(topics.standingOrders(), StandingOrder.class)
+                    .stream()
                     .filter(order -> order.activeAt(now))
                     .forEach(order -> findings.add(finding(order, now)));
             return findings;
@@ -144,7 +156,9 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
         return order.kind() == StandingOrder.Kind.BRAKE
                 ? Finding.failed("the brake is on, so nothing acts: " + order.reason(),
                         "evenkeel alerts, then evenkeel release --brake --by NAME --reason TEXT")
-                : Finding.warning(order.kind().name().toLowerCase(Locale.ROOT) + " of " + order.subject() + " by "
-                        + order.by() + " is older than a day", "evenkeel orders").when(old);
+                : Finding
+                        .warning(order.kind().name().toLowerCase(Locale.ROOT) + " of " + order.subject() + " by "
+                                + order.by() + " is older than a day", "evenkeel orders")
+                        .when(old);
     }
 }

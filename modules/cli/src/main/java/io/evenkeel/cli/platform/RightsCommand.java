@@ -15,17 +15,20 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-@Command(name = "rights", header = "Print the rights on Kafka that a role needs", description = """
-        Prints commands for kafka-acls.sh. Add --bootstrap-server and --command-config to them. With --msk it prints an IAM \
-        policy for Amazon MSK.""", footer = """
-        evenkeel rights --role run
-        evenkeel rights --role agent --principal User:agents
-        evenkeel rights --role run --msk CLUSTER_ARN""")
+@Command(name = "rights", header = "Print the rights on Kafka that a role needs",
+        description = """
+                Prints commands for kafka-acls.sh. Add --bootstrap-server and --command-config to them. With --msk it prints an IAM \
+                policy for Amazon MSK.""",
+        footer = """
+                evenkeel rights --role run
+                evenkeel rights --role agent --principal User:agents
+                evenkeel rights --role run --msk CLUSTER_ARN""")
 public final class RightsCommand implements Callable<Integer> {
 
     @Mixin
     private ConfigOption config = new ConfigOption();
-    @Option(names = "--role", required = true, paramLabel = "ROLE", description = "run, agent, serve, operator (a person who uses the commands) or reader (a program that reads results)")
+    @Option(names = "--role", required = true, paramLabel = "ROLE",
+            description = "run, agent, serve, operator (a person who uses the commands) or reader (a program that reads results)")
     private Role role = Role.RUN;
     @Option(names = "--principal", paramLabel = "USER", description = "who gets the rights; default: User:ROLE")
     private @Nullable String principal;

@@ -25,9 +25,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 @Command(name = "topics", header = "List and check the topics that Evenkeel needs", description = """
-        For teams that create topics themselves. 'run' creates missing topics if it has the right.""", exitCodeListHeading = "%nExit codes:%n", exitCodeList = {
-        " 0:all topics are right, or --offline", " 1:a topic is missing or wrong",
-        " 2:wrong command line or configuration"}, footer = """
+        For teams that create topics themselves. 'run' creates missing topics if it has the right.""",
+        exitCodeListHeading = "%nExit codes:%n", exitCodeList = {" 0:all topics are right, or --offline",
+                " 1:a topic is missing or wrong", " 2:wrong command line or configuration"},
+        footer = """
                 evenkeel topics
                 evenkeel topics --offline --output json""")
 public final class TopicsCommand implements Callable<Integer> {
@@ -61,8 +62,7 @@ public final class TopicsCommand implements Callable<Integer> {
             return TopicReview.of(admin, all);
         } catch (KafkaException failed) {
             throw new IllegalStateException(
-                    KafkaFailures.text(failed) + ". To list the topics without Kafka, add --offline",
-                    failed);
+                    KafkaFailures.text(failed) + ". To list the topics without Kafka, add --offline", failed);
         }
     }
 
@@ -84,7 +84,9 @@ public final class TopicsCommand implements Callable<Integer> {
         var table = new TextTable("TOPIC", "PARTITIONS", "REPLICAS", "NOW", "SETTINGS");
         all.forEach(topic -> table.row(topic.name(), Integer.toString(topic.partitions()),
                 replicas < 0 ? "default" : Integer.toString(replicas), state(topic, states),
-                new TreeMap<>(topic.configs()).entrySet().stream().map(Object::toString)
+                new TreeMap<>(topic.configs()).entrySet()
+                        .stream()
+                        .map(Object::toString)
                         .collect(Collectors.joining(" "))));
         table.print(out);
     }

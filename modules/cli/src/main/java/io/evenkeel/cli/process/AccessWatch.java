@@ -17,8 +17,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs in to Kafka every 15 s, as a new client would, and checks the rights of this process. Open connections can work for
- * hours after a password or a certificate has become useless.
+ * Logs in to Kafka every 15 s, as a new client would, and checks the rights of this process. Open connections can work
+ * for hours after a password or a certificate has become useless.
  */
 public final class AccessWatch implements AutoCloseable {
 
@@ -30,11 +30,10 @@ public final class AccessWatch implements AutoCloseable {
     private final Collection<String> topics;
     private final Collection<String> groups;
     private final Readiness readiness;
-    private Consumer<String> changed = _ -> {
-    };
+    private Consumer<String> changed = _ -> {};
     private @Nullable String known;
-    private final ScheduledExecutorService clock = Executors
-            .newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("access-watch").factory());
+    private final ScheduledExecutorService clock =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("access-watch").factory());
 
     /**
      * @param topics that this process uses
@@ -65,8 +64,10 @@ public final class AccessWatch implements AutoCloseable {
 
     private void check() {
         try (var admin = Admin.create(kafka.admin("evenkeel-access"))) {
-            String missing = new RightsCheck(admin, topics, groups).missing(needed).stream()
-                    .map(right -> right.command(principal())).collect(Collectors.joining("; "));
+            String missing = new RightsCheck(admin, topics, groups).missing(needed)
+                    .stream()
+                    .map(right -> right.command(principal()))
+                    .collect(Collectors.joining("; "));
             readiness.clear("kafka");
             readiness.set("rights", missing.isEmpty() ? "" : "missing on Kafka. To grant them: " + missing);
             if (!missing.equals(known)) {

@@ -28,10 +28,16 @@ public final class AgentSetup {
     }
 
     private static ClusterSettings cluster(EvenkeelConfig.Cluster cluster, List<Vantage> vantages) {
-        var discovery = DiscoverySettings.of(cluster.seeds().stream().map(URI::toString).toList(),
-                cluster.nodes().stream().map(node -> new StaticNode(node.name(), node.url().toString(), node.zone(),
-                        new HashSet<>(node.roles()))).toList(),
-                cluster.autoScalingGroups()).in(cluster.aws());
+        var discovery =
+                DiscoverySettings
+                        .of(cluster.seeds().stream().map(URI::toString).toList(),
+                                cluster.nodes()
+                                        .stream()
+                                        .map(node -> new StaticNode(node.name(), node.url().toString(), node.zone(),
+                                                new HashSet<>(node.roles())))
+                                        .toList(),
+                                cluster.autoScalingGroups())
+                        .in(cluster.aws());
         return new ClusterSettings(cluster.id(), cluster.clusterName(), discovery, cluster.canaryIndex(),
                 cluster.pace(), cluster.roles(), vantages, access(cluster));
     }
@@ -42,9 +48,12 @@ public final class AgentSetup {
 
     /** The credentials of the cluster that lists the node, or of the only cluster. */
     public static Credentials accessTo(URI node, EvenkeelConfig read) {
-        return read.clusters().stream()
+        return read.clusters()
+                .stream()
                 .filter(cluster -> read.clusters().size() == 1 || cluster.seeds().contains(node)
                         || cluster.nodes().stream().anyMatch(listed -> listed.url().equals(node)))
-                .findFirst().map(AgentSetup::access).orElse(Credentials.NONE);
+                .findFirst()
+                .map(AgentSetup::access)
+                .orElse(Credentials.NONE);
     }
 }

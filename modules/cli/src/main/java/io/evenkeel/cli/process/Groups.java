@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Auto Scaling groups for the probe module. Without a configured group, no AWS client is opened and no Region needed. */
+/**
+ * Auto Scaling groups for the probe module. Without a configured group, no AWS client is opened and no Region needed.
+ */
 public final class Groups implements AutoCloseable, AutoScalingGroups {
 
     private final Duration callTimeout;
@@ -72,7 +74,8 @@ public final class Groups implements AutoCloseable, AutoScalingGroups {
 
         @Override
         public List<GroupInstance> instances(List<String> names) {
-            return aws().instances(names).stream()
+            return aws().instances(names)
+                    .stream()
                     .map(instance -> new GroupInstance(instance.instanceId(), instance.groupName(),
                             instance.availabilityZone(), instance.lifecycleState(), instance.healthStatus()))
                     .toList();

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves {@code GET /metrics} for Prometheus, in its text format 0.0.4, and {@code GET /ready}: 200, or 503 with one line for
- * each reason.
+ * Serves {@code GET /metrics} for Prometheus, in its text format 0.0.4, and {@code GET /ready}: 200, or 503 with one
+ * line for each reason.
  */
 public final class MetricsEndpoint implements AutoCloseable {
 
@@ -44,7 +44,9 @@ public final class MetricsEndpoint implements AutoCloseable {
         try {
             server = HttpServer.create(new InetSocketAddress(settings.host(), settings.port()), 0);
         } catch (IOException | IllegalArgumentException refused) {
-            LOG.atWarn().addKeyValue("host", settings.host()).addKeyValue("port", settings.port())
+            LOG.atWarn()
+                    .addKeyValue("host", settings.host())
+                    .addKeyValue("port", settings.port())
                     .addKeyValue("error", refused.toString())
                     .log("metrics are not served: set metrics.port, or agent.metrics.port for an agent, to a free port");
             return Optional.empty();
@@ -54,7 +56,9 @@ public final class MetricsEndpoint implements AutoCloseable {
         server.setExecutor(threads);
         server.createContext("/", endpoint::handle);
         server.start();
-        LOG.atInfo().addKeyValue("host", settings.host()).addKeyValue("port", endpoint.port())
+        LOG.atInfo()
+                .addKeyValue("host", settings.host())
+                .addKeyValue("port", endpoint.port())
                 .log("metrics are served");
         return Optional.of(endpoint);
     }

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The policy of this process's configuration file. It comes into force when a {@code run} starts with it for the first time,
- * unless it would arm what is in dry run: only a person does that. An alert fires while the file differs from the policy in
- * force.
+ * The policy of this process's configuration file. It comes into force when a {@code run} starts with it for the first
+ * time, unless it would arm what is in dry run: only a person does that. An alert fires while the file differs from the
+ * policy in force.
  */
 final class FilePolicy implements AutoCloseable {
 
@@ -43,8 +43,8 @@ final class FilePolicy implements AutoCloseable {
     private final PolicyTable table;
     private final EventPublisher publisher;
     private final Topics topics;
-    private final ScheduledExecutorService clock = Executors
-            .newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("policy").factory());
+    private final ScheduledExecutorService clock =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("policy").factory());
     /** The revision in force that the newest alert named; empty while there is none. */
     private volatile String alerted = "";
     private boolean started;
@@ -112,7 +112,10 @@ final class FilePolicy implements AutoCloseable {
     private void alert(PolicySet inForce) {
         String difference = PolicyDifference.between(own, inForce);
         String settle = CommandLine.evenkeel("publish-policy", "--config", file.toString());
-        LOG.atWarn().addKeyValue("file", file).addKeyValue("difference", difference).addKeyValue("settle", settle)
+        LOG.atWarn()
+                .addKeyValue("file", file)
+                .addKeyValue("difference", difference)
+                .addKeyValue("settle", settle)
                 .log("the configuration file differs from the policy in force");
         publish(Verdict.REFUSE, difference + ". To use the file everywhere: " + settle);
     }

@@ -21,8 +21,7 @@ public final class OneTimeRehearsal {
                 var clusters = new ElasticsearchPreflight(AgentSetup.clusters(config), Groups.over(aws, timeout))) {
             var checks = new ArrayList<TrafficCheck>();
             for (var service : config.services()) {
-                checks.add(Pipeline.rehearsal(service, aws, clusters, timeout).run(() -> {
-                }));
+                checks.add(Pipeline.rehearsal(service, aws, clusters, timeout).run(() -> {}));
             }
             return checks;
         } catch (RuntimeException failed) {

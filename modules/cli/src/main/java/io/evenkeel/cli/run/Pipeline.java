@@ -112,8 +112,8 @@ final class Pipeline implements AutoCloseable {
         createTopics();
         Schemas.await(config, serdes, topics, topics.all(), readiness);
         var publisher = started(new EventPublisher(kafka, "evenkeel-run-" + instance, serdes.serializer()));
-        var policies = started(PolicyTable.start(kafka, "evenkeel-policies-" + instance, topics, serdes,
-                config.policies()));
+        var policies =
+                started(PolicyTable.start(kafka, "evenkeel-policies-" + instance, topics, serdes, config.policies()));
         var own = policies(publisher, policies);
         var ticks = started(new TickWriter(publisher, List.of(topics.probeResults(), topics.decisionInputs()),
                 "run-" + instance, policies::newest));
@@ -126,10 +126,12 @@ final class Pipeline implements AutoCloseable {
         own.watch(this::alerts);
         access.report(new RightsAlert(publisher, topics, host(), this::alerts));
         readiness.started();
-        LOG.atInfo().addKeyValue("revision", policies.newest().revision())
+        LOG.atInfo()
+                .addKeyValue("revision", policies.newest().revision())
                 .addKeyValue("armed", config.policies().decision().armed())
                 .addKeyValue("clusters", config.clusters().size())
-                .addKeyValue("kafka", config.kafka().bootstrapServers()).log("pipeline runs");
+                .addKeyValue("kafka", config.kafka().bootstrapServers())
+                .log("pipeline runs");
     }
 
     /** Before anything else, so that a process that waits for Kafka can be monitored. */
@@ -146,8 +148,6 @@ final class Pipeline implements AutoCloseable {
         }
         readiness.clear(TOPICS);
     }
-
-
 
     private FilePolicy policies(EventPublisher publisher, PolicyTable table) throws InterruptedException {
         awaitRead(topics.policies(), () -> table.awaitCaughtUp(KAFKA_WITHIN));
@@ -235,18 +235,19 @@ final class Pipeline implements AutoCloseable {
         var traffic = new HashMap<ServiceId, TrafficSwitch>();
         config.services().forEach(service -> traffic.put(service.id(), traffic(service, aws)));
         var probe = preflightProbe(groups);
-        var preflight = new PreflightCheck(probe, revision -> policies.revision(revision)
-                .map(policy -> policy.decision().safety().facts()));
+        var preflight = new PreflightCheck(probe,
+                revision -> policies.revision(revision).map(policy -> policy.decision().safety().facts()));
         var signals = new StopSignals(System::nanoTime, config.policies().decision().armed());
         var consumer = started(new ActionConsumer(kafka, topics, serdes,
                 new ActionHandlers(cluster -> aws.in(place(cluster)).instanceHealth(), traffic, preflight), times,
                 config.actions().home(), signals));
         consumer.start();
-        readiness.check("actions", () -> signals.nowForClaims().isPresent()
-                ? ""
-                : "no action starts, because the newest orders can't be read");
-        var rehearsals = config.services().stream()
-                .map(service -> rehearsal(service, aws, probe, times.callTimeout())).toList();
+        readiness.check("actions",
+                () -> signals.nowForClaims().isPresent()
+                        ? ""
+                        : "no action starts, because the newest orders can't be read");
+        var rehearsals =
+                config.services().stream().map(service -> rehearsal(service, aws, probe, times.callTimeout())).toList();
         if (!rehearsals.isEmpty()) {
             started(new RestartingWorker("traffic-checks",
                     () -> new RehearsalLoop(kafka, topics, publisher, serdes.deserializer(), rehearsals))).start();
@@ -266,7 +267,9 @@ final class Pipeline implements AutoCloseable {
         }
     }
 
-    /** Reads clusters for pre-flight checks. It needs {@code targets} for the addresses of nodes, so it waits for them. */
+    /**
+     * Reads clusters for pre-flight checks. It needs {@code targets} for the addresses of nodes, so it waits for them.
+     */
     private PreflightProbe preflightProbe(Groups groups) throws InterruptedException {
         var probe = started(new ElasticsearchPreflight(AgentSetup.clusters(config), groups));
         var targets = started(TopicReader.fromBeginning(kafka, "evenkeel-targets-" + instance, serdes.deserializer()));
@@ -277,8 +280,12 @@ final class Pipeline implements AutoCloseable {
     }
 
     private AwsPlace place(ClusterId id) {
-        return config.clusters().stream().filter(cluster -> cluster.id().equals(id)).findFirst()
-                .map(EvenkeelConfig.Cluster::aws).orElse(AwsPlace.OWN);
+        return config.clusters()
+                .stream()
+                .filter(cluster -> cluster.id().equals(id))
+                .findFirst()
+                .map(EvenkeelConfig.Cluster::aws)
+                .orElse(AwsPlace.OWN);
     }
 
     private static TrafficSwitch traffic(EvenkeelConfig.Service service, AwsAdapters aws) {
@@ -313,8 +320,10 @@ final class Pipeline implements AutoCloseable {
             try {
                 part.close();
             } catch (Exception failed) {
-                LOG.atWarn().addKeyValue("part", part.getClass().getSimpleName())
-                        .addKeyValue("error", failed.toString()).log("failed to stop a part cleanly");
+                LOG.atWarn()
+                        .addKeyValue("part", part.getClass().getSimpleName())
+                        .addKeyValue("error", failed.toString())
+                        .log("failed to stop a part cleanly");
             }
         }
     }

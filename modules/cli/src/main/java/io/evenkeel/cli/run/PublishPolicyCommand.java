@@ -46,8 +46,10 @@ public final class PublishPolicyCommand implements Callable<Integer> {
                                     : KafkaFailures.text(failed.getCause())),
                     failed);
         }
-        spec.commandLine().getOut().println("policy " + read.policies().revision() + " is in force, "
-                + (read.policies().decision().armed() ? "ARMED" : "dry-run"));
+        spec.commandLine()
+                .getOut()
+                .println("policy " + read.policies().revision() + " is in force, "
+                        + (read.policies().decision().armed() ? "ARMED" : "dry-run"));
         return 0;
     }
 }

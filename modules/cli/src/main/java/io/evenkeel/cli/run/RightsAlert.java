@@ -41,9 +41,10 @@ final class RightsAlert implements Consumer<String> {
         }
         raised = !missing.isEmpty();
         var now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        var _ = publisher.send(topics.decisions(), new Decision(Incidents.of("rights/" + host, now), subject,
-                Action.FREEZE, missing.isEmpty() ? Verdict.CLOSED : Verdict.REFUSE,
-                missing.isEmpty() ? "Kafka grants all rights" : "To grant them: " + missing, List.of(), "", now, now, 0,
-                ""));
+        var _ = publisher.send(topics.decisions(),
+                new Decision(Incidents.of("rights/" + host, now), subject, Action.FREEZE,
+                        missing.isEmpty() ? Verdict.CLOSED : Verdict.REFUSE,
+                        missing.isEmpty() ? "Kafka grants all rights" : "To grant them: " + missing, List.of(), "", now,
+                        now, 0, ""));
     }
 }

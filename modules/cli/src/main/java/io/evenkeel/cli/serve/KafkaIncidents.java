@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads incidents from Kafka when they are asked for, one at a time. Decisions and notifications go back for months, which
- * is too much to keep in memory.
+ * Reads incidents from Kafka when they are asked for, one at a time. Decisions and notifications go back for months,
+ * which is too much to keep in memory.
  */
 final class KafkaIncidents implements IncidentLookup, AutoCloseable {
 

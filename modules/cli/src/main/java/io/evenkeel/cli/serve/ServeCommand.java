@@ -65,8 +65,10 @@ public final class ServeCommand implements Callable<Integer> {
             throw new ConfigException(List.of(config.file() + ": api.tokens: must list at least one"
                     + " {name: NAME, token: {file: PATH}} before anything is served"));
         }
-        var tokens = new Tokens(api.tokens().stream().map(token -> new Token(token.name(), token.secret().source(),
-                token.access(), token.secret()::value)).toList());
+        var tokens = new Tokens(api.tokens()
+                .stream()
+                .map(token -> new Token(token.name(), token.secret().source(), token.access(), token.secret()::value))
+                .toList());
         var faults = tokens.faults();
         if (!faults.isEmpty()) {
             throw new ConfigException(faults.stream().map(fault -> config.file() + ": api.tokens: " + fault).toList());

@@ -20,10 +20,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-@Command(name = "simulate", header = "Test the rules against simulated failures", description = """
-        Simulates hours in seconds and checks the safety rules after every event. Needs no Kafka. A seed that breaks a rule \
-        is printed, and always gives the same history.""", exitCodeListHeading = "%nExit codes:%n", exitCodeList = {
-        " 0:every rule held", " 1:a rule was broken", " 2:wrong command line"}, footer = """
+@Command(name = "simulate", header = "Test the rules against simulated failures",
+        description = """
+                Simulates hours in seconds and checks the safety rules after every event. Needs no Kafka. A seed that breaks a rule \
+                is printed, and always gives the same history.""",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {" 0:every rule held", " 1:a rule was broken", " 2:wrong command line"}, footer = """
                 evenkeel simulate --duration 2m
                 evenkeel simulate --seeds 42 --threads 4 --reference
                 evenkeel simulate --seed 9 --hours 6 --trace c8/data-3""")
@@ -38,23 +40,28 @@ public final class SimulateCommand implements Callable<Integer> {
     private CommandSpec spec;
     @Option(names = "--seed", paramLabel = "SEED", description = "first seed; default: 0, with --duration a random one")
     private @Nullable Long seed;
-    @Option(names = "--seeds", paramLabel = "N", description = "how many seeds; default: 10, with --seed 1, with --duration as many as there is time for")
+    @Option(names = "--seeds", paramLabel = "N",
+            description = "how many seeds; default: 10, with --seed 1, with --duration as many as there is time for")
     private @Nullable Integer seeds;
-    @Option(names = "--hours", paramLabel = "H", defaultValue = "24", description = "simulated hours for each seed; default: ${DEFAULT-VALUE}")
+    @Option(names = "--hours", paramLabel = "H", defaultValue = "24",
+            description = "simulated hours for each seed; default: ${DEFAULT-VALUE}")
     private double hours;
-    @Option(names = "--clusters", paramLabel = "N", defaultValue = ""
-            + SimulationOptions.CLUSTERS, description = "number of clusters, 2 to 1000; default: ${DEFAULT-VALUE}")
+    @Option(names = "--clusters", paramLabel = "N", defaultValue = "" + SimulationOptions.CLUSTERS,
+            description = "number of clusters, 2 to 1000; default: ${DEFAULT-VALUE}")
     private int clusters;
-    @Option(names = "--lost", paramLabel = "SHARE", defaultValue = ""
-            + SimulationOptions.LOST_PROBES, description = "share of probes that fail although the node is healthy; default: ${DEFAULT-VALUE}")
+    @Option(names = "--lost", paramLabel = "SHARE", defaultValue = "" + SimulationOptions.LOST_PROBES,
+            description = "share of probes that fail although the node is healthy; default: ${DEFAULT-VALUE}")
     private double lost;
-    @Option(names = "--duration", paramLabel = "DURATION", description = "start no new seed after this time, such as 2m")
+    @Option(names = "--duration", paramLabel = "DURATION",
+            description = "start no new seed after this time, such as 2m")
     private @Nullable Duration limit;
-    @Option(names = "--threads", paramLabel = "N", defaultValue = "1", description = "seeds to run at the same time; default: ${DEFAULT-VALUE}")
+    @Option(names = "--threads", paramLabel = "N", defaultValue = "1",
+            description = "seeds to run at the same time; default: ${DEFAULT-VALUE}")
     private int threads = 1;
     @Option(names = "--reference", description = "compare with plain thresholds, as Route 53 health checks use them")
     private boolean reference;
-    @Option(names = "--trace", paramLabel = "TEXT", description = "with --seed: print the events that contain this text; an empty text prints all")
+    @Option(names = "--trace", paramLabel = "TEXT",
+            description = "with --seed: print the events that contain this text; an empty text prints all")
     private @Nullable String trace;
     @Mixin
     private OutputOption output = new OutputOption();

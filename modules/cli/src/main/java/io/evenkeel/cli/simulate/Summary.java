@@ -40,8 +40,8 @@ final class Summary {
     List<String> lines(SimulationOptions options, long first, Duration took, boolean withReference) {
         var lines = new ArrayList<String>();
         lines.add(String.format(Locale.ROOT,
-                "%d seeds from %d, %.0f h with %d clusters each: %,.0f cluster-hours, %,.0f target-hours", seeds,
-                first, options.hours(), options.clusters(), clusterHours, targetHours));
+                "%d seeds from %d, %.0f h with %d clusters each: %,.0f cluster-hours, %,.0f target-hours", seeds, first,
+                options.hours(), options.clusters(), clusterHours, targetHours));
         lines.add(String.format(Locale.ROOT, "%,.0f cluster-hours per minute", perMinute(took)));
         lines.add(String.format(Locale.ROOT,
                 "%,d nodes went DOWN, %,d clusters FAILED; %,d replacements, %,d failovers, %,d overtaken by events",
@@ -52,8 +52,8 @@ final class Summary {
             lines.add(figures("plain thresholds", reference));
         }
         lines.add(failures.isEmpty() ? "every rule held after every event" : failures.size() + " seeds broke a rule:");
-        failures.forEach(report -> report.failure().ifPresent(
-                failure -> lines.add("  " + report.replay() + "   " + failure.violation())));
+        failures.forEach(report -> report.failure()
+                .ifPresent(failure -> lines.add("  " + report.replay() + "   " + failure.violation())));
         return lines;
     }
 
@@ -87,8 +87,9 @@ final class Summary {
             json.put("referenceFalseDownsPer100000TargetHours", per(reference.falseDowns()));
             json.put("referenceWrongActionsPer100000TargetHours", per(reference.wrongActions()));
         }
-        json.put("failures", failures.stream().map(report -> Map.of("seed", report.seed(), "replay", report.replay(),
-                "log", report.failureLines())).toList());
+        json.put("failures", failures.stream()
+                .map(report -> Map.of("seed", report.seed(), "replay", report.replay(), "log", report.failureLines()))
+                .toList());
         return json;
     }
 }

@@ -20,9 +20,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 @Command(name = "can-failover", header = "Check whether services could fail over now", description = """
-        Shows what each gate would answer if the active cluster failed now.""", exitCodeListHeading = "%nExit codes:%n", exitCodeList = {
-        " 0:every service could fail over now", " 1:one could not, or the answer is not known",
-        " 2:wrong command line or configuration"}, footer = """
+        Shows what each gate would answer if the active cluster failed now.""", exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {" 0:every service could fail over now", " 1:one could not, or the answer is not known",
+                " 2:wrong command line or configuration"},
+        footer = """
                 evenkeel can-failover
                 evenkeel can-failover search && echo ready""")
 public final class CanFailOverCommand implements Callable<Integer> {
@@ -42,8 +43,10 @@ public final class CanFailOverCommand implements Callable<Integer> {
             var present = kafka.present();
             var asOf = new AsOf(present, Instant.now());
             asOf.age().warnIfOld(spec.commandLine().getErr());
-            var checks = services(present).stream().map(service -> FailoverCheck.of(present.state(),
-                    present.policies().decision(), service, present.asOf())).toList();
+            var checks = services(present).stream()
+                    .map(service -> FailoverCheck.of(present.state(), present.policies().decision(), service,
+                            present.asOf()))
+                    .toList();
             if (output.isJson()) {
                 print(asOf, checks);
             } else {
@@ -56,13 +59,15 @@ public final class CanFailOverCommand implements Callable<Integer> {
     private List<Service> services(DecisionSnapshot present) {
         var known = present.policies().decision().services();
         var unknown = names.stream()
-                .filter(name -> known.stream().noneMatch(service -> service.id().value().equals(name))).toList();
+                .filter(name -> known.stream().noneMatch(service -> service.id().value().equals(name)))
+                .toList();
         if (!unknown.isEmpty() || known.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), (known.isEmpty()
-                    ? "there is no service"
-                    : "there is no service '" + String.join("', '", unknown) + "'") + " in the policy in force, "
-                    + present.policies().revision() + ". There are: "
-                    + String.join(", ", known.stream().map(service -> service.id().value()).toList()));
+            throw new ParameterException(spec.commandLine(),
+                    (known.isEmpty()
+                            ? "there is no service"
+                            : "there is no service '" + String.join("', '", unknown) + "'")
+                            + " in the policy in force, " + present.policies().revision() + ". There are: "
+                            + String.join(", ", known.stream().map(service -> service.id().value()).toList()));
         }
         return known.stream().filter(service -> names.isEmpty() || names.contains(service.id().value())).toList();
     }

@@ -39,9 +39,8 @@ record FailoverReport(PrintWriter out, AsOf asOf) {
         return switch (decision.verdict()) {
             case ACT -> check.isYes() ? "yes" : "no";
             case DRY_RUN -> "no, dry run";
-            case WAIT -> decision.nextCheckAt().isAfter(decision.at())
-                    ? "not before " + decision.nextCheckAt()
-                    : "not yet";
+            case WAIT ->
+                decision.nextCheckAt().isAfter(decision.at()) ? "not before " + decision.nextCheckAt() : "not yet";
             case REFUSE, CLOSED, IN_PROGRESS, OVERDUE, DONE -> "no";
         };
     }

@@ -27,9 +27,8 @@ record TimelineReport(PrintWriter out, AsOf asOf) {
 
     private static String described(AssumedLoss loss) {
         var nodes = loss.nodes().stream().map(NodeId::toString).collect(Collectors.joining(", "));
-        return (nodes.isEmpty() ? "no node" : nodes) + (loss.zones().isEmpty()
-                ? ""
-                : "; and every vantage in " + String.join(", ", loss.zones()));
+        return (nodes.isEmpty() ? "no node" : nodes)
+                + (loss.zones().isEmpty() ? "" : "; and every vantage in " + String.join(", ", loss.zones()));
     }
 
     private void events(Timeline timeline) {
@@ -51,8 +50,9 @@ record TimelineReport(PrintWriter out, AsOf asOf) {
 
     private void outlooks(Timeline timeline) {
         var table = new TextTable("SUBJECT", "WOULD", "VERDICT", "WHEN", "REASON");
-        timeline.outlooks().forEach(line -> table.row(line.subject(), line.would(), line.verdict(),
-                time(line.after()), line.stoppedBy()));
+        timeline.outlooks()
+                .forEach(line -> table.row(line.subject(), line.would(), line.verdict(), time(line.after()),
+                        line.stoppedBy()));
         table.print(out);
     }
 

@@ -39,9 +39,11 @@ public final class WhatIfCommand implements Callable<Integer> {
     private ConfigOption config = new ConfigOption();
     @Spec
     private CommandSpec spec;
-    @Parameters(paramLabel = "SUBJECT", description = "CLUSTER/NODE, cluster id, zone:NAME, or region:NAME for all zones whose names begin with it")
+    @Parameters(paramLabel = "SUBJECT",
+            description = "CLUSTER/NODE, cluster id, zone:NAME, or region:NAME for all zones whose names begin with it")
     private String subject = "";
-    @Option(names = "--ahead", paramLabel = "DURATION", defaultValue = "10m", description = "how far to look ahead, 1s to 2h; default: ${DEFAULT-VALUE}")
+    @Option(names = "--ahead", paramLabel = "DURATION", defaultValue = "10m",
+            description = "how far to look ahead, 1s to 2h; default: ${DEFAULT-VALUE}")
     private Duration horizon = Duration.ZERO;
     @Mixin
     private OutputOption output = new OutputOption();
@@ -78,8 +80,12 @@ public final class WhatIfCommand implements Callable<Integer> {
 
     /** Probe intervals of this file: they are not part of the published policy. */
     private static Function<ClusterId, Duration> intervals(EvenkeelConfig read) {
-        return id -> read.clusters().stream().filter(known -> known.id().equals(id)).findFirst()
-                .map(EvenkeelConfig.Cluster::longestInterval).orElse(ProbePace.USUAL.interval());
+        return id -> read.clusters()
+                .stream()
+                .filter(known -> known.id().equals(id))
+                .findFirst()
+                .map(EvenkeelConfig.Cluster::longestInterval)
+                .orElse(ProbePace.USUAL.interval());
     }
 
     private void print(AsOf asOf, Timeline timeline) throws JsonProcessingException {

@@ -56,8 +56,7 @@ final class ConfigReloadTest {
         assertThat(reload.check()).isEqualTo(ConfigReload.EVERY);
 
         assertThat(applied).singleElement().satisfies(config -> assertThat(config.clusters()).hasSize(2));
-        assertThat(reload.status()).isEqualTo(
-                new ConfigStatus(ConfigFile.read(file).fingerprint(), NOW, 1, 0, null));
+        assertThat(reload.status()).isEqualTo(new ConfigStatus(ConfigFile.read(file).fingerprint(), NOW, 1, 0, null));
         reload.check();
         reload.check();
         assertThat(applied).hasSize(1);
@@ -76,8 +75,9 @@ final class ConfigReloadTest {
         assertThat(applied).isEmpty();
         assertThat(reload.status().revision()).isEqualTo(before);
         assertThat(reload.status().refusals()).isEqualTo(1);
-        assertThat(reload.status().lastRefusal()).isNotNull().satisfies(refusal -> assertThat(refusal.message())
-                .contains(file + ":6:").contains("clusters[0].probe.interval"));
+        assertThat(reload.status().lastRefusal()).isNotNull()
+                .satisfies(refusal -> assertThat(refusal.message()).contains(file + ":6:")
+                        .contains("clusters[0].probe.interval"));
 
         write(SECOND);
         reload.check();

@@ -57,19 +57,18 @@ class RouteTestCommandTest {
     @Test
     void theReportShowsRouteChannelsGroupAndEscalation() {
         assertThat(run("name=ClusterFailed", "cluster=primary", "--at", "2026-03-04T12:00:00Z")).isZero();
-        assertThat(out.toString()).isEqualToNormalizingNewlines(
-                """
-                        an alert with cluster=primary name=ClusterFailed service=search severity=page at 2026-03-04T12:00:00Z:
+        assertThat(out.toString()).isEqualToNormalizingNewlines("""
+                an alert with cluster=primary name=ClusterFailed service=search severity=page at 2026-03-04T12:00:00Z:
 
-                        ROUTE            CHANNELS     GROUP            FIRST    AGAIN      ESCALATION
-                        route.routes[0]  pager, chat  cluster=primary  at once  every 30m  -
+                ROUTE            CHANNELS     GROUP            FIRST    AGAIN      ESCALATION
+                route.routes[0]  pager, chat  cluster=primary  at once  every 30m  -
 
-                        CHANNEL  TYPE       FALLBACK
-                        pager    pagerduty  mail after 1m
-                        chat     slack      -
-                        mail     email      -
+                CHANNEL  TYPE       FALLBACK
+                pager    pagerduty  mail after 1m
+                chat     slack      -
+                mail     email      -
 
-                        """);
+                """);
     }
 
     @Test

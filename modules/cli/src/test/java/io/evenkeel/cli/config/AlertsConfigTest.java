@@ -55,44 +55,43 @@ class AlertsConfigTest {
               - {name: logs, primary: primary, standby: standby, dns: {healthCheckId: h}}
             """;
 
-    private static final String EVERYTHING = BASE
-            + """
-                    alerts:
-                      channels:
-                        pager: {type: pagerduty, url: "https://events.eu.pagerduty.com", routingKey: {env: PAGER_KEY},
-                                fallback: mail, fallbackAfter: 90s, rate: 30/m}
-                        chat: {type: slack, url: "${SLACK_URL}"}
-                        hook: {type: webhook, url: "https://example.com/hook", secret: {secretsManager: evenkeel/hook}}
-                        mail: {type: email, host: smtp.example.com, port: 2525, tls: implicit, from: evenkeel@example.com,
-                               to: [ops@example.com, lead@example.com], user: evenkeel, password: {env: MAIL_PASSWORD}}
-                        people: {type: sns, topicArn: "arn:aws:sns:r:1:t"}
-                        bus: {type: eventbridge, bus: evenkeel, role: "arn:aws:iam::1:role/r"}
-                        deadman: {type: heartbeat, url: {env: DEADMAN_URL}}
-                        metric: {type: cloudwatch, namespace: Ops/Search, metric: Alive, deployment: blue}
-                      route:
-                        channels: [chat]
-                        groupBy: [cluster, zone]
-                        groupWait: 1s
-                        groupInterval: 2s
-                        remind: 3m
-                        repeat: 4h
-                        escalate: [{after: 5m, channels: [pager]}, {after: 10m, channels: [mail]}]
-                        routes:
-                          - match: ['severity=page']
-                            hours: {days: mon-fri, from: "08:00", to: "18:00", zone: Europe/Berlin}
-                            channels: [pager, chat]
-                            continue: true
-                            routes:
-                              - {match: ['name=~Node.*', 'zone!=z1'], remind: 1h, escalate: []}
-                          - {hours: {days: "sat,sun"}, groupBy: [], channels: []}
-                      heartbeat: {channels: [deadman], every: 30s}
-                      testPage: {channels: [pager], at: "09:00", days: mon-fri, zone: Europe/Berlin}
-                      eventChannels: [people, bus]
-                      inhibit: [{sources: [ClusterFailed], targets: [NodeDown, NodeUnknown], equal: [cluster]}]
-                      links:
-                        - {text: Runbook, url: "https://runbooks.example.com/{name}"}
-                        - {text: Dashboard, url: "https://{cluster}.example.com/d?incident={incident}"}
-                    """;
+    private static final String EVERYTHING = BASE + """
+            alerts:
+              channels:
+                pager: {type: pagerduty, url: "https://events.eu.pagerduty.com", routingKey: {env: PAGER_KEY},
+                        fallback: mail, fallbackAfter: 90s, rate: 30/m}
+                chat: {type: slack, url: "${SLACK_URL}"}
+                hook: {type: webhook, url: "https://example.com/hook", secret: {secretsManager: evenkeel/hook}}
+                mail: {type: email, host: smtp.example.com, port: 2525, tls: implicit, from: evenkeel@example.com,
+                       to: [ops@example.com, lead@example.com], user: evenkeel, password: {env: MAIL_PASSWORD}}
+                people: {type: sns, topicArn: "arn:aws:sns:r:1:t"}
+                bus: {type: eventbridge, bus: evenkeel, role: "arn:aws:iam::1:role/r"}
+                deadman: {type: heartbeat, url: {env: DEADMAN_URL}}
+                metric: {type: cloudwatch, namespace: Ops/Search, metric: Alive, deployment: blue}
+              route:
+                channels: [chat]
+                groupBy: [cluster, zone]
+                groupWait: 1s
+                groupInterval: 2s
+                remind: 3m
+                repeat: 4h
+                escalate: [{after: 5m, channels: [pager]}, {after: 10m, channels: [mail]}]
+                routes:
+                  - match: ['severity=page']
+                    hours: {days: mon-fri, from: "08:00", to: "18:00", zone: Europe/Berlin}
+                    channels: [pager, chat]
+                    continue: true
+                    routes:
+                      - {match: ['name=~Node.*', 'zone!=z1'], remind: 1h, escalate: []}
+                  - {hours: {days: "sat,sun"}, groupBy: [], channels: []}
+              heartbeat: {channels: [deadman], every: 30s}
+              testPage: {channels: [pager], at: "09:00", days: mon-fri, zone: Europe/Berlin}
+              eventChannels: [people, bus]
+              inhibit: [{sources: [ClusterFailed], targets: [NodeDown, NodeUnknown], equal: [cluster]}]
+              links:
+                - {text: Runbook, url: "https://runbooks.example.com/{name}"}
+                - {text: Dashboard, url: "https://{cluster}.example.com/d?incident={incident}"}
+            """;
 
     private static Alerts parse(String text) {
         var environment = Map.of("PAGER_KEY", "key-of-pager", "SLACK_URL", "https://hooks.example.com/T/B/token",
@@ -119,8 +118,7 @@ class AlertsConfigTest {
         var usual = NotificationPolicy.oneRoute();
         assertThat(alerts.channels()).isEmpty();
         assertThat(alerts.policy()).isEqualTo(new NotificationPolicy(usual.route(), usual.inhibitions(),
-                Optional.empty(), Optional.empty(), List.of(), List.of(),
-                List.of(service("search"), service("logs"))));
+                Optional.empty(), Optional.empty(), List.of(), List.of(), List.of(service("search"), service("logs"))));
     }
 
     private static DecisionPolicy.Service service(String name) {
@@ -139,19 +137,19 @@ class AlertsConfigTest {
                         """);
         var usual = NotificationPolicy.oneRoute();
         assertThat(channel(alerts, "mail").terms()).isEqualTo(DeliveryPolicy.DEFAULT);
-        assertThat(config(alerts, "mail", Email.class)).isEqualTo(new Email("h", 587, Email.Tls.STARTTLS, "a@b.example",
-                List.of("c@d.example"), Optional.empty()));
-        assertThat(config(alerts, "p", PagerDuty.class).url())
-                .isEqualTo(URI.create("https://events.pagerduty.com"));
+        assertThat(config(alerts, "mail", Email.class)).isEqualTo(
+                new Email("h", 587, Email.Tls.STARTTLS, "a@b.example", List.of("c@d.example"), Optional.empty()));
+        assertThat(config(alerts, "p", PagerDuty.class).url()).isEqualTo(URI.create("https://events.pagerduty.com"));
         var route = alerts.policy().route();
         assertThat(route.groupBy()).isEqualTo(usual.route().groupBy());
         assertThat(route.pace()).isEqualTo(Route.Pace.DEFAULT);
         assertThat(route.escalation()).isEmpty();
         assertThat(alerts.policy().inhibitions()).isEqualTo(Inhibition.DEFAULTS);
-        assertThat(alerts.policy().heartbeat()).get().extracting(NotificationPolicy.Heartbeat::every)
+        assertThat(alerts.policy().heartbeat()).get()
+                .extracting(NotificationPolicy.Heartbeat::every)
                 .isEqualTo(Duration.ofMinutes(1));
-        assertThat(alerts.policy().testPage()).contains(new TestPage(List.of("mail"), LocalTime.of(7, 30),
-                EnumSet.allOf(DayOfWeek.class), ZoneOffset.UTC));
+        assertThat(alerts.policy().testPage()).contains(
+                new TestPage(List.of("mail"), LocalTime.of(7, 30), EnumSet.allOf(DayOfWeek.class), ZoneOffset.UTC));
     }
 
     @ParameterizedTest
@@ -227,9 +225,8 @@ class AlertsConfigTest {
                 new Route.Step(Duration.ofMinutes(10), List.of("mail")));
         var groupBy = List.of("cluster", "zone");
         var root = policy.route();
-        assertThat(root)
-                .isEqualTo(new Route("route", List.of(), Optional.empty(), List.of("chat"), groupBy, pace, steps,
-                        false, root.routes()));
+        assertThat(root).isEqualTo(new Route("route", List.of(), Optional.empty(), List.of("chat"), groupBy, pace,
+                steps, false, root.routes()));
         var pages = root.at("route.routes[0]").orElseThrow();
         assertThat(pages.matchers()).extracting(Matcher::toString).containsExactly("severity=page");
         assertThat(pages).isEqualTo(new Route("route.routes[0]", pages.matchers(),
@@ -239,14 +236,13 @@ class AlertsConfigTest {
         var nodes = root.at("route.routes[0].routes[0]").orElseThrow();
         assertThat(nodes.matchers()).extracting(Matcher::toString).containsExactly("name=~Node.*", "zone!=z1");
         assertThat(nodes.channels()).containsExactly("pager", "chat");
-        assertThat(nodes.pace()).isEqualTo(
-                new Route.Pace(pace.groupWait(), pace.groupInterval(), Duration.ofHours(1), pace.repeat()));
+        assertThat(nodes.pace())
+                .isEqualTo(new Route.Pace(pace.groupWait(), pace.groupInterval(), Duration.ofHours(1), pace.repeat()));
         assertThat(nodes.escalation()).isEmpty();
         assertThat(nodes.hours()).isEmpty();
         var weekend = root.at("route.routes[1]").orElseThrow();
-        assertThat(weekend.hours())
-                .contains(new OpeningHours(Set.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY), LocalTime.MIDNIGHT,
-                        LocalTime.MIDNIGHT, ZoneOffset.UTC));
+        assertThat(weekend.hours()).contains(new OpeningHours(Set.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY),
+                LocalTime.MIDNIGHT, LocalTime.MIDNIGHT, ZoneOffset.UTC));
         assertThat(weekend.channels()).isEmpty();
         assertThat(weekend.groupBy()).isEmpty();
         assertThat(policy.heartbeat())
@@ -268,7 +264,8 @@ class AlertsConfigTest {
                   route: {channels: []}
                 """.formatted(file));
         assertThat(config(alerts, "pager", PagerDuty.class).routingKey().value()).isEqualTo("key-in-file");
-        assertThat(alerts.toString()).contains("secret from file " + file).doesNotContain("key-in-file")
+        assertThat(alerts.toString()).contains("secret from file " + file)
+                .doesNotContain("key-in-file")
                 .doesNotContain("token");
     }
 
@@ -278,7 +275,8 @@ class AlertsConfigTest {
                 alerts: {channels: {p: {type: pagerduty, routingKey: {env: NOT_SET}}}, route: {channels: [p]}}
                 """);
         assertThatThrownBy(() -> config(alerts, "p", PagerDuty.class).routingKey().value())
-                .isInstanceOf(IllegalStateException.class).hasMessage("environment variable NOT_SET is not set");
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessage("environment variable NOT_SET is not set");
     }
 
     @ParameterizedTest
@@ -289,8 +287,7 @@ class AlertsConfigTest {
             "{type: slack, url: {env: A, file: hidden}}| url: must have exactly one of env, file and secretsManager",
             "{type: slack, url: {}}| url: must have exactly one of env, file and secretsManager",
             "{type: slack}| url: is missing", "{type: webhook, url: 'ftp://hidden'}| url: must be an http:// or",
-            "{type: webhook}| url: is missing",
-            "{type: webhook, url: 'http://a', secret: hidden}| secret: is a secret",
+            "{type: webhook}| url: is missing", "{type: webhook, url: 'http://a', secret: hidden}| secret: is a secret",
             "{type: email, host: h, from: a@b, to: [c@d], user: u, password: hidden}| password: is a secret",
             "{type: email, host: h, from: a@b, to: [c@d], user: u}| password: user and password must be set together",
             "{type: email, host: h, from: a@b, to: []}| to: must list at least one address",
@@ -301,9 +298,8 @@ class AlertsConfigTest {
             "{type: cloudwatch, namespace: AWS/EC2}| namespace: must be at most 255 letters",
             "{type: cloudwatch, metric: ''}| metric: must be at most 255 printable ASCII characters",
             "{type: cloudwatch, deployment: ':a'}| deployment: must be at most 1024 printable ASCII characters",
-            "{type: cloudwatch, url: a}| url: is not a key here",
-            "{topicArn: a}| type: is missing", "{type: sns}| topicArn: is missing",
-            "{type: sns, topicArn: a, bus: b}| bus: is not a key here",
+            "{type: cloudwatch, url: a}| url: is not a key here", "{topicArn: a}| type: is missing",
+            "{type: sns}| topicArn: is missing", "{type: sns, topicArn: a, bus: b}| bus: is not a key here",
             "{type: sns, topicArn: a, rate: 0/s}| rate: must be 1 to 9999 per second, minute or hour",
             "{type: sns, topicArn: a, rate: fast}| rate: must be 1 to 9999 per second, minute or hour",
             "{type: sns, topicArn: a, fallbackAfter: 0s}| fallbackAfter: must be a duration from 1s to 1h"})
@@ -414,9 +410,13 @@ class AlertsConfigTest {
                           channels: {a: {type: sns, topicArn: t}}
                           route: {channels: [], routes: [{hours: {days: "fri-mon, wed", from: "18:00", to: "24:00"}, channels: [a]}]}
                         """)
-                .policy().route().routes().getFirst();
-        assertThat(route.hours()).contains(new OpeningHours(EnumSet.complementOf(EnumSet.of(DayOfWeek.TUESDAY,
-                DayOfWeek.THURSDAY)), LocalTime.of(18, 0), LocalTime.MIDNIGHT, ZoneOffset.UTC));
+                .policy()
+                .route()
+                .routes()
+                .getFirst();
+        assertThat(route.hours())
+                .contains(new OpeningHours(EnumSet.complementOf(EnumSet.of(DayOfWeek.TUESDAY, DayOfWeek.THURSDAY)),
+                        LocalTime.of(18, 0), LocalTime.MIDNIGHT, ZoneOffset.UTC));
     }
 
     @Test

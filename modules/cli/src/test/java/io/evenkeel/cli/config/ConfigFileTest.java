@@ -202,10 +202,9 @@ class ConfigFileTest {
                     seeds:""".strip()));
         var cluster = read.clusters().getFirst();
         assertThat(cluster.pace()).isEqualTo(new ProbePace(Duration.ofSeconds(20), Duration.ofSeconds(2)));
-        assertThat(cluster.roles()).isEqualTo(Map.of(
-                NodeRole.DATA, cluster.pace(),
-                NodeRole.MASTER, new ProbePace(Duration.ofSeconds(5), Duration.ofSeconds(2)),
-                NodeRole.OTHER, new ProbePace(Duration.ofSeconds(20), Duration.ofSeconds(4))));
+        assertThat(cluster.roles()).isEqualTo(Map.of(NodeRole.DATA, cluster.pace(), NodeRole.MASTER,
+                new ProbePace(Duration.ofSeconds(5), Duration.ofSeconds(2)), NodeRole.OTHER,
+                new ProbePace(Duration.ofSeconds(20), Duration.ofSeconds(4))));
         var health = read.policies().of(cluster.id());
         assertThat(health.staleAfter()).isEqualTo(Duration.ofSeconds(63));
         assertThat(health.of(NodeRole.MASTER).staleAfter()).isEqualTo(Duration.ofSeconds(18));
@@ -217,8 +216,9 @@ class ConfigFileTest {
         assertThatThrownBy(() -> parse(SMALLEST.replace("seeds:", """
                 probe: {interval: 10s, roles: {data: {interval: 2m}}}
                     health: {staleAfter: 60s}
-                    seeds:""".strip()))).isInstanceOf(ConfigException.class).hasMessageContaining(
-                "clusters[0].health.roles.data.staleAfter: must be longer than probe.interval (2m), was 1m");
+                    seeds:""".strip()))).isInstanceOf(ConfigException.class)
+                .hasMessageContaining(
+                        "clusters[0].health.roles.data.staleAfter: must be longer than probe.interval (2m), was 1m");
     }
 
     @Test
@@ -226,10 +226,11 @@ class ConfigFileTest {
         assertThatThrownBy(() -> parse(SMALLEST + """
                 actions: {snsTopicArn: "arn:aws:sns:r:1:t", eventBus: bus}
                 heartbeat: {url: "https://beat/1"}
-                """)).isInstanceOf(ConfigException.class).hasMessageContainingAll(
-                "evenkeel.yaml:7:24: actions.snsTopicArn: was removed; use alerts.eventChannels with a channel of type sns",
-                "actions.eventBus: was removed; use alerts.eventChannels with a channel of type eventbridge",
-                "evenkeel.yaml:8:12: heartbeat: was removed; use alerts.heartbeat with a channel of type heartbeat");
+                """)).isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll(
+                        "evenkeel.yaml:7:24: actions.snsTopicArn: was removed; use alerts.eventChannels with a channel of type sns",
+                        "actions.eventBus: was removed; use alerts.eventChannels with a channel of type eventbridge",
+                        "evenkeel.yaml:8:12: heartbeat: was removed; use alerts.heartbeat with a channel of type heartbeat");
     }
 
     @Test
@@ -240,7 +241,8 @@ class ConfigFileTest {
     @Test
     void aWrongReferenceIsAnError() {
         assertThatThrownBy(() -> parse(SMALLEST + "agent: {references: [\"http://ok\", \"tcp://host\"]}\n"))
-                .isInstanceOf(ConfigException.class).hasMessageContainingAll("evenkeel.yaml:7:21: agent.references: ",
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll("evenkeel.yaml:7:21: agent.references: ",
                         "must list http://host, https://host or tcp://host:port addresses, was 'tcp://host'");
     }
 
@@ -253,14 +255,14 @@ class ConfigFileTest {
                   - {name: search, primary: primary, standby: nowhere, dns: {healthCheckId: h}}
                 decision: {maxAttempts: 0}
                 actions: {lease: 20s}
-                """)).isInstanceOf(ConfigException.class).hasMessageContainingAll(
-                "evenkeel.yaml:7:23: clusters[0].probe.interval: must be a duration from 100ms to 1h",
-                "was 'soon'",
-                "evenkeel.yaml:8:13: clusters[0].canary: is not a key here. Allowed: id, ",
-                "evenkeel.yaml:10:",
-                "services[0].standby: must be the id of a cluster in this file (primary), was 'nowhere'",
-                "evenkeel.yaml:11:25: decision.maxAttempts: must be a whole number from 1 to 100, was '0'",
-                "evenkeel.yaml:12:", "actions.callTimeout: must be at most a third of lease (20s)");
+                """)).isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll(
+                        "evenkeel.yaml:7:23: clusters[0].probe.interval: must be a duration from 100ms to 1h",
+                        "was 'soon'", "evenkeel.yaml:8:13: clusters[0].canary: is not a key here. Allowed: id, ",
+                        "evenkeel.yaml:10:",
+                        "services[0].standby: must be the id of a cluster in this file (primary), was 'nowhere'",
+                        "evenkeel.yaml:11:25: decision.maxAttempts: must be a whole number from 1 to 100, was '0'",
+                        "evenkeel.yaml:12:", "actions.callTimeout: must be at most a third of lease (20s)");
     }
 
     @Test
@@ -268,7 +270,8 @@ class ConfigFileTest {
         assertThatThrownBy(() -> parse(SMALLEST + "    apiKey: ${NOT_SET}\n"))
                 .hasMessageContaining("clusters[0].apiKey: environment variable NOT_SET is not set");
         assertThatThrownBy(() -> parse(SMALLEST + "    probe: {interval: \"${API_KEY}\"}\n"))
-                .hasMessageContaining("clusters[0].probe.interval").hasMessageNotContaining("'key'");
+                .hasMessageContaining("clusters[0].probe.interval")
+                .hasMessageNotContaining("'key'");
     }
 
     @Test
@@ -366,7 +369,8 @@ class ConfigFileTest {
     void aUrlWithALoginIsRefusedAndNotPrinted() {
         for (String login : List.of("elastic:s3cret", "elastic:s3/cr?et", "s3cret")) {
             assertThatThrownBy(() -> parse(SMALLEST.replace("http://es-1", "https://" + login + "@es-1")))
-                    .isInstanceOf(ConfigException.class).hasMessageContaining("without user and password")
+                    .isInstanceOf(ConfigException.class)
+                    .hasMessageContaining("without user and password")
                     .hasMessageNotContainingAny("s3", "et@");
         }
     }

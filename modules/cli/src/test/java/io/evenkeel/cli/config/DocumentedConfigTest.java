@@ -22,15 +22,18 @@ import org.yaml.snakeyaml.Yaml;
 class DocumentedConfigTest {
 
     private static final Path DOCS = Path.of("../../docs");
-    private static final Pattern EXAMPLE = Pattern.compile("^ *```yaml\n(.*?)^ *```",
-            Pattern.DOTALL | Pattern.MULTILINE);
+    private static final Pattern EXAMPLE =
+            Pattern.compile("^ *```yaml\n(.*?)^ *```", Pattern.DOTALL | Pattern.MULTILINE);
     /** The file that an example without the required keys is added to. */
     private static final Path COMPLETE = DOCS.resolve("start/first-steps.md");
 
     static List<Arguments> examples() throws IOException {
         try (var pages = Files.walk(DOCS)) {
-            return pages.filter(page -> page.toString().endsWith(".md")).sorted().flatMap(page -> examples(page)
-                    .map(example -> Arguments.of(DOCS.relativize(page).toString(), example))).toList();
+            return pages.filter(page -> page.toString().endsWith(".md"))
+                    .sorted()
+                    .flatMap(page -> examples(page)
+                            .map(example -> Arguments.of(DOCS.relativize(page).toString(), example)))
+                    .toList();
         }
     }
 
@@ -55,8 +58,8 @@ class DocumentedConfigTest {
     @MethodSource("examples")
     void everyExampleIsAccepted(String page, String example) {
         var yaml = new Yaml();
-        var file = new LinkedHashMap<String, Object>(yaml.<Map<String, Object>>load(examples(COMPLETE).findFirst()
-                .orElseThrow()));
+        var file = new LinkedHashMap<String, Object>(
+                yaml.<Map<String, Object>>load(examples(COMPLETE).findFirst().orElseThrow()));
         yaml.<Map<String, Object>>load(example)
                 .forEach((key, value) -> file.merge(key, value, DocumentedConfigTest::merged));
         assertThatNoException().isThrownBy(() -> ConfigFile.parse(page, yaml.dump(file), name -> Optional.of("value")));

@@ -36,12 +36,22 @@ public final class ProbePublisher implements AutoCloseable {
     public void publish(String cluster, String node, String incarnation, String reason, long latencyMicros)
             throws ExecutionException, InterruptedException {
         var source = new GenericRecordBuilder(schema.getField("source").schema()).set("vantage", "us-east-1a")
-                .set("zone", "us-east-1a").set("agent", "my-agent").set("bootId", BOOT_ID).set("counter", ++counter)
+                .set("zone", "us-east-1a")
+                .set("agent", "my-agent")
+                .set("bootId", BOOT_ID)
+                .set("counter", ++counter)
                 .build();
-        var result = new GenericRecordBuilder(schema).set("subject", symbol("subject", "NODE")).set("cluster", cluster)
-                .set("node", node).set("incarnation", incarnation).set("source", source)
-                .set("purpose", symbol("purpose", "SCHEDULED")).set("reason", symbol("reason", reason))
-                .set("latencyMicros", latencyMicros).set("ageAtSendMicros", 0L).set("intervalMillis", 30_000L).build();
+        var result = new GenericRecordBuilder(schema).set("subject", symbol("subject", "NODE"))
+                .set("cluster", cluster)
+                .set("node", node)
+                .set("incarnation", incarnation)
+                .set("source", source)
+                .set("purpose", symbol("purpose", "SCHEDULED"))
+                .set("reason", symbol("reason", reason))
+                .set("latencyMicros", latencyMicros)
+                .set("ageAtSendMicros", 0L)
+                .set("intervalMillis", 30_000L)
+                .build();
         producer.send(new ProducerRecord<>(topic, cluster, result)).get();
     }
 

@@ -24,7 +24,10 @@ class PublishProbesDocTest {
             "python, docs/reference/examples/publish_probe.py", "json, docs/reference/examples/probe-result.json"})
     void theCodeBlockEqualsTheFile(String language, String file) throws IOException {
         var blocks = Pattern.compile("^```" + language + "\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE)
-                .matcher(text("docs/reference/publish-probes.md")).results().map(block -> block.group(1)).toList();
+                .matcher(text("docs/reference/publish-probes.md"))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
         assertThat(blocks).containsExactly(text(file));
     }
 }

@@ -25,18 +25,17 @@ class IncidentReportTest {
     void theReportShowsTheGatesFactsAndHistoryOfTheNewestDecision() {
         var text = new StringWriter();
         var out = new PrintWriter(text);
-        new IncidentReport(out, T0.plusSeconds(5)).print(List.of(
-                decision(Decision.Verdict.REFUSE, "zone: zone impaired", List.of(), T0),
-                decision(Decision.Verdict.WAIT, "act-after: 1 s of 60 s",
-                        List.of(new GateAnswer("hold", Answer.YES, "none"), new GateAnswer("act-after", Answer.WAIT,
-                                "1 s of 60 s", T0.plusSeconds(59))),
-                        T0.plusSeconds(59))));
+        new IncidentReport(out, T0.plusSeconds(5))
+                .print(List.of(decision(Decision.Verdict.REFUSE, "zone: zone impaired", List.of(), T0),
+                        decision(Decision.Verdict.WAIT, "act-after: 1 s of 60 s",
+                                List.of(new GateAnswer("hold", Answer.YES, "none"),
+                                        new GateAnswer("act-after", Answer.WAIT, "1 s of 60 s", T0.plusSeconds(59))),
+                                T0.plusSeconds(59))));
         assertThat(text.toString().lines().map(line -> line.strip().replaceAll(" {2,}", " | "))).containsExactly(
-                "primary/d1: replace WAIT since 2026-11-22T10:00:00Z, 5.0 s ago",
-                "because | act-after: 1 s of 60 s", "next check | 2026-11-22T10:00:59Z, in 54 s", "request | none",
-                "policy | r1", "facts | copies 4.0 s", "", "GATE | ANSWER | MAY CHANGE | BECAUSE",
-                "hold | passes | none", "act-after | waits | in 54 s | 1 s of 60 s", "",
-                "AT | SUBJECT | ACTION | VERDICT | REASON",
+                "primary/d1: replace WAIT since 2026-11-22T10:00:00Z, 5.0 s ago", "because | act-after: 1 s of 60 s",
+                "next check | 2026-11-22T10:00:59Z, in 54 s", "request | none", "policy | r1", "facts | copies 4.0 s",
+                "", "GATE | ANSWER | MAY CHANGE | BECAUSE", "hold | passes | none",
+                "act-after | waits | in 54 s | 1 s of 60 s", "", "AT | SUBJECT | ACTION | VERDICT | REASON",
                 "2026-11-22T10:00:00Z | primary/d1 | replace | REFUSE | zone: zone impaired",
                 "2026-11-22T10:00:00Z | primary/d1 | replace | WAIT | act-after: 1 s of 60 s");
     }

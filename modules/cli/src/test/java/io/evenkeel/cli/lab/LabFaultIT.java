@@ -30,13 +30,12 @@ final class LabFaultIT {
             new Lab("health-check",
                     List.of("red-index", "agent-dead", "hold", "two-nodes-at-once", "zone-out", "no-capacity",
                             "pipeline-killed")),
-            new Lab("record-set",
-                    List.of("kill-data-node", "kill-master", "kill-quorum", "standby-dead", "kill-primary",
-                            "dns-changed-back")));
+            new Lab("record-set", List.of("kill-data-node", "kill-master", "kill-quorum", "standby-dead",
+                    "kill-primary", "dns-changed-back")));
 
     /** What every CI run plays: each kind of action, a hold, and a crash in the middle of a failover. */
-    private static final List<Lab> ESSENTIAL = List
-            .of(new Lab("health-check", List.of("kill-data-node", "hold", "pipeline-killed")));
+    private static final List<Lab> ESSENTIAL =
+            List.of(new Lab("health-check", List.of("kill-data-node", "hold", "pipeline-killed")));
 
     static Stream<Lab> labs() {
         return (System.getenv("EVENKEEL_FULL_TESTS") == null ? ESSENTIAL : LABS).stream();

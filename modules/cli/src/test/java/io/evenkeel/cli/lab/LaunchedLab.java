@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Runs {@code ./evenkeel lab ...} with its own folder for temporary files. A process that still uses the folder afterwards
- * was left behind.
+ * Runs {@code ./evenkeel lab ...} with its own folder for temporary files. A process that still uses the folder
+ * afterwards was left behind.
  */
 final class LaunchedLab implements AutoCloseable {
 

@@ -40,14 +40,16 @@ final class AgentReloadIT {
             var file = folder.resolve("evenkeel.yaml");
             Files.writeString(file, configuration(bench, nodes, List.of("n0")), UTF_8);
             var agent = bench.evenkeel("agent", List.of("agent", "--config", file.toString(), "--vantage", "a"));
-            try (var results = new RecordedEvents<>(bench.kafka(), TOPICS.probeResults(),
-                    bench.serdes().deserializer())) {
+            try (var results =
+                    new RecordedEvents<>(bench.kafka(), TOPICS.probeResults(), bench.serdes().deserializer())) {
                 await().atMost(START).untilAsserted(() -> assertThat(probed(results)).containsExactly("n0"));
 
                 Files.writeString(file, "clusters: [", UTF_8);
                 hangUp(agent);
-                await().atMost(START).untilAsserted(() -> assertThat(agent.log()).content()
-                        .contains("configuration is refused").contains(file + ":1:"));
+                await().atMost(START)
+                        .untilAsserted(() -> assertThat(agent.log()).content()
+                                .contains("configuration is refused")
+                                .contains(file + ":1:"));
                 assertThat(metrics()).contains("evenkeel_agent_config_refusals_total 1.0")
                         .contains("evenkeel_agent_config_reloads_total 0.0");
 
@@ -56,7 +58,8 @@ final class AgentReloadIT {
                 await().atMost(START)
                         .untilAsserted(() -> assertThat(probed(results)).containsExactlyInAnyOrder("n0", "n1"));
                 assertThat(metrics()).contains("evenkeel_agent_config_reloads_total 1.0")
-                        .contains("evenkeel_agent_shares 12.0").contains("evenkeel_agent_targets 3.0")
+                        .contains("evenkeel_agent_shares 12.0")
+                        .contains("evenkeel_agent_targets 3.0")
                         .contains("evenkeel_agent_lateness_seconds{quantile=\"0.99\"}");
                 assertThat(agent.isAlive()).isTrue();
             }
@@ -64,8 +67,12 @@ final class AgentReloadIT {
     }
 
     private static Set<String> probed(RecordedEvents<Object> results) {
-        return results.seen().stream().map(RecordedEvents.Seen::event).filter(NodeProbed.class::isInstance)
-                .map(event -> ((NodeProbed) event).node().name()).collect(Collectors.toSet());
+        return results.seen()
+                .stream()
+                .map(RecordedEvents.Seen::event)
+                .filter(NodeProbed.class::isInstance)
+                .map(event -> ((NodeProbed) event).node().name())
+                .collect(Collectors.toSet());
     }
 
     private static void hangUp(ChildProcess agent) throws Exception {
@@ -90,7 +97,6 @@ final class AgentReloadIT {
                     probe: {interval: 500ms, timeout: 400ms}
                 agent: {health: {enabled: false}, metrics: {port: %d}, discoveryInterval: 1s}
                 """.formatted(bench.kafka().bootstrapServers(), TOPICS.prefix(), bench.registry().url(),
-                nodes.configuration(names),
-                metricsPort);
+                nodes.configuration(names), metricsPort);
     }
 }

@@ -47,8 +47,8 @@ final class AgentTakeOverFaultIT {
             var group = new GroupMembers(bench.kafka(), TOPICS.prefix() + "agents.a", TOPICS.targets());
             var victim = agent(bench, group, file, 1);
             var heir = agent(bench, group, file, 2);
-            try (var results = new RecordedEvents<>(bench.kafka(), TOPICS.probeResults(),
-                    bench.serdes().deserializer());
+            try (var results =
+                    new RecordedEvents<>(bench.kafka(), TOPICS.probeResults(), bench.serdes().deserializer());
                     var transitions = new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(),
                             bench.serdes().deserializer())) {
                 var owned = awaitSplit(nodes, results, victim, heir);
@@ -63,18 +63,19 @@ final class AgentTakeOverFaultIT {
                         gaps.values().stream().min(Long::compare).orElseThrow(),
                         gaps.values().stream().max(Long::compare).orElseThrow());
                 assertThat(gaps).allSatisfy((_, gap) -> assertThat(gap).isLessThan(TAKEN_OVER.toMillis()));
-                assertThat(countedUntilDown(results, transitions, sick))
-                        .as("failures of both agents that made it DOWN").isEqualTo(THRESHOLD);
+                assertThat(countedUntilDown(results, transitions, sick)).as("failures of both agents that made it DOWN")
+                        .isEqualTo(THRESHOLD);
             }
         }
     }
 
     private static ChildProcess agent(PipelineBench bench, GroupMembers group, Path file, int members)
             throws Exception {
-        var process = bench.evenkeel("agent-" + members,
-                List.of("agent", "--config", file.toString(), "--vantage", "a"));
-        await().atMost(START).untilAsserted(() -> assertThat(group.partitions().values()).hasSize(members)
-                .allSatisfy(shares -> assertThat(shares).hasSize(Topics.SPREAD / members)));
+        var process =
+                bench.evenkeel("agent-" + members, List.of("agent", "--config", file.toString(), "--vantage", "a"));
+        await().atMost(START)
+                .untilAsserted(() -> assertThat(group.partitions().values()).hasSize(members)
+                        .allSatisfy(shares -> assertThat(shares).hasSize(Topics.SPREAD / members)));
         return process;
     }
 
@@ -95,7 +96,8 @@ final class AgentTakeOverFaultIT {
 
     private static Set<String> names(RecordedEvents<Object> results, ChildProcess agent, long sinceNanos) {
         return probed(results).filter(seen -> seen.nanos() > sinceNanos && by(agent, seen))
-                .map(seen -> ((NodeProbed) seen.event()).node().name()).collect(Collectors.toSet());
+                .map(seen -> ((NodeProbed) seen.event()).node().name())
+                .collect(Collectors.toSet());
     }
 
     private static boolean by(ChildProcess agent, Seen<Object> seen) {
@@ -129,12 +131,17 @@ final class AgentTakeOverFaultIT {
             String sick) {
         await().atMost(START).untilAsserted(() -> assertThat(down(transitions, sick)).isNotEmpty());
         long at = down(transitions, sick).getFirst().at().toEpochMilli();
-        return failures(results, sick).stream().filter(seen -> seen.bytes().timestamp() <= at)
-                .filter(seen -> ((NodeProbed) seen.event()).purpose() == Purpose.SCHEDULED).count();
+        return failures(results, sick).stream()
+                .filter(seen -> seen.bytes().timestamp() <= at)
+                .filter(seen -> ((NodeProbed) seen.event()).purpose() == Purpose.SCHEDULED)
+                .count();
     }
 
     private static List<NodeTransition> down(RecordedEvents<Object> transitions, String sick) {
-        return transitions.seen().stream().map(Seen::event).filter(NodeTransition.class::isInstance)
+        return transitions.seen()
+                .stream()
+                .map(Seen::event)
+                .filter(NodeTransition.class::isInstance)
                 .map(NodeTransition.class::cast)
                 .filter(transition -> transition.node().name().equals(sick) && transition.to() == NodeState.DOWN)
                 .toList();
@@ -153,7 +160,6 @@ final class AgentTakeOverFaultIT {
                 agent: {health: {enabled: false}}
                 metrics: {port: 0}
                 """.formatted(bench.kafka().bootstrapServers(), TOPICS.prefix(), folder.resolve("state"),
-                bench.registry().url(),
-                nodes.configuration(nodes.names()), THRESHOLD);
+                bench.registry().url(), nodes.configuration(nodes.names()), THRESHOLD);
     }
 }

@@ -33,8 +33,7 @@ final class AlertsFaultIT {
 
     @Test
     void everyNotificationIsSentAndRepeatedAtMostOnceForEachKill() throws Exception {
-        try (var hook = new Hook();
-                var bench = new PipelineBench(folder.resolve("bench"), TOPICS, CLUSTERS)) {
+        try (var hook = new Hook(); var bench = new PipelineBench(folder.resolve("bench"), TOPICS, CLUSTERS)) {
             var older = run(bench, hook);
             var younger = run(bench, hook);
             var agents = CLUSTERS.stream().map(bench::reports).toList();
@@ -50,11 +49,13 @@ final class AlertsFaultIT {
                 older.kill9();
                 older = younger;
                 younger = run(bench, hook);
-                CLUSTERS.forEach(cluster -> await().atMost(LIMIT).untilAsserted(() -> assertThat(
-                        last(hook, cluster)).isEqualTo(failing ? "FIRING" : "RESOLVED")));
+                CLUSTERS.forEach(cluster -> await().atMost(LIMIT)
+                        .untilAsserted(
+                                () -> assertThat(last(hook, cluster)).isEqualTo(failing ? "FIRING" : "RESOLVED")));
             }
-            assertThat(hook.taken()).as("repeats").hasSizeLessThanOrEqualTo(
-                    KILLS + (int) hook.taken().stream().map(each -> each.path("id").asText()).distinct().count());
+            assertThat(hook.taken()).as("repeats")
+                    .hasSizeLessThanOrEqualTo(KILLS
+                            + (int) hook.taken().stream().map(each -> each.path("id").asText()).distinct().count());
             assertOrdered(hook.taken());
         }
     }
@@ -89,7 +90,8 @@ final class AlertsFaultIT {
                 assertThat(next.path("sequence").asInt()).as(next.path("id").asText())
                         .isGreaterThanOrEqualTo(before.path("sequence").asInt());
                 assertThat(before.path("kind").asText().equals("RESOLVED") && !before.equals(next))
-                        .as("after RESOLVED of " + next.path("incident")).isFalse();
+                        .as("after RESOLVED of " + next.path("incident"))
+                        .isFalse();
             }
         }
         assertThat(last.values()).extracting(each -> each.path("kind").asText()).containsOnly("RESOLVED");

@@ -77,16 +77,16 @@ final class AlertsIT {
         String incident = hook.newest("loud").path("incident").asText();
         assertThat(call(0, "acknowledge", incident, "--by", "ann", "--reason", "I look", "--config", config))
                 .contains("acknowledged: ");
-        await().atMost(LIMIT).untilAsserted(
-                () -> assertThat(hook.newest("loud").path("kind").asText()).isEqualTo("ACKNOWLEDGED"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(hook.newest("loud").path("kind").asText()).isEqualTo("ACKNOWLEDGED"));
         assertThat(hook.newest("loud").path("acknowledgedBy").asText()).isEqualTo("ann");
         assertThat(call(0, "alerts", "--config", config)).contains("loud/n1 is down");
         report(agent, true);
-        await().atMost(LIMIT).untilAsserted(
-                () -> assertThat(hook.newest("loud").path("kind").asText()).isEqualTo("RESOLVED"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(hook.newest("loud").path("kind").asText()).isEqualTo("RESOLVED"));
         assertThat(call(0, "alerts", "--config", config)).doesNotContain("loud/n1");
-        await().atMost(LIMIT).untilAsserted(
-                () -> assertThat(call(0, "alerts", "--config", config)).doesNotContain("out of date"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(call(0, "alerts", "--config", config)).doesNotContain("out of date"));
         assertThat(call(2, "acknowledge", "no-such@1", "--reason", "r", "--config", config))
                 .contains("there is no incident 'no-such@1'");
     }
@@ -94,20 +94,19 @@ final class AlertsIT {
     @Test
     void aSilencedAlertIsSentWhenTheSilenceEnds() throws Exception {
         var agent = bench.reports("quiet");
-        call(0, "silence", "cluster=quiet", "--by", "ann", "--reason", "known disk", "--for", "1h",
-                "--config", config);
+        call(0, "silence", "cluster=quiet", "--by", "ann", "--reason", "known disk", "--for", "1h", "--config", config);
         assertThat(call(0, "orders", "--config", config)).containsPattern(
                 "ORDER +SUBJECT +EXPIRES +GIVEN +BY +ID +REASON\\Rsilence +cluster=quiet +in \\d+ min +\\d\\.\\d s ago +ann +[0-9a-f]{8} +known disk");
         down(agent);
         // Longer than groupWait and two ticks.
-        await().during(Duration.ofSeconds(4)).atMost(LIMIT).untilAsserted(
-                () -> assertThat(hook.taken("quiet")).noneMatch(told -> told.startsWith("FIRING")));
-        assertThat(call(0, "alerts", "--config", config)).containsPattern(
-                "SEVERITY +SINCE +ALERT +TITLE +INCIDENT +SUPPRESSED")
+        await().during(Duration.ofSeconds(4))
+                .atMost(LIMIT)
+                .untilAsserted(() -> assertThat(hook.taken("quiet")).noneMatch(told -> told.startsWith("FIRING")));
+        assertThat(call(0, "alerts", "--config", config))
+                .containsPattern("SEVERITY +SINCE +ALERT +TITLE +INCIDENT +SUPPRESSED")
                 .containsPattern("warn .*quiet/n1 is down.* +quiet/n1@\\d+ +silenced by ann: known disk");
-        assertThat(call(2, "release", "cluster=quiet", "--silence", "--by", "bob", "--config", config))
-                .containsPattern(
-                        "evenkeel release cluster=quiet --silence --id [0-9a-f]{8} +# silence of cluster=quiet by ann");
+        assertThat(call(2, "release", "cluster=quiet", "--silence", "--by", "bob", "--config", config)).containsPattern(
+                "evenkeel release cluster=quiet --silence --id [0-9a-f]{8} +# silence of cluster=quiet by ann");
         call(0, "release", "cluster=quiet", "--silence", "--by", "ann", "--config", config);
         await().atMost(LIMIT).untilAsserted(() -> assertThat(hook.taken("quiet")).startsWith("FIRING 1"));
         assertThat(call(0, "orders", "--config", config)).contains("no orders in force");
@@ -129,11 +128,10 @@ final class AlertsIT {
         } finally {
             hook.setBusy(false);
         }
-        await().atMost(LIMIT.multipliedBy(2))
-                .untilAsserted(() -> assertThat(hook.taken("killed")).isNotEmpty());
+        await().atMost(LIMIT.multipliedBy(2)).untilAsserted(() -> assertThat(hook.taken("killed")).isNotEmpty());
         report(agent, true);
-        await().atMost(LIMIT).untilAsserted(
-                () -> assertThat(hook.newest("killed").path("kind").asText()).isEqualTo("RESOLVED"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(hook.newest("killed").path("kind").asText()).isEqualTo("RESOLVED"));
         assertThat(hook.taken("killed")).doesNotHaveDuplicates().last().asString().startsWith("RESOLVED");
     }
 
@@ -146,9 +144,11 @@ final class AlertsIT {
         call(0, "maintenance", "loud", "--reason", "r", "--config", config);
         call(0, "arm", "loud", "replace", "--reason", "r", "--config", config);
         call(0, "brake", "--reason", "r", "--config", config);
-        assertThat(call(2, "release", "loud", "--config", config)).contains("there is no hold of loud",
-                "evenkeel release loud/n1 --id ", "evenkeel release loud --maintenance --id ",
-                "evenkeel release --brake --by NAME --reason TEXT ").doesNotContain("disarm");
+        assertThat(call(2, "release", "loud", "--config", config))
+                .contains("there is no hold of loud", "evenkeel release loud/n1 --id ",
+                        "evenkeel release loud --maintenance --id ",
+                        "evenkeel release --brake --by NAME --reason TEXT ")
+                .doesNotContain("disarm");
         call(0, "release", "loud/n1", "--config", config);
         call(0, "release", "loud", "--maintenance", "--config", config);
         call(0, "disarm", "loud", "replace", "--config", config);
@@ -176,8 +176,12 @@ final class AlertsIT {
         var now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         var labels = new TreeMap<>(Map.of(Labels.NAME, AlertName.RULE_ERROR.label(), Labels.CLUSTER, "broken"));
         try (var publisher = new EventPublisher(bench.kafka(), "test", bench.serdes().serializer())) {
-            publisher.send(TOPICS.alerts(), new Alert("broken@1", 1, Alert.Status.FIRING, Alert.Severity.PAGE,
-                    "broken", labels, "a rule failed", List.of(), "", now, now)).toCompletableFuture().get();
+            publisher
+                    .send(TOPICS.alerts(),
+                            new Alert("broken@1", 1, Alert.Status.FIRING, Alert.Severity.PAGE, "broken", labels,
+                                    "a rule failed", List.of(), "", now, now))
+                    .toCompletableFuture()
+                    .get();
         }
         assertThat(call(0, "release", "broken", "--config", config)).contains("hold of broken is released");
     }

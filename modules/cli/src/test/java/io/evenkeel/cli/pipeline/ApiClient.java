@@ -45,8 +45,8 @@ final class ApiClient implements AutoCloseable {
     }
 
     JsonNode post(int status, String path, String body) throws IOException, InterruptedException {
-        return send(status, request(path).header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString(body)));
+        return send(status,
+                request(path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(body)));
     }
 
     JsonNode delete(int status, String path) throws IOException, InterruptedException {
@@ -54,7 +54,8 @@ final class ApiClient implements AutoCloseable {
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(base + path)).timeout(LIMIT)
+        return HttpRequest.newBuilder(URI.create(base + path))
+                .timeout(LIMIT)
                 .header("Authorization", "Bearer " + token);
     }
 

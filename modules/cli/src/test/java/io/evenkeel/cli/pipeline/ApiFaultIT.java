@@ -88,23 +88,25 @@ final class ApiFaultIT {
         assertThat(listed).hasSize(1);
         assertThat(listed.get(0).path("suppressed").asText()).isEmpty();
         assertThat(new ObjectMapper().readTree(call(0, "alerts", "--output", "json", "--config", config)))
-                .as("the same as on the command line").contains(listed.get(0));
+                .as("the same as on the command line")
+                .contains(listed.get(0));
         String incident = listed.get(0).path("alert").path("key").asText();
-        var acknowledged = api.post(200, ACKNOWLEDGE,
-                "{\"incident\": \"%s\", \"reason\": \"I look\"}".formatted(incident));
+        var acknowledged =
+                api.post(200, ACKNOWLEDGE, "{\"incident\": \"%s\", \"reason\": \"I look\"}".formatted(incident));
         assertThat(acknowledged.path("title").asText()).contains("loud/n1 is down");
-        await().atMost(LIMIT).untilAsserted(
-                () -> assertThat(hook.newest("loud").path("kind").asText()).isEqualTo("ACKNOWLEDGED"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(hook.newest("loud").path("kind").asText()).isEqualTo("ACKNOWLEDGED"));
         assertThat(hook.newest("loud").path("acknowledgedBy").asText()).isEqualTo("ann");
         report(agent, true);
         await().atMost(LIMIT).untilAsserted(() -> assertThat(firing("loud")).isEmpty());
-        assertThat(api.post(200, ACKNOWLEDGE,
-                "{\"incident\": \"%s\", \"reason\": \"looked\"}".formatted(incident)).path("title").asText())
-                .as("what is over is still known").contains("loud/n1");
-        assertThat(api.post(404, ACKNOWLEDGE,
-                "{\"incident\": \"no-such@1\", \"reason\": \"r\"}").path("error").asText())
+        assertThat(api.post(200, ACKNOWLEDGE, "{\"incident\": \"%s\", \"reason\": \"looked\"}".formatted(incident))
+                .path("title")
+                .asText()).as("what is over is still known").contains("loud/n1");
+        assertThat(
+                api.post(404, ACKNOWLEDGE, "{\"incident\": \"no-such@1\", \"reason\": \"r\"}").path("error").asText())
                 .contains("there is no incident 'no-such@1'");
-        assertThat(serve.log()).content().contains("incident acknowledged by=\"ann\" remote=\"127.0.0.1\"")
+        assertThat(serve.log()).content()
+                .contains("incident acknowledged by=\"ann\" remote=\"127.0.0.1\"")
                 .doesNotContain(TOKEN);
     }
 
@@ -114,11 +116,13 @@ final class ApiFaultIT {
         assertThat(api.get(200, SILENCES).findValuesAsText("subject")).contains("cluster=quiet");
         assertThat(call(0, "orders", "--config", config)).containsPattern("silence +cluster=quiet .* ann +known disk");
         down(bench.reports("quiet"));
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(firing("quiet").findValuesAsText("suppressed"))
-                .containsExactly("silenced by ann: known disk"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(firing("quiet").findValuesAsText("suppressed"))
+                        .containsExactly("silenced by ann: known disk"));
         // Longer than groupWait and two ticks.
-        await().during(Duration.ofSeconds(4)).atMost(LIMIT).untilAsserted(
-                () -> assertThat(hook.taken("quiet")).noneMatch(told -> told.startsWith("FIRING")));
+        await().during(Duration.ofSeconds(4))
+                .atMost(LIMIT)
+                .untilAsserted(() -> assertThat(hook.taken("quiet")).noneMatch(told -> told.startsWith("FIRING")));
         assertThat(api.delete(200, SILENCES + "?subject=cluster%3Dquiet").path("by").asText()).isEqualTo("ann");
         await().atMost(LIMIT).untilAsserted(() -> assertThat(hook.taken("quiet")).startsWith("FIRING 1"));
         assertThat(firing("quiet").findValuesAsText("suppressed")).containsExactly("");
@@ -136,8 +140,9 @@ final class ApiFaultIT {
         api.post(200, ACKNOWLEDGE, "{\"incident\": \"%s\", \"reason\": \"I look\"}".formatted(incident));
         run = bench.runWith("next", keys);
         // The next process may also send an update, since the node has had no results in the meantime.
-        await().atMost(LIMIT.multipliedBy(2)).untilAsserted(() -> assertThat(hook.taken("orphan"))
-                .anyMatch(sent -> sent.startsWith("ACKNOWLEDGED")));
+        await().atMost(LIMIT.multipliedBy(2))
+                .untilAsserted(
+                        () -> assertThat(hook.taken("orphan")).anyMatch(sent -> sent.startsWith("ACKNOWLEDGED")));
         assertThat(hook.newest("orphan").path("acknowledgedBy").asText()).isEqualTo("ann");
     }
 }

@@ -41,8 +41,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills, freezes and disconnects real processes that agents in two zones probe, and checks which failures they notice at
- * once. Cluster {@code slow} is probed every 30 s, cluster {@code quick} every 2 s.
+ * Kills, freezes and disconnects real processes that agents in two zones probe, and checks which failures they notice
+ * at once. Cluster {@code slow} is probed every 30 s, cluster {@code quick} every 2 s.
  */
 final class ConfirmationFaultIT {
 
@@ -78,15 +78,17 @@ final class ConfirmationFaultIT {
         transitions = new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(), bench.serdes().deserializer());
         results = new RecordedEvents<>(bench.kafka(), TOPICS.probeResults(), bench.serdes().deserializer());
         for (var vantage : VANTAGES) {
-            var agent = new ProbeAgent(settings(vantage), bench.kafka(), bench.serdes(), TOPICS,
-                    AutoScalingGroups.NONE);
+            var agent =
+                    new ProbeAgent(settings(vantage), bench.kafka(), bench.serdes(), TOPICS, AutoScalingGroups.NONE);
             AGENTS.add(agent);
             agent.start();
         }
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(NODES.keySet())
-                .allSatisfy(name -> assertThat(states(name)).endsWith(NodeState.UP)));
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(AGENTS)
-                .allSatisfy(agent -> assertThat(agent.status().idleConnections()).isEqualTo(NODES.size())));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(NODES.keySet())
+                        .allSatisfy(name -> assertThat(states(name)).endsWith(NodeState.UP)));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(AGENTS)
+                        .allSatisfy(agent -> assertThat(agent.status().idleConnections()).isEqualTo(NODES.size())));
     }
 
     @AfterAll
@@ -142,9 +144,7 @@ final class ConfirmationFaultIT {
     private static ClusterSettings cluster(String id, Duration interval, Duration timeout) {
         return new ClusterSettings(new ClusterId(id), id,
                 DiscoverySettings.of(List.of(), CLUSTERS.getOrDefault(id, List.of()), List.of()), "canary",
-                new ProbePace(interval,
-                        timeout),
-                VANTAGES, Credentials.NONE);
+                new ProbePace(interval, timeout), VANTAGES, Credentials.NONE);
     }
 
     private static ChildProcess process(String node) {
@@ -156,8 +156,10 @@ final class ConfirmationFaultIT {
     }
 
     private static List<Seen<Object>> of(String node) {
-        return transitions.seen().stream()
-                .filter(seen -> ((NodeTransition) seen.event()).node().name().equals(node)).toList();
+        return transitions.seen()
+                .stream()
+                .filter(seen -> ((NodeTransition) seen.event()).node().name().equals(node))
+                .toList();
     }
 
     private static List<NodeState> states(String node) {
@@ -166,8 +168,9 @@ final class ConfirmationFaultIT {
 
     /** The first matching event, and when it reached the reader. */
     private static Seen<Object> awaitFirst(String node, Predicate<NodeTransition> wanted) {
-        await().atMost(LIMIT).pollInterval(Duration.ofMillis(50)).untilAsserted(
-                () -> assertThat(of(node)).anyMatch(seen -> wanted.test((NodeTransition) seen.event())));
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(50))
+                .untilAsserted(() -> assertThat(of(node)).anyMatch(seen -> wanted.test((NodeTransition) seen.event())));
         return of(node).stream().filter(seen -> wanted.test((NodeTransition) seen.event())).findFirst().orElseThrow();
     }
 
@@ -227,7 +230,8 @@ final class ConfirmationFaultIT {
         process("paused").pause();
         TimeUnit.MILLISECONDS.sleep(400);
         process("paused").resume();
-        await().during(Duration.ofSeconds(4)).atMost(LIMIT)
+        await().during(Duration.ofSeconds(4))
+                .atMost(LIMIT)
                 .untilAsserted(() -> assertThat(of("paused")).hasSize(before));
     }
 
@@ -235,14 +239,19 @@ final class ConfirmationFaultIT {
     void theResetOfOneConnectionIsCheckedAndChangesNothing() throws Exception {
         int before = of("reset").size();
         assertThat(proxy("reset").reset()).isGreaterThanOrEqualTo(VANTAGES.size());
-        await().atMost(AT_ONCE).untilAsserted(() -> assertThat(confirmations("reset")).hasSize(VANTAGES.size())
-                .allSatisfy(result -> assertThat(result.outcome()).isEqualTo(new Outcome.Success())));
-        await().during(Duration.ofSeconds(4)).atMost(LIMIT)
+        await().atMost(AT_ONCE)
+                .untilAsserted(() -> assertThat(confirmations("reset")).hasSize(VANTAGES.size())
+                        .allSatisfy(result -> assertThat(result.outcome()).isEqualTo(new Outcome.Success())));
+        await().during(Duration.ofSeconds(4))
+                .atMost(LIMIT)
                 .untilAsserted(() -> assertThat(of("reset")).hasSize(before));
     }
 
     private static List<NodeProbed> confirmations(String name) {
-        return results.seen().stream().map(Seen::event).filter(NodeProbed.class::isInstance)
+        return results.seen()
+                .stream()
+                .map(Seen::event)
+                .filter(NodeProbed.class::isInstance)
                 .map(NodeProbed.class::cast)
                 .filter(probed -> probed.node().name().equals(name) && probed.purpose() == Purpose.CONFIRMATION)
                 .toList();

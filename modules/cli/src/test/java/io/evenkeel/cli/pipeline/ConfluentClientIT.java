@@ -44,19 +44,23 @@ final class ConfluentClientIT {
             node.expect();
             publish(bench, result(node, 1, "NONE"));
             publish(bench, result(node, 2, "CONNECT_REFUSED"));
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(read(bench, TOPICS.nodeTransitions().name()))
-                    .extracting(transition -> transition.path("target").path("node").asText() + " "
-                            + transition.path("to").asText())
-                    .containsExactly("n1 UP", "n1 DOWN"));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(read(bench, TOPICS.nodeTransitions().name()))
+                            .extracting(transition -> transition.path("target").path("node").asText() + " "
+                                    + transition.path("to").asText())
+                            .containsExactly("n1 UP", "n1 DOWN"));
         }
     }
 
     private static ObjectNode result(NodeReports of, long counter, String reason) throws IOException {
         var result = Kcat.exampleResult();
-        result.put("cluster", of.node().cluster().value()).put("node", of.node().name()).put("incarnation", "i-1")
+        result.put("cluster", of.node().cluster().value())
+                .put("node", of.node().name())
+                .put("incarnation", "i-1")
                 .put("reason", reason);
         ((ObjectNode) result.path("source")).put("vantage", NodeReports.VANTAGE.name())
-                .put("zone", NodeReports.VANTAGE.zone()).put("counter", counter);
+                .put("zone", NodeReports.VANTAGE.zone())
+                .put("counter", counter);
         return result;
     }
 
@@ -78,7 +82,9 @@ final class ConfluentClientIT {
         var process = new ProcessBuilder(PYTHON.toString(), EXAMPLE.toString(), bench.kafka().bootstrapServers(),
                 bench.registry().url().toString(), command, topic)
                 .redirectInput(Files.writeString(folder.resolve("input-" + files), input, UTF_8).toFile())
-                .redirectOutput(output.toFile()).redirectError(errors.toFile()).start();
+                .redirectOutput(output.toFile())
+                .redirectError(errors.toFile())
+                .start();
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).as(command + " ended").isTrue();
         assertThat(process.exitValue()).as(Files.readString(errors)).isZero();
         return Files.readString(output);

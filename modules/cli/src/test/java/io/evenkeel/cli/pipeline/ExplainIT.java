@@ -46,14 +46,15 @@ final class ExplainIT {
         await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
         var agent = bench.reports("shop");
         agent.expect();
-        try (var transitions = new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(),
-                bench.serdes().deserializer())) {
+        try (var transitions =
+                new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(), bench.serdes().deserializer())) {
             for (boolean healthy : List.of(true, false, true, false, false)) {
                 agent.report(healthy).toCompletableFuture().get(30, TimeUnit.SECONDS);
             }
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(transitions.seen())
-                    .extracting(seen -> ((NodeTransition) seen.event()).to().name())
-                    .containsExactly("UP", "DOWN", "UP", "DOWN"));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(transitions.seen())
+                            .extracting(seen -> ((NodeTransition) seen.event()).to().name())
+                            .containsExactly("UP", "DOWN", "UP", "DOWN"));
         }
     }
 
@@ -66,8 +67,7 @@ final class ExplainIT {
     void whyShowsEvidenceVotesThresholdsPolicyAndNextCheckOfANode() throws Exception {
         assertThat(call(0, "why", "shop/n1", "--config", config.toString()))
                 .containsSubsequence("shop/n1 is DOWN since ", "1 of 1 vantages DOWN: CONNECT_REFUSED: nobody listens",
-                        "failure      CONNECT_REFUSED; may lead to: REPLACE", "votes needed 1 of 1 vantages",
-                        "policy",
+                        "failure      CONNECT_REFUSED; may lead to: REPLACE", "votes needed 1 of 1 vantages", "policy",
                         "next check", "VANTAGE", "RESULTS, NEWEST FIRST", "vantage-a", "DOWN", "1 in a row",
                         "CONNECT_REFUSED x2, OK, CONNECT_REFUSED, OK", "EVIDENCE", "CONNECT_REFUSED: nobody listens")
                 .doesNotContain("longer --window");
@@ -90,21 +90,21 @@ final class ExplainIT {
 
     @Test
     void whyOfAnUnknownNameListsTheKnownOnes() throws Exception {
-        assertThat(call(2, "why", "shop/n2", "--config", config.toString())).contains("no node 'n2'",
-                "There are: n1");
+        assertThat(call(2, "why", "shop/n2", "--config", config.toString())).contains("no node 'n2'", "There are: n1");
         assertThat(call(2, "why", "shoe", "--config", config.toString())).contains("Clusters in", "shop");
     }
 
     @Test
     void replayShowsTheTransitionsThatAnotherPolicyWouldNotHaveMade() throws Exception {
-        String differences = call(0, "replay", "--from", "10m", "--policy", patient.toString(), "--config",
-                config.toString());
+        String differences =
+                call(0, "replay", "--from", "10m", "--policy", patient.toString(), "--config", config.toString());
         assertThat(differences.lines().filter(line -> line.startsWith("- ")).map(ExplainIT::move))
-                .as("the single failure, and the first of two").contains("UP -> DOWN", "DOWN -> UP");
+                .as("the single failure, and the first of two")
+                .contains("UP -> DOWN", "DOWN -> UP");
         assertThat(differences.lines().filter(line -> line.startsWith("+ ")).map(ExplainIT::move))
                 .contains("UP -> SUSPECT", "SUSPECT -> UP", "SUSPECT -> DOWN");
-        assertThat(call(0, "replay", "--from", "10m", "--policy", config.toString(), "--config",
-                config.toString())).contains("no transition differs");
+        assertThat(call(0, "replay", "--from", "10m", "--policy", config.toString(), "--config", config.toString()))
+                .contains("no transition differs");
     }
 
     private static String move(String line) {
@@ -116,8 +116,8 @@ final class ExplainIT {
     void aRunningPipelineFollowsAPublishedPolicy() throws Exception {
         assertThat(call(0, "publish-policy", "--config", patient.toString())).contains("is in force", "dry-run");
         try {
-            await().atMost(LIMIT).untilAsserted(
-                    () -> assertThat(call(0, "why", "shop/n1", "--config", config.toString()))
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(call(0, "why", "shop/n1", "--config", config.toString()))
                             .contains("2 in a row"));
         } finally {
             call(0, "publish-policy", "--config", config.toString());

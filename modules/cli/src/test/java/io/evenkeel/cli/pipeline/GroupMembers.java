@@ -16,7 +16,10 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
-/** Lists the partitions of each member of a consumer group. A process of Kafka Streams is one member, also after its thread was replaced. */
+/**
+ * Lists the partitions of each member of a consumer group. A process of Kafka Streams is one member, also after its
+ * thread was replaced.
+ */
 record GroupMembers(KafkaSettings kafka, String group, TopicSpec topic) {
 
     /** Partitions by member id. Empty while the group rebalances or does not exist. */
@@ -36,10 +39,17 @@ record GroupMembers(KafkaSettings kafka, String group, TopicSpec topic) {
     }
 
     private Map<String, Set<Integer>> partitions(ConsumerGroupDescription description) {
-        return description.members().stream().collect(Collectors.groupingBy(
-                member -> member.consumerId().replaceFirst("-StreamThread-.*", ""),
-                Collectors.flatMapping(member -> member.assignment().topicPartitions().stream()
-                        .filter(partition -> partition.topic().equals(topic.name()))
-                        .map(TopicPartition::partition), Collectors.toSet())));
+        return description.members()
+                .stream()
+                .collect(
+                        Collectors
+                                .groupingBy(
+                                        member -> member.consumerId()
+                                                .replaceFirst("-StreamThread-.*", ""),
+                                        Collectors.flatMapping(member -> member.assignment()
+                                                .topicPartitions()
+                                                .stream()
+                                                .filter(partition -> partition.topic().equals(topic.name()))
+                                                .map(TopicPartition::partition), Collectors.toSet())));
     }
 }

@@ -80,14 +80,18 @@ final class Hook implements AutoCloseable {
 
     /** Kind and sequence of all notifications it accepted about a cluster, in order. */
     List<String> taken(String cluster) {
-        return taken.stream().filter(each -> each.path("labels").path("cluster").asText().equals(cluster))
-                .map(each -> each.path("kind").asText() + " " + each.path("sequence").asInt()).toList();
+        return taken.stream()
+                .filter(each -> each.path("labels").path("cluster").asText().equals(cluster))
+                .map(each -> each.path("kind").asText() + " " + each.path("sequence").asInt())
+                .toList();
     }
 
     /** The newest notification it accepted about a cluster. */
     JsonNode newest(String cluster) {
-        return taken.stream().filter(each -> each.path("labels").path("cluster").asText().equals(cluster))
-                .reduce((_, second) -> second).orElseThrow();
+        return taken.stream()
+                .filter(each -> each.path("labels").path("cluster").asText().equals(cluster))
+                .reduce((_, second) -> second)
+                .orElseThrow();
     }
 
     /** All notifications it accepted, in order. */

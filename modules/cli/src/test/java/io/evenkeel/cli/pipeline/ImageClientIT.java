@@ -36,21 +36,22 @@ final class ImageClientIT {
                 var results = new RecordedEvents<>(bench.kafka(), TOPICS.probeResults(), bench.serdes().deserializer());
                 var agent = agent(configuration(bench, nodes))) {
             agent.start();
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(results.seen()).as(agent.getLogs())
-                    .anyMatch(result -> result.event() instanceof NodeProbed probed
-                            && probed.node().name().equals("n0")));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(results.seen()).as(agent.getLogs())
+                            .anyMatch(result -> result.event() instanceof NodeProbed probed
+                                    && probed.node().name().equals("n0")));
             assertThat(agent.execInContainer("healthy").getExitCode()).isZero();
             assertThat(agent.execInContainer("id", "-u").getStdout().strip()).isEqualTo("10001");
         }
     }
 
     private static GenericContainer<?> agent(Path configuration) {
-        return new GenericContainer<>(System.getProperty("evenkeel.image"))
-                .withCommand("agent", "--vantage", "a")
+        return new GenericContainer<>(System.getProperty("evenkeel.image")).withCommand("agent", "--vantage", "a")
                 .withCreateContainerCmdModifier(command -> requireNonNull(command.getHostConfig())
                         // The servers of the test listen on loopback.
                         .withNetworkMode("host")
-                        .withReadonlyRootfs(true).withTmpFs(Map.of("/tmp", "exec"))
+                        .withReadonlyRootfs(true)
+                        .withTmpFs(Map.of("/tmp", "exec"))
                         .withBinds(Bind.parse(configuration + ":/etc/evenkeel/evenkeel.yaml:ro")));
     }
 

@@ -19,8 +19,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * A green cluster of Elasticsearch with one master, as far as agents ask. Each instance of an Auto Scaling group is a data node
- * with its id as name.
+ * A green cluster of Elasticsearch with one master, as far as agents ask. Each instance of an Auto Scaling group is a
+ * data node with its id as name.
  */
 final class InstanceNodes implements InstanceLauncher, AutoCloseable {
 
@@ -44,8 +44,8 @@ final class InstanceNodes implements InstanceLauncher, AutoCloseable {
     @Override
     public void launch(String name, String group, String zone) {
         try {
-            var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.find()),
-                    0);
+            var server =
+                    HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.find()), 0);
             server.setExecutor(threads);
             server.createContext("/", exchange -> answer(name, exchange));
             nodes.put(name, server);

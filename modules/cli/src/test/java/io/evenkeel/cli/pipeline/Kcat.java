@@ -28,9 +28,9 @@ final class Kcat {
     /** @throws AssertionError that says what to install if a program is missing */
     Kcat(Path folder, String bootstrapServers, String registry) {
         for (String program : List.of("kcat", "python3")) {
-            assertThat(isInstalled(program)).as(program
-                    + " is not installed, and this test is of clients that we did not write: apt-get install "
-                    + program)
+            assertThat(isInstalled(program)).as(
+                    program + " is not installed, and this test is of clients that we did not write: apt-get install "
+                            + program)
                     .isTrue();
         }
         this.folder = folder;
@@ -39,7 +39,8 @@ final class Kcat {
     }
 
     private static boolean isInstalled(String program) {
-        return Arrays.stream(System.getenv("PATH").split(File.pathSeparator)).map(entry -> Path.of(entry, program))
+        return Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
+                .map(entry -> Path.of(entry, program))
                 .anyMatch(Files::isExecutable);
     }
 

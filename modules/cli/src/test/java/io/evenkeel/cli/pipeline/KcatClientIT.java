@@ -31,8 +31,11 @@ final class KcatClientIT {
     private static final String RESULTS = TOPICS.probeResults().name();
     private static final String MURMUR2 = "partitioner=murmur2_random";
     /** A cluster for which the default partitioner of librdkafka chooses another partition than Kafka's. */
-    private static final String ASTRAY = IntStream.range(0, 100).mapToObj(i -> "astray-" + i)
-            .filter(id -> crc32(id) != Partitioning.of(id, Topics.SPREAD)).findFirst().orElseThrow();
+    private static final String ASTRAY = IntStream.range(0, 100)
+            .mapToObj(i -> "astray-" + i)
+            .filter(id -> crc32(id) != Partitioning.of(id, Topics.SPREAD))
+            .findFirst()
+            .orElseThrow();
 
     @TempDir
     static Path folder;
@@ -66,10 +69,14 @@ final class KcatClientIT {
 
     private static ObjectNode result(NodeReports of, long counter, String reason) throws Exception {
         var result = Kcat.exampleResult();
-        result.put("cluster", of.node().cluster().value()).put("node", of.node().name()).put("incarnation", "i-1")
+        result.put("cluster", of.node().cluster().value())
+                .put("node", of.node().name())
+                .put("incarnation", "i-1")
                 .put("reason", reason);
-        source(result).put("vantage", NodeReports.VANTAGE.name()).put("zone", NodeReports.VANTAGE.zone())
-                .put("agent", "agent-of-" + of.node().cluster()).put("counter", counter);
+        source(result).put("vantage", NodeReports.VANTAGE.name())
+                .put("zone", NodeReports.VANTAGE.zone())
+                .put("agent", "agent-of-" + of.node().cluster())
+                .put("counter", counter);
         return result;
     }
 
@@ -78,13 +85,16 @@ final class KcatClientIT {
     }
 
     private static List<NodeTransition> of(NodeReports node) {
-        return transitions.seen().stream().map(seen -> (NodeTransition) seen.event())
-                .filter(transition -> transition.node().equals(node.node())).toList();
+        return transitions.seen()
+                .stream()
+                .map(seen -> (NodeTransition) seen.event())
+                .filter(transition -> transition.node().equals(node.node()))
+                .toList();
     }
 
     private static void awaitStates(NodeReports node, NodeState... states) {
-        await().atMost(LIMIT).untilAsserted(
-                () -> assertThat(of(node)).extracting(NodeTransition::to).containsExactly(states));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(of(node)).extracting(NodeTransition::to).containsExactly(states));
     }
 
     private static void upDownUp(NodeReports node, String... options) throws Exception {
@@ -107,8 +117,8 @@ final class KcatClientIT {
     @Test
     void resultsFromThePartitionerOfLibrdkafkaAreReroutedAndCounted() throws Exception {
         upDownUp(bench.reports(ASTRAY));
-        assertThat(bench.metrics().lines()).contains(
-                "evenkeel_topology_rerouted_results_total{publisher=\"agent-of-" + ASTRAY + "\"} 3.0");
+        assertThat(bench.metrics().lines())
+                .contains("evenkeel_topology_rerouted_results_total{publisher=\"agent-of-" + ASTRAY + "\"} 3.0");
         assertThat(kcat.read(TOPICS.deadLetters().name(), "%k")).doesNotContain(ASTRAY);
     }
 
@@ -122,14 +132,18 @@ final class KcatClientIT {
         kcat.publish(RESULTS, misnamed, "-X", MURMUR2);
         kcat.publish(RESULTS, result(node, 1, "NONE"), "-X", MURMUR2);
         awaitStates(node, NodeState.UP);
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(kcat.read(TOPICS.deadLetters().name(), "%k: %h"))
-                .anySatisfy(line -> assertThat(line).startsWith("garbage: ").contains(reason("BAD_MAGIC_BYTE"))
-                        .contains("evenkeel.dead-letter.topic=" + RESULTS))
-                .anySatisfy(line -> assertThat(line).startsWith("unknown-id: ").contains(reason("UNKNOWN_SCHEMA_ID")))
-                .anySatisfy(line -> assertThat(line).startsWith("my cluster!: ").contains(reason("REJECTED"))
-                        .contains("must be 1 to 128 of letters")));
-        assertThat(bench.metrics().lines()).contains("evenkeel_topology_dead_letters_total{reason=\"BAD_MAGIC_BYTE\""
-                + ",topic=\"" + RESULTS + "\"} 1.0");
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(kcat.read(TOPICS.deadLetters().name(), "%k: %h"))
+                        .anySatisfy(line -> assertThat(line).startsWith("garbage: ")
+                                .contains(reason("BAD_MAGIC_BYTE"))
+                                .contains("evenkeel.dead-letter.topic=" + RESULTS))
+                        .anySatisfy(line -> assertThat(line).startsWith("unknown-id: ")
+                                .contains(reason("UNKNOWN_SCHEMA_ID")))
+                        .anySatisfy(line -> assertThat(line).startsWith("my cluster!: ")
+                                .contains(reason("REJECTED"))
+                                .contains("must be 1 to 128 of letters")));
+        assertThat(bench.metrics().lines()).contains(
+                "evenkeel_topology_dead_letters_total{reason=\"BAD_MAGIC_BYTE\"" + ",topic=\"" + RESULTS + "\"} 1.0");
     }
 
     private static String reason(String name) {

@@ -43,8 +43,8 @@ class MetricNamesTest {
         try (var agent = new AgentReport(() -> status, () -> ConfigStatus.first("1", Instant.EPOCH))) {
             agent.measuredBy(registry);
             // Without the comments, which name a counter without its suffix.
-            return names(registry.scrape().lines().filter(line -> !line.startsWith("#"))
-                    .collect(Collectors.joining("\n")));
+            return names(
+                    registry.scrape().lines().filter(line -> !line.startsWith("#")).collect(Collectors.joining("\n")));
         }
     }
 

@@ -77,9 +77,10 @@ final class OrdersIT {
             call(0, "brake", "--by", "ann", "--reason", "bad image", "--config", config);
             assertThat(call(0, "orders", "--config", config)).contains("upgrade", "bad image");
             String changelog = DecisionTopology.changelog(TOPICS.prefix() + DecisionTopology.NAME);
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(reader.newest(changelog).keySet())
-                    .as("what DECISION has read").anyMatch(key -> key.contains("hold/shop#"))
-                    .anyMatch(key -> key.contains("brake/*")));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(reader.newest(changelog).keySet()).as("what DECISION has read")
+                            .anyMatch(key -> key.contains("hold/shop#"))
+                            .anyMatch(key -> key.contains("brake/*")));
             call(0, "release", "--brake", "--by", "ann", "--reason", "fixed", "--config", config);
             call(0, "release", "shop", "--by", "ann", "--config", config);
             assertThat(call(0, "orders", "--config", config)).doesNotContain("upgrade", "bad image");
@@ -93,17 +94,16 @@ final class OrdersIT {
     void whatAnAnswerPrintsToBeTypedWorks() {
         String shared = " --by ann --reason r";
         for (String order : List.of("hold shop", "hold '*'", "maintenance shop", "silence shop",
-                "silence 'name=NodeDown'",
-                "disarm shop replace", "disarm '*'", "arm shop replace --for 1h", "brake")) {
+                "silence 'name=NodeDown'", "disarm shop replace", "disarm '*'", "arm shop replace --for 1h", "brake")) {
             String answer = paste(0, order + shared);
-            assertThat(PrintedCommands.in(answer)).as(answer).isNotEmpty()
-                    .allSatisfy(command -> paste(0, command));
+            assertThat(PrintedCommands.in(answer)).as(answer).isNotEmpty().allSatisfy(command -> paste(0, command));
         }
         paste(0, "hold shop" + shared);
         paste(0, "silence shop" + shared);
         assertThat(PrintedCommands.in(paste(2, "release shop --by bob"))).filteredOn(OrdersIT::namesAnOrder).hasSize(1);
         assertThat(PrintedCommands.in(paste(2, "release shop --maintenance"))).filteredOn(OrdersIT::namesAnOrder)
-                .as("hold, silence, and the disarming that ended the arming").hasSize(3)
+                .as("hold, silence, and the disarming that ended the arming")
+                .hasSize(3)
                 .allSatisfy(command -> paste(0, command));
         assertThat(PrintedCommands.in(paste(0, "orders"))).isEmpty();
     }
@@ -126,15 +126,15 @@ final class OrdersIT {
         try (var publisher = new EventPublisher(bench.kafka(), "accept", bench.serdes().serializer());
                 var reader = new PartitionReader(bench.kafka(), TOPICS, bench.serdes(), "test")) {
             publisher.send(TOPICS.targets(), node).toCompletableFuture().get(30, TimeUnit.SECONDS);
-            publisher.send(TOPICS.targets(), new ClusterExpected(restored, List.of(),
-                    new ClusterUuids("old", "new"))).toCompletableFuture().get(30, TimeUnit.SECONDS);
+            publisher.send(TOPICS.targets(), new ClusterExpected(restored, List.of(), new ClusterUuids("old", "new")))
+                    .toCompletableFuture()
+                    .get(30, TimeUnit.SECONDS);
 
             assertThat(call(0, "accept", "restored", "--config", file.toString())).contains("UUID new");
 
             assertThat(reader.current(TOPICS.targets(), ClusterExpected.class))
                     .contains(new ClusterExpected(restored, List.of(), new ClusterUuids("new", "")));
-            assertThat(reader.current(TOPICS.targets(), NodeTarget.class))
-                    .contains(node.withPhase(Phase.RETIRED));
+            assertThat(reader.current(TOPICS.targets(), NodeTarget.class)).contains(node.withPhase(Phase.RETIRED));
             assertThat(call(1, "accept", "restored", "--config", file.toString())).contains("nothing to accept");
         }
     }
@@ -156,7 +156,8 @@ final class OrdersIT {
             publisher.send(TOPICS.clusterFacts(), members("n2")).toCompletableFuture().get(30, TimeUnit.SECONDS);
             assertThat(retire(0, node)).contains(node + " is retired");
             assertThat(reader.current(TOPICS.targets(), NodeTarget.class))
-                    .filteredOn(target -> target.node().equals(reports.node())).singleElement()
+                    .filteredOn(target -> target.node().equals(reports.node()))
+                    .singleElement()
                     .satisfies(target -> assertThat(target.phase()).isEqualTo(Phase.RETIRED));
         }
     }
@@ -170,20 +171,22 @@ final class OrdersIT {
             publisher
                     .send(TOPICS.targets(),
                             new ClusterExpected(gone, List.of(NodeReports.VANTAGE), new ClusterUuids("uuid", "")))
-                    .toCompletableFuture().get(30, TimeUnit.SECONDS);
+                    .toCompletableFuture()
+                    .get(30, TimeUnit.SECONDS);
         }
         assertThat(retire(2, "shop")).contains("shop is still in the configuration");
-        var outdated = Files.writeString(folder.resolve("outdated.yaml"),
-                Files.readString(file).replace("shop", "old"));
+        var outdated =
+                Files.writeString(folder.resolve("outdated.yaml"), Files.readString(file).replace("shop", "old"));
         assertThat(call(2, "retire", "shop", "--config", outdated.toString())).contains("still in the policy in force");
         assertThat(retire(2, "typo")).contains("there is no cluster 'typo'");
         assertThat(retire(0, "gone")).contains("gone is retired");
         awaitState(reports.node(), NodeState.RETIRED);
         try (var reader = new PartitionReader(bench.kafka(), TOPICS, bench.serdes(), "test")) {
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(
-                    reader.current(TOPICS.clusterStates(), ClusterStatus.class))
-                    .filteredOn(status -> status.cluster().equals(gone)).singleElement()
-                    .satisfies(status -> assertThat(status.state()).isEqualTo(ClusterState.RETIRED)));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(reader.current(TOPICS.clusterStates(), ClusterStatus.class))
+                            .filteredOn(status -> status.cluster().equals(gone))
+                            .singleElement()
+                            .satisfies(status -> assertThat(status.state()).isEqualTo(ClusterState.RETIRED)));
             assertThat(reader.current(TOPICS.targets(), ClusterExpected.class)).as("another id may use its nodes now")
                     .contains(new ClusterExpected(gone, List.of(), ClusterUuids.NONE));
         }
@@ -195,9 +198,11 @@ final class OrdersIT {
 
     private static void awaitState(NodeId node, NodeState state) {
         try (var reader = new PartitionReader(bench.kafka(), TOPICS, bench.serdes(), "test")) {
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(reader.current(TOPICS.nodeStates(), NodeStatus.class))
-                    .filteredOn(status -> status.target().node().equals(node)).singleElement()
-                    .satisfies(status -> assertThat(status.state()).isEqualTo(state)));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(reader.current(TOPICS.nodeStates(), NodeStatus.class))
+                            .filteredOn(status -> status.target().node().equals(node))
+                            .singleElement()
+                            .satisfies(status -> assertThat(status.state()).isEqualTo(state)));
         }
     }
 
@@ -213,11 +218,14 @@ final class OrdersIT {
         var armed = Files.writeString(file.resolveSibling("armed.yaml"),
                 Files.readString(file).replace("armed: false", "armed: true"), UTF_8);
         awaitRunning(bench.evenkeel("armed", List.of("run", "--config", armed.toString())));
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(call(0, "alerts", "--config", file.toString()))
-                .contains("differs from the policy in force"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(call(0, "alerts", "--config", file.toString()))
+                        .contains("differs from the policy in force"));
         assertThat(call(0, "publish-policy", "--config", armed.toString())).contains("ARMED");
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(call(0, "alerts", "--config", file.toString()))
-                .as("now the other process has the old file").contains("differs from the policy in force"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(call(0, "alerts", "--config", file.toString()))
+                        .as("now the other process has the old file")
+                        .contains("differs from the policy in force"));
         call(0, "publish-policy", "--config", file.toString());
     }
 }

@@ -112,17 +112,22 @@ final class PipelineBench implements AutoCloseable {
 
     /** Creates what a test needs at the AWS endpoint. The test closes it. */
     Route53Client route53() {
-        return Route53Client.builder().httpClientBuilder(UrlConnectionHttpClient.builder())
-                .endpointOverride(aws.uri()).region(Region.US_EAST_1)
+        return Route53Client.builder()
+                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .endpointOverride(aws.uri())
+                .region(Region.US_EAST_1)
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("lab", "lab")))
                 .build();
     }
 
     /** Creates a health check that a failover can invert, and returns its id. */
     static String healthCheck(Route53Client route53, String reference) {
-        return route53.createHealthCheck(request -> request.callerReference(reference).healthCheckConfig(
-                check -> check.type(HealthCheckType.CALCULATED).healthThreshold(0).childHealthChecks(List.of())))
-                .healthCheck().id();
+        return route53.createHealthCheck(request -> request.callerReference(reference)
+                .healthCheckConfig(check -> check.type(HealthCheckType.CALCULATED)
+                        .healthThreshold(0)
+                        .childHealthChecks(List.of())))
+                .healthCheck()
+                .id();
     }
 
     KafkaSettings kafka() {
@@ -174,15 +179,18 @@ final class PipelineBench implements AutoCloseable {
 
     /** The same, with the keys {@code decision} and {@code services}. */
     ChildProcess run(String name, String vantages, String clusterItems, String decision) throws IOException {
-        return evenkeel(name, List.of("run", "--config", Files.writeString(processes.folder().resolve(name + ".yaml"),
-                configuration(vantages, clusterItems, decision), UTF_8).toString()));
+        return evenkeel(name, List.of(
+                "run", "--config", Files
+                        .writeString(processes.folder().resolve(name + ".yaml"),
+                                configuration(vantages, clusterItems, decision), UTF_8)
+                        .toString()));
     }
 
     /** Starts a class of the test as a process that logs to {@code <name>.log}. */
     ChildProcess java(String name, Class<?> main, String... arguments) {
         var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp",
-                System.getProperty("java.class.path"), main.getName()));
+                "-Xmx32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
+                main.getName()));
         command.addAll(List.of(arguments));
         return processes.start(new ChildCommand(name, command, Map.of(), processes.folder(),
                 processes.folder().resolve(name + ".log")));
@@ -229,8 +237,7 @@ final class PipelineBench implements AutoCloseable {
                 actions: {home: %s}
                 metrics: {port: %d}
                 """.formatted(kafka.bootstrapServers(), topics.prefix(), processes.folder().resolve("state"),
-                registry.url(),
-                vantages, clusterItems, decision, processes.folder(), metricsPort);
+                registry.url(), vantages, clusterItems, decision, processes.folder(), metricsPort);
     }
 
     private static String cluster(String id) {
@@ -240,7 +247,9 @@ final class PipelineBench implements AutoCloseable {
                     probe: {interval: 2s, timeout: 1s}
                     health: {failureThreshold: 1, recoveryThreshold: 1, minimumHealthy: 0s, staleAfter: 2m, flapping: {high: 1000, low: 999}}\
                 """
-                .formatted(id).indent(2).stripTrailing();
+                .formatted(id)
+                .indent(2)
+                .stripTrailing();
     }
 
     @Override

@@ -42,8 +42,7 @@ final class PipelineIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Topics TOPICS = SharedKafka.topics();
-    private static final String SUBJECT = TOPICS.probeResults().name()
-            + "-io.evenkeel.events.avro.ProbeResult";
+    private static final String SUBJECT = TOPICS.probeResults().name() + "-io.evenkeel.events.avro.ProbeResult";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @TempDir
@@ -81,8 +80,9 @@ final class PipelineIT {
         for (boolean healthy : List.of(true, false, true)) {
             sent(agent.report(healthy));
         }
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(states(agent)).containsExactly(NodeState.UP,
-                NodeState.DOWN, NodeState.UP));
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () -> assertThat(states(agent)).containsExactly(NodeState.UP, NodeState.DOWN, NodeState.UP));
         var told = of(agent);
         assertThat(told.getFirst().previousVersion()).isZero();
         for (int i = 1; i < told.size(); i++) {
@@ -134,8 +134,8 @@ final class PipelineIT {
             var first = before.report(false);
             sendRaw("waiting", newer);
             sent(first);
-            await().atMost(LIMIT).untilAsserted(
-                    () -> assertThat(run.log()).content()
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(run.log()).content()
                             .contains("schema registry is unavailable, the partition waits"));
             sent(after.report(false));
             // Longer than the 4 s after which the broker aborts an open transaction.
@@ -150,8 +150,8 @@ final class PipelineIT {
         }
         await().atMost(LIMIT).untilAsserted(() -> assertThat(states(waiting)).containsExactly(NodeState.UP));
         for (var agent : List.of(before, after)) {
-            await().atMost(LIMIT).untilAsserted(
-                    () -> assertThat(states(agent)).containsExactly(NodeState.UP, NodeState.DOWN));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(states(agent)).containsExactly(NodeState.UP, NodeState.DOWN));
         }
         assertThat(lettersOf("waiting")).isEmpty();
     }
@@ -161,8 +161,8 @@ final class PipelineIT {
         try (var http = HttpClient.newHttpClient()) {
             var url = bench.registry().url();
             var latest = HttpRequest.newBuilder(url.resolve("/subjects/" + SUBJECT + "/versions/latest")).build();
-            var schema = (ObjectNode) JSON.readTree(
-                    JSON.readTree(http.send(latest, BodyHandlers.ofString()).body()).path("schema").asText());
+            var schema = (ObjectNode) JSON
+                    .readTree(JSON.readTree(http.send(latest, BodyHandlers.ofString()).body()).path("schema").asText());
             ((ArrayNode) schema.path("fields")).addObject().put("name", "hops").put("type", "int").put("default", 0);
             var register = HttpRequest.newBuilder(url.resolve("/subjects/" + SUBJECT + "/versions"))
                     .POST(BodyPublishers.ofString(JSON.writeValueAsString(Map.of("schema", schema.toString()))))
@@ -191,8 +191,11 @@ final class PipelineIT {
     }
 
     private static List<NodeTransition> of(NodeReports agent) {
-        return transitions.seen().stream().map(seen -> (NodeTransition) seen.event())
-                .filter(transition -> transition.node().equals(agent.node())).toList();
+        return transitions.seen()
+                .stream()
+                .map(seen -> (NodeTransition) seen.event())
+                .filter(transition -> transition.node().equals(agent.node()))
+                .toList();
     }
 
     private static List<NodeState> states(NodeReports agent) {
@@ -200,7 +203,9 @@ final class PipelineIT {
     }
 
     private static List<Seen<byte[]>> lettersOf(String cluster) {
-        return deadLetters.seen().stream().filter(letter -> new String(letter.bytes().key(), UTF_8).equals(cluster))
+        return deadLetters.seen()
+                .stream()
+                .filter(letter -> new String(letter.bytes().key(), UTF_8).equals(cluster))
                 .toList();
     }
 

@@ -41,16 +41,18 @@ final class ProbedNodes implements AutoCloseable {
 
     /** The value of {@code clusters[].nodes} as YAML. */
     String configuration(List<String> chosen) {
-        return chosen.stream().map(name -> "{name: %s, url: \"http://127.0.0.1:%d/%s\", roles: [data]}"
-                .formatted(name, server.getAddress().getPort(), name)).collect(Collectors.joining(", ", "[", "]"));
+        return chosen.stream()
+                .map(name -> "{name: %s, url: \"http://127.0.0.1:%d/%s\", roles: [data]}".formatted(name,
+                        server.getAddress().getPort(), name))
+                .collect(Collectors.joining(", ", "[", "]"));
     }
 
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             String path = exchange.getRequestURI().getPath();
             String name = path.split("/", 3)[1];
-            byte[] body = "{\"cluster_name\":\"c\",\"nodes\":{\"x\":{\"name\":\"%s\"}}}".formatted(name)
-                    .getBytes(UTF_8);
+            byte[] body =
+                    "{\"cluster_name\":\"c\",\"nodes\":{\"x\":{\"name\":\"%s\"}}}".formatted(name).getBytes(UTF_8);
             exchange.sendResponseHeaders(failing.contains(name) ? 500 : 200, body.length);
             exchange.getResponseBody().write(body);
         }

@@ -31,8 +31,8 @@ final class RecordedEvents<T> implements AutoCloseable {
     RecordedEvents(KafkaSettings kafka, TopicSpec topic, Deserializer<T> decoder) {
         this.decoder = decoder;
         consumer = new KafkaConsumer<>(kafka.reader("test"), new ByteArrayDeserializer(), new ByteArrayDeserializer());
-        consumer.assign(IntStream.range(0, topic.partitions()).mapToObj(i -> new TopicPartition(topic.name(), i))
-                .toList());
+        consumer.assign(
+                IntStream.range(0, topic.partitions()).mapToObj(i -> new TopicPartition(topic.name(), i)).toList());
         consumer.seekToBeginning(consumer.assignment());
         thread = Thread.ofPlatform().daemon().name("test-" + topic).start(this::follow);
     }

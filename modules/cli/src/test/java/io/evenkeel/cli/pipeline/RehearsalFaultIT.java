@@ -45,10 +45,10 @@ final class RehearsalFaultIT {
             String config = folder.resolve("bench").resolve("run.yaml").toString();
 
             try (var alerts = new RecordedEvents<>(bench.kafka(), topics.alerts(), bench.serdes().deserializer())) {
-                problems.forEach((service, problem) -> await().atMost(LIMIT).untilAsserted(() -> assertThat(
-                        alerts.seen()).map(seen -> (Alert) seen.event())
-                        .filteredOn(alert -> alert.subject().equals(service + "/readiness"))
-                        .anySatisfy(alert -> assertThat(alert.lines().toString()).contains(problem))));
+                problems.forEach((service, problem) -> await().atMost(LIMIT)
+                        .untilAsserted(() -> assertThat(alerts.seen()).map(seen -> (Alert) seen.event())
+                                .filteredOn(alert -> alert.subject().equals(service + "/readiness"))
+                                .anySatisfy(alert -> assertThat(alert.lines().toString()).contains(problem))));
             }
             problems.forEach((service, problem) -> assertThat(call(1, "can-failover", service, "--config", config))
                     .contains(problem));
@@ -58,7 +58,8 @@ final class RehearsalFaultIT {
             assertThat(live.onExit()).succeedsWithin(LIMIT).isEqualTo(1);
             assertThat(live.log()).content().contains(problems.values());
             assertThat(bench.aws().journal().calls()).extracting("action")
-                    .as("a rehearsal changes nothing").doesNotContain("UpdateHealthCheck");
+                    .as("a rehearsal changes nothing")
+                    .doesNotContain("UpdateHealthCheck");
         }
     }
 
@@ -88,31 +89,39 @@ final class RehearsalFaultIT {
                     + ", healthCheckId: " + right);
             problems.put("wrong-zone", "needs a PRIMARY and a SECONDARY failover record elsewhere.lab");
         }
-        return dns.entrySet().stream().map(service -> """
-                  - {name: %s, primary: shop, standby: spare, dns: {%s, resolver: "127.0.0.1:%d"}}
-                """.formatted(service.getKey(), service.getValue(), resolver))
+        return dns.entrySet()
+                .stream()
+                .map(service -> """
+                          - {name: %s, primary: shop, standby: spare, dns: {%s, resolver: "127.0.0.1:%d"}}
+                        """.formatted(service.getKey(), service.getValue(), resolver))
                 .collect(Collectors.joining("", "services:\n", ""));
     }
 
     private static String zone(Route53Client route53, String reference) {
-        String id = route53.createHostedZone(request -> request.name("lab").callerReference(reference)).hostedZone()
-                .id();
+        String id =
+                route53.createHostedZone(request -> request.name("lab").callerReference(reference)).hostedZone().id();
         return id.substring(id.lastIndexOf('/') + 1);
     }
 
     private static void create(Route53Client route53, String zone, String name, String healthCheck) {
-        var primary = record(name, "127.0.0.1").failover(ResourceRecordSetFailover.PRIMARY).setIdentifier("one")
-                .healthCheckId(healthCheck).build();
-        var standby = record(name, "127.0.0.2").failover(ResourceRecordSetFailover.SECONDARY).setIdentifier("two")
+        var primary = record(name, "127.0.0.1").failover(ResourceRecordSetFailover.PRIMARY)
+                .setIdentifier("one")
+                .healthCheckId(healthCheck)
                 .build();
+        var standby =
+                record(name, "127.0.0.2").failover(ResourceRecordSetFailover.SECONDARY).setIdentifier("two").build();
         var changes = Stream.of(primary, standby)
-                .map(record -> Change.builder().action(ChangeAction.CREATE).resourceRecordSet(record).build()).toList();
+                .map(record -> Change.builder().action(ChangeAction.CREATE).resourceRecordSet(record).build())
+                .toList();
         route53.changeResourceRecordSets(
                 request -> request.hostedZoneId(zone).changeBatch(batch -> batch.changes(changes)));
     }
 
     private static ResourceRecordSet.Builder record(String name, String address) {
-        return ResourceRecordSet.builder().name(name).type("A").ttl(5L)
+        return ResourceRecordSet.builder()
+                .name(name)
+                .type("A")
+                .ttl(5L)
                 .resourceRecords(ResourceRecord.builder().value(address).build());
     }
 

@@ -53,10 +53,12 @@ final class RunCommandFaultIT {
     void itRunsWithAThousandClusters() throws Exception {
         try (var bench = PipelineBench.withoutBroker(folder.resolve("bench"), List.of())) {
             bench.startBroker();
-            bench.run("run", "{name: a, zone: a}", IntStream.rangeClosed(1, 1_000)
-                    .mapToObj("  - {id: tenant-%04d, seeds: [\"http://127.0.0.1:1\"]}"::formatted)
-                    .collect(Collectors.joining("\n")));
-            await().atMost(LIMIT.multipliedBy(3)).ignoreExceptionsInstanceOf(IOException.class)
+            bench.run("run", "{name: a, zone: a}",
+                    IntStream.rangeClosed(1, 1_000)
+                            .mapToObj("  - {id: tenant-%04d, seeds: [\"http://127.0.0.1:1\"]}"::formatted)
+                            .collect(Collectors.joining("\n")));
+            await().atMost(LIMIT.multipliedBy(3))
+                    .ignoreExceptionsInstanceOf(IOException.class)
                     .until(bench::readiness, "ready"::equals);
         }
     }
@@ -102,7 +104,8 @@ final class RunCommandFaultIT {
                     Map.of("AWS_EC2_METADATA_DISABLED", "true"));
             assertThat(run.await(LIMIT)).isTrue();
             assertThat(run.onExit()).succeedsWithin(A_MOMENT).isEqualTo(2);
-            assertThat(run.log()).content().contains("there is no AWS Region. Set AWS_REGION")
+            assertThat(run.log()).content()
+                    .contains("there is no AWS Region. Set AWS_REGION")
                     .doesNotContain("waiting for Kafka", "provider");
         }
     }
@@ -112,7 +115,9 @@ final class RunCommandFaultIT {
     }
 
     private List<String> processesNaming(String file) {
-        return ProcessHandle.allProcesses().flatMap(process -> process.info().commandLine().stream())
-                .filter(line -> line.contains(folder.resolve("bench").resolve(file).toString())).toList();
+        return ProcessHandle.allProcesses()
+                .flatMap(process -> process.info().commandLine().stream())
+                .filter(line -> line.contains(folder.resolve("bench").resolve(file).toString()))
+                .toList();
     }
 }

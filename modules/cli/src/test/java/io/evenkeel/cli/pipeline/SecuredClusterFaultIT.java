@@ -48,8 +48,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * {@code run} and an agent on three brokers whose certificates, logins and rights change. Each time a node dies meanwhile: it
- * is replaced, or people learn why not.
+ * {@code run} and an agent on three brokers whose certificates, logins and rights change. Each time a node dies
+ * meanwhile: it is replaced, or people learn why not.
  */
 @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "takes 15 minutes")
 final class SecuredClusterFaultIT {
@@ -82,7 +82,8 @@ final class SecuredClusterFaultIT {
         if (test.getExecutionException().isPresent()) {
             for (var role : PORTS.keySet()) {
                 var lines = Files.readAllLines(folder.resolve("bench").resolve(user(role) + ".log"));
-                lines.stream().skip(Math.max(0, lines.size() - 50))
+                lines.stream()
+                        .skip(Math.max(0, lines.size() - 50))
                         .forEach(line -> System.out.println(role + " " + line));
             }
         }
@@ -106,8 +107,8 @@ final class SecuredClusterFaultIT {
             kafka.users().addUser(user(role), "secret", role, TOPICS);
         }
         awaitAllReady();
-        transitions = started(
-                new RecordedEvents<>(new KafkaSettings(Map.of("bootstrap.servers", kafka.bootstrapServers())),
+        transitions =
+                started(new RecordedEvents<>(new KafkaSettings(Map.of("bootstrap.servers", kafka.bootstrapServers())),
                         TOPICS.nodeTransitions(), bench.serdes().deserializer()));
         awaitAllUp();
     }
@@ -132,45 +133,46 @@ final class SecuredClusterFaultIT {
         var chat = Files.writeString(folder.resolve("chat.url"), people.chatUrl().toString());
         var token = Files.writeString(folder.resolve("token"), "a token of 20 letters");
         var deadMan = Files.writeString(folder.resolve("deadman.url"), people.deadManUrl().toString());
-        return Files.writeString(folder.resolve(user(role) + ".yaml"),
-                """
-                        kafka:
-                          bootstrapServers: "%s"
-                          topicPrefix: acme.
-                          stateFolder: %s
-                          properties: {%s}
-                        schemaRegistry: {url: "%s", autoRegister: true}
-                        vantages: [{name: a, zone: a}]
-                        clusters:
-                          - id: search
-                            seeds: ["%s"]
-                            autoScalingGroups: [%s]
-                            canaryIndex: canary
-                            probe: {interval: 2s, timeout: 1s}
-                            health: {failureThreshold: 1, recoveryThreshold: 1, minimumHealthy: 0s, startupGrace: 5s, flapping: {high: 1000, low: 999}}
-                        decision:
-                          armed: true
-                          actAfter: 1s
-                          blockPeriod: 0s
-                          limits: {perHour: 100}
-                          brake: {incidents: 100}
-                          facts: {use: "off"}
-                        actions: {home: %s}
-                        alerts:
-                          channels:
-                            chat: {type: slack, url: {file: %s}}
-                            deadman: {type: heartbeat, url: {file: %s}}
-                          route: {channels: [chat], groupWait: 1s, groupInterval: 1s}
-                          heartbeat: {channels: [deadman], every: 5s}
-                        agent: {discoveryInterval: 1s, metrics: {port: %d}}
-                        metrics: {port: %d}
-                        api: {port: %d, tokens: [{name: ann, token: {file: %s}}]}
+        return Files
+                .writeString(folder.resolve(user(role) + ".yaml"),
                         """
-                        .formatted(kafka.listener().bootstrapServers(), folder.resolve("state"),
-                                SecuredListener
-                                        .properties(kafka.listener().clientSettings(user(role), "secret", trusted)),
-                                bench.registry().url(), nodes.seed(), GROUP, folder, chat, deadMan,
-                                PORTS.get(Role.AGENT), PORTS.get(Role.RUN), PORTS.get(Role.SERVE), token))
+                                kafka:
+                                  bootstrapServers: "%s"
+                                  topicPrefix: acme.
+                                  stateFolder: %s
+                                  properties: {%s}
+                                schemaRegistry: {url: "%s", autoRegister: true}
+                                vantages: [{name: a, zone: a}]
+                                clusters:
+                                  - id: search
+                                    seeds: ["%s"]
+                                    autoScalingGroups: [%s]
+                                    canaryIndex: canary
+                                    probe: {interval: 2s, timeout: 1s}
+                                    health: {failureThreshold: 1, recoveryThreshold: 1, minimumHealthy: 0s, startupGrace: 5s, flapping: {high: 1000, low: 999}}
+                                decision:
+                                  armed: true
+                                  actAfter: 1s
+                                  blockPeriod: 0s
+                                  limits: {perHour: 100}
+                                  brake: {incidents: 100}
+                                  facts: {use: "off"}
+                                actions: {home: %s}
+                                alerts:
+                                  channels:
+                                    chat: {type: slack, url: {file: %s}}
+                                    deadman: {type: heartbeat, url: {file: %s}}
+                                  route: {channels: [chat], groupWait: 1s, groupInterval: 1s}
+                                  heartbeat: {channels: [deadman], every: 5s}
+                                agent: {discoveryInterval: 1s, metrics: {port: %d}}
+                                metrics: {port: %d}
+                                api: {port: %d, tokens: [{name: ann, token: {file: %s}}]}
+                                """
+                                .formatted(kafka.listener().bootstrapServers(), folder.resolve("state"),
+                                        SecuredListener.properties(
+                                                kafka.listener().clientSettings(user(role), "secret", trusted)),
+                                        bench.registry().url(), nodes.seed(), GROUP, folder, chat, deadMan,
+                                        PORTS.get(Role.AGENT), PORTS.get(Role.RUN), PORTS.get(Role.SERVE), token))
                 .toString();
     }
 
@@ -196,20 +198,27 @@ final class SecuredClusterFaultIT {
     }
 
     private static List<String> instances() {
-        return bench.aws().instances(GROUP).stream()
+        return bench.aws()
+                .instances(GROUP)
+                .stream()
                 .filter(each -> each.lifecycle() == AutoScalingInstance.Lifecycle.IN_SERVICE)
-                .map(AutoScalingInstance::id).toList();
+                .map(AutoScalingInstance::id)
+                .toList();
     }
 
     private static boolean isUp(String node) {
-        return transitions.seen().stream().map(seen -> (NodeTransition) seen.event())
-                .filter(transition -> transition.node().name().equals(node)).reduce((_, last) -> last)
-                .filter(last -> last.to() == NodeState.UP).isPresent();
+        return transitions.seen()
+                .stream()
+                .map(seen -> (NodeTransition) seen.event())
+                .filter(transition -> transition.node().name().equals(node))
+                .reduce((_, last) -> last)
+                .filter(last -> last.to() == NodeState.UP)
+                .isPresent();
     }
 
     private static void awaitAllUp() {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(instances()).hasSize(3).allMatch(
-                SecuredClusterFaultIT::isUp));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(instances()).hasSize(3).allMatch(SecuredClusterFaultIT::isUp));
     }
 
     private static String aNodeDies() {
@@ -241,7 +250,8 @@ final class SecuredClusterFaultIT {
         awaitReady(Role.RUN, "503", "Kafka refuses the login");
         String victim = aNodeDies();
         long heartbeats = people.heartbeats();
-        await().during(REFUSED).atMost(REFUSED.plus(LIMIT))
+        await().during(REFUSED)
+                .atMost(REFUSED.plus(LIMIT))
                 .untilAsserted(() -> assertThat(ready(Role.AGENT)).contains("Kafka refuses the login"));
         assertThat(people.heartbeats()).isLessThanOrEqualTo(heartbeats + 1);
         for (var role : PORTS.keySet()) {
@@ -252,12 +262,16 @@ final class SecuredClusterFaultIT {
     }
 
     static Stream<Arguments> rights() {
-        return PORTS.keySet().stream().flatMap(role -> Rights.of(role, TOPICS).stream()
-                .flatMap(right -> right.operations().stream()
-                        // It counts only while a topic is missing.
-                        .filter(operation -> operation != AclOperation.CREATE)
-                        .map(operation -> Arguments.of(role,
-                                new Right(right.resource(), right.names(), right.prefixed(), Set.of(operation))))));
+        return PORTS.keySet()
+                .stream()
+                .flatMap(role -> Rights.of(role, TOPICS)
+                        .stream()
+                        .flatMap(right -> right.operations()
+                                .stream()
+                                // It counts only while a topic is missing.
+                                .filter(operation -> operation != AclOperation.CREATE)
+                                .map(operation -> Arguments.of(role, new Right(right.resource(), right.names(),
+                                        right.prefixed(), Set.of(operation))))));
     }
 
     @ParameterizedTest

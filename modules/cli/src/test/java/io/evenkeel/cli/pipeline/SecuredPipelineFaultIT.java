@@ -73,11 +73,10 @@ final class SecuredPipelineFaultIT {
                         vantages: [{name: a, zone: a}]
                         clusters: [{id: only, seeds: ["http://127.0.0.1:1"]}]
                         metrics: {port: %d}
-                        """
-                        .formatted(kafka.listener().bootstrapServers(), folder.resolve("state"),
-                                SecuredListener.properties(
-                                        kafka.listener().clientSettings("run", "${file:" + password + "}", trusted)),
-                                bench.registry().url(), port))
+                        """.formatted(kafka.listener().bootstrapServers(), folder.resolve("state"),
+                        SecuredListener.properties(
+                                kafka.listener().clientSettings("run", "${file:" + password + "}", trusted)),
+                        bench.registry().url(), port))
                 .toString();
     }
 

@@ -66,17 +66,18 @@ final class ServeCommandFaultIT {
     void aShortTokenIsRefusedWithItsNameAndSource() throws Exception {
         Files.writeString(folder.resolve("short"), "short-secret-01", UTF_8);
         var serve = serve("api: {port: 0, tokens: [{name: ann, token: {file: FOLDER/short}}]}\n");
-        assertEnds(serve, 2, "api.tokens: the token of ann (file " + folder.resolve("short")
-                + ") must have at least 16 characters");
+        assertEnds(serve, 2,
+                "api.tokens: the token of ann (file " + folder.resolve("short") + ") must have at least 16 characters");
         assertThat(serve.log()).content().doesNotContain("short-secret-01");
     }
 
     @Test
     void aPortInUseIsReportedInOneLine() throws Exception {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            assertEnds(serve("api: {port: %d, tokens: [{name: ann, token: {file: FOLDER/token}}]}\n"
-                    .formatted(taken.getLocalPort())), 1,
-                    "the API cannot listen on 127.0.0.1:" + taken.getLocalPort() + ": ");
+            assertEnds(
+                    serve("api: {port: %d, tokens: [{name: ann, token: {file: FOLDER/token}}]}\n"
+                            .formatted(taken.getLocalPort())),
+                    1, "the API cannot listen on 127.0.0.1:" + taken.getLocalPort() + ": ");
         }
     }
 
@@ -89,7 +90,8 @@ final class ServeCommandFaultIT {
         try (var api = ApiClient.of(serve, TOKEN)) {
             assertThat(api.get(503, "/ready").path("error").asText()).contains("Kafka");
             assertThat(api.get(503, "/api/v1/alerts").path("error").asText()).contains("are unknown");
-            assertThat(api.post(503, "/api/v1/silences", "{\"subject\": \"only\", \"reason\": \"r\"}").path("error")
+            assertThat(api.post(503, "/api/v1/silences", "{\"subject\": \"only\", \"reason\": \"r\"}")
+                    .path("error")
                     .asText()).contains("Do not rely on it");
         }
         assertThat(serve.log()).content().containsOnlyOnce("token rejected").contains("token=\"bob\"");

@@ -34,7 +34,8 @@ final class SmallNode {
                 if (line.isEmpty()) {
                     var out = socket.getOutputStream();
                     out.write("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n"
-                            .formatted(body.length).getBytes(UTF_8));
+                            .formatted(body.length)
+                            .getBytes(UTF_8));
                     out.write(body);
                     out.flush();
                 }

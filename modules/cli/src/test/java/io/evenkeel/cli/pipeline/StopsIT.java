@@ -44,16 +44,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tries what stops and limits actions on the real pipeline. Each failure ends a machine or moves traffic as soon as the stop
- * ends, so nothing else has prevented it.
+ * Tries what stops and limits actions on the real pipeline. Each failure ends a machine or moves traffic as soon as the
+ * stop ends, so nothing else has prevented it.
  */
 final class StopsIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Topics TOPICS = SharedKafka.topics();
     private static final Vantage VANTAGE = new Vantage("vantage-a", "zone-a");
-    private static final ProbeResult.Timing TIMING = new ProbeResult.Timing(Duration.ofMillis(3), Duration.ZERO,
-            Duration.ofSeconds(2));
+    private static final ProbeResult.Timing TIMING =
+            new ProbeResult.Timing(Duration.ofMillis(3), Duration.ZERO, Duration.ofSeconds(2));
     private static final String BRAKE = "brake: {incidents: 1000}, ";
     private static final String UNLIMITED = "limits: {atOnce: 1000, perZone: 1000}, " + BRAKE;
     private static final String ALWAYS = "retryAfter: 1s, standbyProof: 0s, failOverAfter: 0s, facts: {use: off}";
@@ -123,8 +123,7 @@ final class StopsIT {
     @BeforeAll
     static void healthyClusters() throws Exception {
         bench = new PipelineBench(folder.resolve("bench"), TOPICS, List.of(), new InstancesWithoutProcess());
-        var clusters = Stream.concat(
-                Stream.of("free", "file", "storm", "primary", "standby"),
+        var clusters = Stream.concat(Stream.of("free", "file", "storm", "primary", "standby"),
                 Stream.of(Order.values(), Setting.values()).flatMap(Stream::of).map(StopsIT::cluster)).toList();
         var run = bench.run("run", "{name: vantage-a, zone: zone-a}",
                 clusters.stream().map(StopsIT::clusterItem).collect(Collectors.joining()),
@@ -162,7 +161,8 @@ final class StopsIT {
     }
 
     private static void start(String cluster) throws Exception {
-        bench.aws().defineGroup(new AutoScalingGroupSpec(cluster, 3, 3, 3, List.of("zone-1"), Duration.ZERO, Map.of()))
+        bench.aws()
+                .defineGroup(new AutoScalingGroupSpec(cluster, 3, 3, 3, List.of("zone-1"), Duration.ZERO, Map.of()))
                 .get(30, TimeUnit.SECONDS);
         INSTANCES.put(cluster, bench.aws().instances(cluster).stream().map(instance -> instance.id()).toList());
         send(TOPICS.targets(), new HealthInput.ClusterExpected(new ClusterId(cluster), List.of(VANTAGE)));
@@ -193,11 +193,12 @@ final class StopsIT {
 
     private static void report(String cluster, Proof proof) throws Exception {
         boolean works = proof == Proof.SERVED;
-        send(TOPICS.probeResults(), new ProbeResult.ClusterProbed(new ClusterId(cluster), source(),
-                new ClusterView(3, works ? 3 : 0, proof,
-                        works ? ClusterView.Colour.GREEN : ClusterView.Colour.UNKNOWN,
-                        works ? ClusterView.Master.SEEN : ClusterView.Master.UNKNOWN, ""),
-                TIMING));
+        send(TOPICS.probeResults(),
+                new ProbeResult.ClusterProbed(new ClusterId(cluster), source(),
+                        new ClusterView(3, works ? 3 : 0, proof,
+                                works ? ClusterView.Colour.GREEN : ClusterView.Colour.UNKNOWN,
+                                works ? ClusterView.Master.SEEN : ClusterView.Master.UNKNOWN, ""),
+                        TIMING));
     }
 
     private static void send(TopicSpec topic, Object event) throws Exception {
@@ -236,13 +237,22 @@ final class StopsIT {
     }
 
     private static long policyOffset() {
-        return inputs.seen().stream().map(RecordedEvents.Seen::event).filter(Tick.class::isInstance)
-                .mapToLong(tick -> ((Tick) tick).policy().offset()).max().orElse(-1);
+        return inputs.seen()
+                .stream()
+                .map(RecordedEvents.Seen::event)
+                .filter(Tick.class::isInstance)
+                .mapToLong(tick -> ((Tick) tick).policy().offset())
+                .max()
+                .orElse(-1);
     }
 
     private static long calls(String instance) {
-        return bench.aws().journal().calls("SetInstanceHealth").stream()
-                .filter(call -> call.parameters().containsValue(instance)).count();
+        return bench.aws()
+                .journal()
+                .calls("SetInstanceHealth")
+                .stream()
+                .filter(call -> call.parameters().containsValue(instance))
+                .count();
     }
 
     private static void awaitReplaced(String cluster, int node) {
@@ -251,9 +261,13 @@ final class StopsIT {
 
     /** The newest decision about the subject names this gate. */
     private static Decision awaitBlocked(String subject, String gate) {
-        return await().atMost(LIMIT).until(() -> decisions.seen().stream().map(seen -> (Decision) seen.event())
-                .filter(decision -> decision.subject().equals(subject)).reduce((_, last) -> last).orElse(null),
-                decision -> decision != null && decision.decidedBy().equals(gate));
+        return await().atMost(LIMIT)
+                .until(() -> decisions.seen()
+                        .stream()
+                        .map(seen -> (Decision) seen.event())
+                        .filter(decision -> decision.subject().equals(subject))
+                        .reduce((_, last) -> last)
+                        .orElse(null), decision -> decision != null && decision.decidedBy().equals(gate));
     }
 
     @ParameterizedTest
@@ -272,8 +286,8 @@ final class StopsIT {
     @EnumSource
     void aSettingStopsAReplacementUntilItChanges(Setting setting) throws Exception {
         String cluster = cluster(setting);
-        var strict = Files.writeString(folder.resolve("bench").resolve(cluster + ".yaml"), Files.readString(config)
-                .replaceAll("(?m)^decision: .*$", "decision: {" + setting.yaml + ALWAYS + "}"));
+        var strict = Files.writeString(folder.resolve("bench").resolve(cluster + ".yaml"),
+                Files.readString(config).replaceAll("(?m)^decision: .*$", "decision: {" + setting.yaml + ALWAYS + "}"));
         putInForce(strict);
         try {
             dies(cluster, 0);
@@ -290,10 +304,10 @@ final class StopsIT {
         var file = Files.createFile(folder.resolve("bench").resolve("BRAKE"));
         try {
             dies("file", 0);
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(outcomes.seen())
-                    .extracting(seen -> (ActionOutcome) seen.event())
-                    .anyMatch(outcome -> outcome.status() == ActionOutcome.Status.REFUSED
-                            && outcome.request().incident().startsWith("file/")));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(outcomes.seen()).extracting(seen -> (ActionOutcome) seen.event())
+                            .anyMatch(outcome -> outcome.status() == ActionOutcome.Status.REFUSED
+                                    && outcome.request().incident().startsWith("file/")));
             assertThat(calls(instance("file", 0))).isZero();
         } finally {
             Files.delete(file);
@@ -313,8 +327,8 @@ final class StopsIT {
         awaitBlocked("storm/d1", "storm");
         assertThat(calls(instance("storm", 0)) + calls(instance("storm", 1))).isZero();
         paste("resume storm --reason r");
-        await().atMost(LIMIT).untilAsserted(
-                () -> assertThat(calls(instance("storm", 0)) + calls(instance("storm", 1))).isOne());
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(calls(instance("storm", 0)) + calls(instance("storm", 1))).isOne());
     }
 
     /** One after the other, each stop is the only reason why traffic does not move. */
@@ -332,7 +346,7 @@ final class StopsIT {
         var waiting = awaitBlocked("search", "approval");
         assertThat(bench.aws().journal().calls("UpdateHealthCheck")).isEmpty();
         paste("approve " + waiting.incident() + " search --reason r");
-        await().atMost(LIMIT).untilAsserted(
-                () -> assertThat(bench.aws().journal().calls("UpdateHealthCheck")).hasSize(1));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(bench.aws().journal().calls("UpdateHealthCheck")).hasSize(1));
     }
 }

@@ -46,21 +46,24 @@ final class TakeOverFaultIT {
             var running = new ArrayList<Running>();
             running.add(start(bench, group, "run-0", 1));
             running.add(start(bench, group, "run-1", 2));
-            try (var transitions = new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(),
-                    bench.serdes().deserializer());
+            try (var transitions =
+                    new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(), bench.serdes().deserializer());
                     var nodes = new FlippingNodes(clusters.stream().map(bench::reports).toList())) {
                 nodes.start();
                 awaitOneOfEachPartition(transitions);
                 for (int round = 1; round <= ROUNDS; round++) {
                     var gaps = kill(running.removeFirst(), group, transitions);
                     report(round, gaps);
-                    assertThat(gaps).as("ms from the kill to the next transition, by partition").isNotEmpty()
+                    assertThat(gaps).as("ms from the kill to the next transition, by partition")
+                            .isNotEmpty()
                             .allSatisfy((_, gap) -> assertThat(gap).isLessThan(TAKEN_OVER.toMillis()));
                     running.add(start(bench, group, "run-" + (round + 1), 2));
                 }
                 nodes.stop();
-                await().atMost(START).untilAsserted(() -> assertThat((long) transitions.seen().size())
-                        .as("transitions, one for each result").isEqualTo(nodes.sent()));
+                await().atMost(START)
+                        .untilAsserted(() -> assertThat((long) transitions.seen().size())
+                                .as("transitions, one for each result")
+                                .isEqualTo(nodes.sent()));
                 assertUnbrokenChains(transitions.seen());
             }
         }
@@ -73,7 +76,8 @@ final class TakeOverFaultIT {
         var joined = new AtomicReference<>("");
         await().atMost(START).untilAsserted(() -> {
             var now = group.partitions();
-            assertThat(now).as("members of " + group.group()).hasSize(members)
+            assertThat(now).as("members of " + group.group())
+                    .hasSize(members)
                     .allSatisfy((_, partitions) -> assertThat(partitions).isNotEmpty());
             assertThat(now.values().stream().mapToInt(Set::size).sum()).isEqualTo(Topics.SPREAD);
             joined.set(now.keySet().stream().filter(member -> !before.contains(member)).findFirst().orElseThrow());
@@ -82,22 +86,24 @@ final class TakeOverFaultIT {
     }
 
     private static void awaitOneOfEachPartition(RecordedEvents<Object> transitions) {
-        await().atMost(START).untilAsserted(
-                () -> assertThat(transitions.seen().stream().map(seen -> seen.bytes().partition())
-                        .collect(Collectors.toSet())).hasSize(Topics.SPREAD));
+        await().atMost(START)
+                .untilAsserted(() -> assertThat(
+                        transitions.seen().stream().map(seen -> seen.bytes().partition()).collect(Collectors.toSet()))
+                        .hasSize(Topics.SPREAD));
     }
 
     /** Milliseconds from the kill to the next transition, by partition of the killed process. */
     private static Map<Integer, Long> kill(Running victim, GroupMembers group, RecordedEvents<Object> transitions)
             throws Exception {
         // None while the group rebalances.
-        var partitions = await().atMost(START).until(
-                () -> group.partitions().getOrDefault(victim.member(), Set.of()), found -> !found.isEmpty());
+        var partitions = await().atMost(START)
+                .until(() -> group.partitions().getOrDefault(victim.member(), Set.of()), found -> !found.isEmpty());
         victim.process().kill9();
         long killedNanos = System.nanoTime();
         long killedMillis = System.currentTimeMillis();
-        await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(100)).untilAsserted(
-                () -> assertThat(partitions).allSatisfy(
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofMillis(100))
+                .untilAsserted(() -> assertThat(partitions).allSatisfy(
                         partition -> assertThat(firstAfter(transitions, partition, killedMillis)).isPresent()));
         var gaps = new HashMap<Integer, Long>();
         for (int partition : partitions) {
@@ -109,16 +115,18 @@ final class TakeOverFaultIT {
 
     /** When the first transition that was appended after the kill reached the reader. */
     private static OptionalLong firstAfter(RecordedEvents<Object> transitions, int partition, long millis) {
-        return transitions.seen().stream()
+        return transitions.seen()
+                .stream()
                 .filter(seen -> seen.bytes().partition() == partition && seen.bytes().timestamp() > millis)
-                .mapToLong(Seen::nanos).min();
+                .mapToLong(Seen::nanos)
+                .min();
     }
 
     private static void report(int round, Map<Integer, Long> gaps) {
         var sorted = gaps.values().stream().sorted().toList();
         System.out.printf(
-                "take-over, round %d: %d partitions, next transition after %d ms (min) %d (median) %d (max)%n",
-                round, sorted.size(), sorted.getFirst(), sorted.get(sorted.size() / 2), sorted.getLast());
+                "take-over, round %d: %d partitions, next transition after %d ms (min) %d (median) %d (max)%n", round,
+                sorted.size(), sorted.getFirst(), sorted.get(sorted.size() / 2), sorted.getLast());
     }
 
     private static void assertUnbrokenChains(List<Seen<Object>> seen) {

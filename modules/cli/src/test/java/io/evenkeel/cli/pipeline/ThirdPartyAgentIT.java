@@ -60,26 +60,30 @@ final class ThirdPartyAgentIT {
         settings.put("value.serializer", ConfluentAvroSerializer.class.getName());
         settings.put("schema.registry.url", bench.registry().url().toString());
         settings.put("auto.register.schemas", "false");
-        settings.put("value.subject.name.strategy",
-                "io.confluent.kafka.serializers.subject.TopicRecordNameStrategy");
+        settings.put("value.subject.name.strategy", "io.confluent.kafka.serializers.subject.TopicRecordNameStrategy");
         return settings;
     }
 
     private static void upDownUp(NodeReports node, Map<String, Object> settings) throws Exception {
         node.expect(VANTAGE);
-        try (var agent = new ProbePublisher(TOPICS.probeResults().name(), Path.of("../../schemas").toFile(),
-                settings)) {
+        try (var agent =
+                new ProbePublisher(TOPICS.probeResults().name(), Path.of("../../schemas").toFile(), settings)) {
             for (String reason : List.of("NONE", "READ_TIMEOUT", "NONE")) {
                 agent.publish(node.node().cluster().value(), node.node().name(), "i-1", reason, 3_000);
             }
         }
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(states(node)).containsExactly(NodeState.UP,
-                NodeState.DOWN, NodeState.UP));
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () -> assertThat(states(node)).containsExactly(NodeState.UP, NodeState.DOWN, NodeState.UP));
     }
 
     private static List<NodeState> states(NodeReports node) {
-        return transitions.seen().stream().map(seen -> (NodeTransition) seen.event())
-                .filter(transition -> transition.node().equals(node.node())).map(NodeTransition::to).toList();
+        return transitions.seen()
+                .stream()
+                .map(seen -> (NodeTransition) seen.event())
+                .filter(transition -> transition.node().equals(node.node()))
+                .map(NodeTransition::to)
+                .toList();
     }
 
     @Test
@@ -115,22 +119,31 @@ final class ThirdPartyAgentIT {
 
     private static double rerouted() throws Exception {
         String start = "evenkeel_topology_rerouted_results_total{publisher=\"my-agent\"} ";
-        return bench.metrics().lines().filter(line -> line.startsWith(start))
-                .mapToDouble(line -> Double.parseDouble(line.substring(start.length()))).findFirst().orElse(0);
+        return bench.metrics()
+                .lines()
+                .filter(line -> line.startsWith(start))
+                .mapToDouble(line -> Double.parseDouble(line.substring(start.length())))
+                .findFirst()
+                .orElse(0);
     }
 
     @Test
     void theMetricsShowTheLagAndKafkaClients() throws Exception {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(bench.metrics().lines().toList())
-                .anySatisfy(line -> assertThat(line).matches("evenkeel_health_lag_seconds [0-9.]+"))
-                .anySatisfy(line -> assertThat(line).startsWith("kafka_consumer_fetch_manager_records_lag_max{")));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(bench.metrics().lines().toList())
+                        .anySatisfy(line -> assertThat(line).matches("evenkeel_health_lag_seconds [0-9.]+"))
+                        .anySatisfy(
+                                line -> assertThat(line).startsWith("kafka_consumer_fetch_manager_records_lag_max{")));
     }
 
     @Test
     void aSecondProcessWithTheSamePortRunsWithoutMetrics() throws Exception {
         var second = bench.run("second");
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(second.log()).content()
-                .contains("metrics are not served").contains("metrics.port").contains("pipeline runs"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(second.log()).content()
+                        .contains("metrics are not served")
+                        .contains("metrics.port")
+                        .contains("pipeline runs"));
         assertThat(second.isAlive()).isTrue();
         assertThat(first.log()).content().contains("metrics are served");
         second.stop(Duration.ofSeconds(15));

@@ -40,8 +40,8 @@ final class WhatIfIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Topics TOPICS = SharedKafka.topics();
     private static final List<Vantage> VANTAGES = List.of(new Vantage("vantage-a", "zone-a"));
-    private static final ProbeResult.Timing TIMING = new ProbeResult.Timing(Duration.ofMillis(3), Duration.ZERO,
-            Duration.ofSeconds(2));
+    private static final ProbeResult.Timing TIMING =
+            new ProbeResult.Timing(Duration.ofMillis(3), Duration.ZERO, Duration.ofSeconds(2));
 
     @TempDir
     static Path folder;
@@ -71,14 +71,14 @@ final class WhatIfIT {
                 var name = new NodeId(id, "n" + node);
                 send(TOPICS.targets(),
                         new NodeTarget(name, "i-" + name.toString().replace('/', '-'), "http://127.0.0.1:1",
-                                "zone-" + node,
-                                List.of("data"), "group", VANTAGES, NodeTarget.Phase.EXPECTED));
-                send(TOPICS.probeResults(),
-                        new ProbeResult.NodeProbed(name, "i-" + name.toString().replace('/', '-'), source(node),
-                                ProbeResult.Purpose.SCHEDULED, new ProbeResult.Outcome.Success(), TIMING));
+                                "zone-" + node, List.of("data"), "group", VANTAGES, NodeTarget.Phase.EXPECTED));
+                send(TOPICS.probeResults(), new ProbeResult.NodeProbed(name, "i-" + name.toString().replace('/', '-'),
+                        source(node), ProbeResult.Purpose.SCHEDULED, new ProbeResult.Outcome.Success(), TIMING));
             }
-            send(TOPICS.probeResults(), new ProbeResult.ClusterProbed(id, source(9), new ClusterView(3, 3,
-                    Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, ""), TIMING));
+            send(TOPICS.probeResults(),
+                    new ProbeResult.ClusterProbed(id, source(9),
+                            new ClusterView(3, 3, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, ""),
+                            TIMING));
         }
         awaitWell();
         decisions = new RecordedEvents<>(bench.kafka(), TOPICS.decisions(), bench.serdes().deserializer());
@@ -88,8 +88,9 @@ final class WhatIfIT {
 
     /** All gates pass. The exit code is 1 all the same, because this process cannot reach Route 53. */
     private static void awaitGates() {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(
-                json(1, "can-failover").at("/services/0/decision/verdict").asText()).isEqualTo("ACT"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(json(1, "can-failover").at("/services/0/decision/verdict").asText())
+                        .isEqualTo("ACT"));
     }
 
     private static void awaitWell() {
@@ -100,7 +101,8 @@ final class WhatIfIT {
                 assertThat(nodes.seen()).filteredOn(seen -> ((NodeTransition) seen.event()).to() == NodeState.UP)
                         .hasSize(6);
                 assertThat(clusters.seen())
-                        .filteredOn(seen -> ((ClusterTransition) seen.event()).to() == ClusterState.HEALTHY).hasSize(2);
+                        .filteredOn(seen -> ((ClusterTransition) seen.event()).to() == ClusterState.HEALTHY)
+                        .hasSize(2);
             });
         }
     }
@@ -141,9 +143,9 @@ final class WhatIfIT {
     void whatRoute53NeedsIsPartOfTheAnswer() throws Exception {
         assertThat(call(1, "can-failover", "search", "--config", config.toString())).containsSubsequence(
                 "SERVICE  ACTIVE         OTHER           FAILOVER NOW  BECAUSE",
-                "search   shop, HEALTHY  spare, HEALTHY  no            Route 53",
-                "search, if shop failed now:", "evidence",
-                "assumed: FAILED, and all 1 vantages see it; it is HEALTHY now", "standby", "as of ", "; policy ");
+                "search   shop, HEALTHY  spare, HEALTHY  no            Route 53", "search, if shop failed now:",
+                "evidence", "assumed: FAILED, and all 1 vantages see it; it is HEALTHY now", "standby", "as of ",
+                "; policy ");
         var service = json(1, "can-failover").at("/services/0");
         assertThat(service.at("/active/value").asText()).isEqualTo("shop");
         assertThat(service.at("/decision/verdict").asText()).isEqualTo("ACT");
@@ -154,9 +156,9 @@ final class WhatIfIT {
     void aServiceOnHoldCouldNotAndTheExitCodeIsOne() throws Exception {
         call(0, "hold", "search", "--reason", "upgrade", "--config", config.toString());
         try {
-            await().atMost(LIMIT).untilAsserted(
-                    () -> assertThat(call(1, "can-failover", "--config", config.toString())).contains(
-                            "not before ", "hold: ", " holds search until", "(upgrade)"));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(call(1, "can-failover", "--config", config.toString()))
+                            .contains("not before ", "hold: ", " holds search until", "(upgrade)"));
         } finally {
             call(0, "release", "search", "--config", config.toString());
             awaitGates();
@@ -175,11 +177,11 @@ final class WhatIfIT {
     @Test
     void whatIfPredictsAReplacementAndWritesNothing() throws Exception {
         var lines = call(0, "what-if", "shop/n2", "--config", config.toString()).lines()
-                .map(line -> line.replaceAll(" {2,}", " | ")).toList();
+                .map(line -> line.replaceAll(" {2,}", " | "))
+                .toList();
         assertThat(lines).contains("if shop/n2 were lost now: shop/n2", "AFTER | SUBJECT | WOULD | BECAUSE",
                 "+1 s | shop/n2 | SUSPECT -> DOWN | 1 of 1 vantages DOWN: CONNECT_REFUSED: assumed",
-                "+300 s | shop/n2 | replace ACT | all 33 gates passed",
-                "SUBJECT | WOULD | VERDICT | WHEN | REASON",
+                "+300 s | shop/n2 | replace ACT | all 33 gates passed", "SUBJECT | WOULD | VERDICT | WHEN | REASON",
                 "shop/n2 | replace | ACT | +300 s");
         assertThat(decisions.seen()).isEmpty();
         assertThat(requests.seen()).isEmpty();
@@ -209,13 +211,14 @@ final class WhatIfIT {
     void anAnswerFromOldDataSaysSo() throws Exception {
         run.pause();
         try {
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(
-                    call(1, "can-failover", "--config", config.toString())).contains("Is 'evenkeel run' running?"));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(call(1, "can-failover", "--config", config.toString()))
+                            .contains("Is 'evenkeel run' running?"));
             assertThat(json(1, "can-failover").at("/old").asBoolean()).isTrue();
         } finally {
             run.resume();
-            await().atMost(LIMIT).untilAsserted(
-                    () -> assertThat(json(1, "can-failover").at("/old").asBoolean()).isFalse());
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(json(1, "can-failover").at("/old").asBoolean()).isFalse());
         }
     }
 }

@@ -40,21 +40,18 @@ final class WhyIT {
                 var admin = Admin.create(bench.kafka().admin("test"));
                 var publisher = new EventPublisher(bench.kafka(), "test", bench.serdes().serializer())) {
             TopicBootstrap.ensure(admin, TOPICS.all(), (short) 1);
-            String config = Files
-                    .writeString(folder.resolve("evenkeel.yaml"),
+            String config = Files.writeString(folder.resolve("evenkeel.yaml"),
+                    """
+                            kafka: {bootstrapServers: "%s", topicPrefix: "%s", replicationFactor: 1}
+                            schemaRegistry: {url: "%s", autoRegister: true}
+                            vantages: [{name: va, zone: za}]
+                            clusters:
+                              - {id: primary, seeds: ["http://127.0.0.1:1"]}
+                              - {id: standby, seeds: ["http://127.0.0.1:1"]}
+                            services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: h}}]
                             """
-                                    kafka: {bootstrapServers: "%s", topicPrefix: "%s", replicationFactor: 1}
-                                    schemaRegistry: {url: "%s", autoRegister: true}
-                                    vantages: [{name: va, zone: za}]
-                                    clusters:
-                                      - {id: primary, seeds: ["http://127.0.0.1:1"]}
-                                      - {id: standby, seeds: ["http://127.0.0.1:1"]}
-                                    services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: h}}]
-                                    """
-                                    .formatted(bench.kafka().bootstrapServers(), TOPICS.prefix(),
-                                            bench.registry().url()),
-                            UTF_8)
-                    .toString();
+                            .formatted(bench.kafka().bootstrapServers(), TOPICS.prefix(), bench.registry().url()),
+                    UTF_8).toString();
             for (var name : AlertName.values()) {
                 var alert = SampleAlerts.of(name);
                 send(publisher, TOPICS.alerts(), alert);
@@ -72,24 +69,23 @@ final class WhyIT {
                     Alert.Severity.PAGE, List.of("pager"), new TreeMap<>(), "title", List.of(SampleAlerts.failed()), 1,
                     0, "", List.of(), SampleAlerts.T0, SampleAlerts.T0);
             send(publisher, TOPICS.notifications(), second);
-            assertThat(call(0, "why", second.incident(), "--config", config))
-                    .startsWith(SampleAlerts.failed().title());
+            assertThat(call(0, "why", second.incident(), "--config", config)).startsWith(SampleAlerts.failed().title());
 
             // The cluster was DEGRADED before it FAILED, so the alert began before the incident that was decided on.
             send(publisher, TOPICS.alerts(), SampleAlerts.failed());
-            var gate = new GateAnswer("approval", GateAnswer.Answer.WAIT, "a person must approve it", Instant.EPOCH,
-                    "");
-            send(publisher, TOPICS.decisions(), new Decision("primary@1795342504000000", "search",
-                    Decision.Action.FAIL_OVER, Decision.Verdict.WAIT, "approval", List.of(gate), "", SampleAlerts.T0,
-                    SampleAlerts.T0, 2, "r1"));
+            var gate =
+                    new GateAnswer("approval", GateAnswer.Answer.WAIT, "a person must approve it", Instant.EPOCH, "");
+            send(publisher, TOPICS.decisions(),
+                    new Decision("primary@1795342504000000", "search", Decision.Action.FAIL_OVER, Decision.Verdict.WAIT,
+                            "approval", List.of(gate), "", SampleAlerts.T0, SampleAlerts.T0, 2, "r1"));
             assertThat(call(0, "why", SampleAlerts.INCIDENT, "--config", config)).contains("a person must approve it");
             assertThat(call(0, "approve", SampleAlerts.INCIDENT, "--reason", "r", "--config", config))
                     .contains("failover of search is approved");
 
             // An alert can outlast a failure. A command that names the first one must not approve the next.
-            send(publisher, TOPICS.decisions(), new Decision(SampleAlerts.INCIDENT, "search",
-                    Decision.Action.FAIL_OVER, Decision.Verdict.CLOSED, "the first failure", List.of(gate), "",
-                    SampleAlerts.T0, SampleAlerts.T0, 2, "r1"));
+            send(publisher, TOPICS.decisions(),
+                    new Decision(SampleAlerts.INCIDENT, "search", Decision.Action.FAIL_OVER, Decision.Verdict.CLOSED,
+                            "the first failure", List.of(gate), "", SampleAlerts.T0, SampleAlerts.T0, 2, "r1"));
             assertThat(call(0, "approve", SampleAlerts.INCIDENT, "--reason", "r", "--config", config))
                     .contains("It was CLOSED: the first failure");
         }

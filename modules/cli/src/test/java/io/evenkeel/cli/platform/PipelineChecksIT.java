@@ -72,10 +72,11 @@ final class PipelineChecksIT {
     }
 
     private void publish(String channel, Instant at, Outcome outcome, String detail) throws Exception {
-        publisher.send(TOPICS.alertDeliveries(),
-                new Delivery("primary@1795341720000000", 1, channel, channel, outcome, 1, "",
-                        detail, at))
-                .toCompletableFuture().get(30, TimeUnit.SECONDS);
+        publisher
+                .send(TOPICS.alertDeliveries(),
+                        new Delivery("primary@1795341720000000", 1, channel, channel, outcome, 1, "", detail, at))
+                .toCompletableFuture()
+                .get(30, TimeUnit.SECONDS);
     }
 
     @Test
@@ -95,16 +96,16 @@ final class PipelineChecksIT {
     void aWrongClockIsNamedWhileAProcessWritesTheTime() throws Exception {
         var later = Duration.ofMinutes(10);
         assertThat(checks.pipeline(Instant.now().plus(later))).noneMatch(finding -> finding.text().contains("clock"));
-        try (var ticks = new TickWriter(publisher, List.of(TOPICS.decisionInputs()), "run-1",
-                () -> Tick.PolicyPointer.NONE)) {
+        try (var ticks =
+                new TickWriter(publisher, List.of(TOPICS.decisionInputs()), "run-1", () -> Tick.PolicyPointer.NONE)) {
             ticks.start();
-            publisher.send(TOPICS.decisionInputs(), "run-2", 0, new Tick("run-2", 1)).toCompletableFuture().get(30,
-                    TimeUnit.SECONDS);
+            publisher.send(TOPICS.decisionInputs(), "run-2", 0, new Tick("run-2", 1))
+                    .toCompletableFuture()
+                    .get(30, TimeUnit.SECONDS);
             assertThat(checks.pipeline(Instant.now())).noneMatch(finding -> finding.text().contains("clock"));
             for (var wrong : List.of(Instant.now().plus(later), Instant.now().minus(later))) {
-                assertThat(checks.pipeline(wrong))
-                        .anyMatch(
-                                finding -> finding.text().startsWith("the clocks of this machine and of Kafka differ"));
+                assertThat(checks.pipeline(wrong)).anyMatch(
+                        finding -> finding.text().startsWith("the clocks of this machine and of Kafka differ"));
             }
         }
     }

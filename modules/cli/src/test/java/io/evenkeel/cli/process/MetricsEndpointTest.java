@@ -28,7 +28,8 @@ class MetricsEndpointTest {
     private static HttpResponse<String> ask(MetricsEndpoint endpoint, String method, String path) throws Exception {
         try (var http = HttpClient.newHttpClient()) {
             return http.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + endpoint.port() + path))
-                    .method(method, BodyPublishers.noBody()).build(), BodyHandlers.ofString());
+                    .method(method, BodyPublishers.noBody())
+                    .build(), BodyHandlers.ofString());
         }
     }
 

@@ -7,8 +7,8 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /**
- * One attempt at a claimed request, as a state machine. It says which step comes next; the caller does the step and reports
- * what it found:
+ * One attempt at a claimed request, as a state machine. It says which step comes next; the caller does the step and
+ * reports what it found:
  *
  * <pre>
  * READ       done already -> end      not done, gates pass    -> PREFLIGHT
@@ -16,8 +16,8 @@ import java.util.function.Supplier;
  * CALL       accepted -> end          refused now, no answer  -> READ after a pause
  * </pre>
  *
- * A call without an answer is followed by a read, never by the same call. When the read fails too, the attempt ends
- * as UNKNOWN_EFFECT. No call begins that could outlast the lease. DECISION follows what comes of an accepted call. Not
+ * A call without an answer is followed by a read, never by the same call. When the read fails too, the attempt ends as
+ * UNKNOWN_EFFECT. No call begins that could outlast the lease. DECISION follows what comes of an accepted call. Not
  * thread-safe.
  */
 public final class ActionAttempt {
@@ -91,22 +91,27 @@ public final class ActionAttempt {
                 yield unlessRefused(Step.PREFLIGHT, sinceClaim);
             }
             case AwsResult.Blocked(var detail) -> endWithoutEffect(Status.REFUSED, detail);
-            case AwsResult.TryLater _,AwsResult.Denied _,AwsResult.NoAnswer _ -> readAgain(found, sinceClaim);
+            case AwsResult.TryLater _,
+                    AwsResult.Denied _,
+                    AwsResult.NoAnswer _ -> readAgain(found, sinceClaim);
         };
     }
 
     public Next afterPreflight(Preflight result, Duration sinceClaim) {
         skipped = result.skipped();
         // The check took time, in which a person may have set a hold: the gates are asked again.
-        return result.refusal().map(refusal -> endWithoutEffect(Status.REFUSED, refusal))
+        return result.refusal()
+                .map(refusal -> endWithoutEffect(Status.REFUSED, refusal))
                 .orElseGet(() -> unlessRefused(Step.CALL, sinceClaim));
     }
 
     public Next afterCall(AwsResult found, Duration sinceClaim) {
         return switch (found) {
             case AwsResult.Done(var detail) -> end(Status.SUCCEEDED, detail);
-            case AwsResult.NotDone _,AwsResult.Blocked _ -> endWithoutEffect(Status.REFUSED, found.detail());
-            case AwsResult.TryLater _,AwsResult.Denied _ -> readAgain(found, sinceClaim);
+            case AwsResult.NotDone _,
+                    AwsResult.Blocked _ -> endWithoutEffect(Status.REFUSED, found.detail());
+            case AwsResult.TryLater _,
+                    AwsResult.Denied _ -> readAgain(found, sinceClaim);
             case AwsResult.NoAnswer _ -> {
                 callMayHaveTakenEffect = true;
                 yield readAgain(found, sinceClaim);
@@ -115,8 +120,10 @@ public final class ActionAttempt {
     }
 
     private Next unlessRefused(Step step, Duration sinceClaim) {
-        return gates.get().or(() -> leaseRefusal(sinceClaim))
-                .map(refusal -> endWithoutEffect(Status.REFUSED, refusal)).orElseGet(() -> now(step));
+        return gates.get()
+                .or(() -> leaseRefusal(sinceClaim))
+                .map(refusal -> endWithoutEffect(Status.REFUSED, refusal))
+                .orElseGet(() -> now(step));
     }
 
     private Optional<String> leaseRefusal(Duration sinceClaim) {
@@ -153,7 +160,10 @@ public final class ActionAttempt {
         return new Next.Do(step, Duration.ZERO);
     }
 
-    /** Doubles up to 5 s, plus up to a quarter of jitter: all callers in an account share Route 53's 5 requests a second. */
+    /**
+     * Doubles up to 5 s, plus up to a quarter of jitter: all callers in an account share Route 53's 5 requests a
+     * second.
+     */
     private Duration pause() {
         var pause = nextPause;
         var doubled = nextPause.multipliedBy(2);
@@ -166,7 +176,9 @@ public final class ActionAttempt {
             case AwsResult.TryLater(var detail) -> "AWS refuses for now: " + detail;
             case AwsResult.Denied(var detail) -> "AWS refuses: " + detail;
             case AwsResult.NoAnswer(var detail) -> "no answer from AWS: " + detail;
-            case AwsResult.Done _,AwsResult.NotDone _,AwsResult.Blocked _ -> found.detail();
+            case AwsResult.Done _,
+                    AwsResult.NotDone _,
+                    AwsResult.Blocked _ -> found.detail();
         };
     }
 }

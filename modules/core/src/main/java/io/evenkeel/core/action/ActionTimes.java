@@ -6,14 +6,14 @@ import java.time.Duration;
  * Time limits of actions. A claim's lease must outlast its calls: no call begins that could end after the lease.
  *
  * @param lease how long a claim keeps other processes from acting on the request; default 60 s
- * @param callTimeout limit for one call to AWS, including the SDK's retries, and for one pre-flight check; default 10 s, at
- *     most a third of the lease, so that a read, a check and a call fit in it
+ * @param callTimeout limit for one call to AWS, including the SDK's retries, and for one pre-flight check; default 10
+ *     s, at most a third of the lease, so that a read, a check and a call fit in it
  * @param stopWithin how long a stopping process waits for actions in flight; default 15 s
  */
 public record ActionTimes(Duration lease, Duration callTimeout, Duration stopWithin) {
 
-    public static final ActionTimes DEFAULT = new ActionTimes(Duration.ofSeconds(60), Duration.ofSeconds(10),
-            Duration.ofSeconds(15));
+    public static final ActionTimes DEFAULT =
+            new ActionTimes(Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(15));
 
     /** Ticks arrive every second. With none for this long, the current broker time is unknown. */
     public static final Duration MAX_TICK_AGE = Duration.ofSeconds(2);

@@ -14,7 +14,10 @@ public sealed interface AwsResult {
     /** A state in which no call may be made. */
     record Blocked(String detail) implements AwsResult {}
 
-    /** AWS refused for now, such as by a rate limit or for expired credentials: nothing was changed, and a retry may help. */
+    /**
+     * AWS refused for now, such as by a rate limit or for expired credentials: nothing was changed, and a retry may
+     * help.
+     */
     record TryLater(String detail) implements AwsResult {}
 
     /** AWS refused permanently, such as for a missing permission: nothing was changed, and a retry does not help. */

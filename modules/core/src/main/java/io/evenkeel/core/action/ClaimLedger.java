@@ -23,8 +23,8 @@ import java.util.function.Predicate;
  * STARTED, lease expired    -> Recover: claim the next attempt, which reads AWS first
  * </pre>
  *
- * The highest attempt counts. A late end of attempt 1 by a slow former owner does not end attempt 2. All times are broker
- * times. Not thread-safe, except {@link #newestEpoch}.
+ * The highest attempt counts. A late end of attempt 1 by a slow former owner does not end attempt 2. All times are
+ * broker times. Not thread-safe, except {@link #newestEpoch}.
  */
 public final class ClaimLedger {
 

@@ -26,8 +26,7 @@ public sealed interface Command {
      * @param overridden the gate that a person has overridden for this one request; empty when none
      */
     record ReplaceInstance(NodeId node, String autoScalingGroup, String instanceId, String overridden)
-            implements
-                Command {
+            implements Command {
 
         /** All gates passed. */
         public ReplaceInstance(NodeId node, String autoScalingGroup, String instanceId) {

@@ -11,7 +11,8 @@ import java.util.TreeMap;
 /**
  * Something that an operator should know.
  *
- * @param key the same from the first symptom until the alert is resolved; a repeat of key and sequence is the same alert
+ * @param key the same from the first symptom until the alert is resolved; a repeat of key and sequence is the same
+ *     alert
  * @param sequence counts up per key from 1
  * @param subject {@code cluster/node}, cluster or service
  * @param labels what routes, silences and inhibition match, see {@link Labels}
@@ -25,8 +26,8 @@ public record Alert(String key, int sequence, Status status, Severity severity, 
         SortedMap<String, String> labels, String title, List<String> lines, String command, Instant since, Instant at) {
 
     /** Pages first, then the oldest first. */
-    public static final Comparator<Alert> MOST_URGENT_FIRST = Comparator.comparing(Alert::severity)
-            .thenComparing(Alert::since).thenComparing(Alert::key);
+    public static final Comparator<Alert> MOST_URGENT_FIRST =
+            Comparator.comparing(Alert::severity).thenComparing(Alert::since).thenComparing(Alert::key);
 
     private static final int MAX_TITLE = 100;
 

@@ -79,7 +79,9 @@ public enum AlertName {
                 && BLINDNESS.stream().anyMatch(name -> name.label.equals(alert.label(Labels.NAME)));
     }
 
-    /** A page about more than one node. It is sent at once, even if another page of the incident was sent just before. */
+    /**
+     * A page about more than one node. It is sent at once, even if another page of the incident was sent just before.
+     */
     public static boolean isUrgent(Alert alert) {
         return alert.severity() == Alert.Severity.PAGE && alert.label(Labels.NODE).isEmpty();
     }

@@ -8,9 +8,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The alert rules: state, policy, input and time in; a changed state and alerts out. There is one open alert per subject. It
- * says what is wrong now and what happens about it, so it is published again when that changes. Who is notified, and what
- * silences and inhibitions suppress, is up to {@link io.evenkeel.core.notification.NotificationRules}.
+ * The alert rules: state, policy, input and time in; a changed state and alerts out. There is one open alert per
+ * subject. It says what is wrong now and what happens about it, so it is published again when that changes. Who is
+ * notified, and what silences and inhibitions suppress, is up to
+ * {@link io.evenkeel.core.notification.NotificationRules}.
  *
  * <pre>
  * node     DOWN: WARN, and PAGE after two minutes if it is master-eligible and no further voter may fail
@@ -69,7 +70,11 @@ public final class AlertRules {
                 new ClusterAlerts(step).onTick();
                 new ObserverAlerts(step).onTick();
             }
-            case DecisionInput.StandingOrderSet _,DecisionInput.StandingOrderReleased _,DecisionInput.OneTimeOrderGiven _,DecisionInput.FactsRead _,DecisionInput.RuleFailed _ -> {
+            case DecisionInput.StandingOrderSet _,
+                    DecisionInput.StandingOrderReleased _,
+                    DecisionInput.OneTimeOrderGiven _,
+                    DecisionInput.FactsRead _,
+                    DecisionInput.RuleFailed _ -> {
                 // They matter only if they change a decision, and that arrives too.
             }
         }

@@ -79,8 +79,11 @@ public final class AlertState {
 
     /** Known clusters about which HEALTH has judged nothing newer than this. */
     List<String> unchecked(Instant limit) {
-        return clusters.values().stream().map(KnownCluster::cluster)
+        return clusters.values()
+                .stream()
+                .map(KnownCluster::cluster)
                 .filter(cluster -> watermarks.isStalled(cluster, limit))
-                .map(ClusterId::value).toList();
+                .map(ClusterId::value)
+                .toList();
     }
 }

@@ -12,7 +12,9 @@ record AlertText(String title, List<String> lines, String command) {
     AlertText {
         String fitting = Alert.fittingTitle(title);
         lines = Stream.concat(fitting.equals(title) ? Stream.of() : Stream.of(title), lines.stream())
-                .filter(line -> !line.isEmpty()).limit(MAX_LINES).toList();
+                .filter(line -> !line.isEmpty())
+                .limit(MAX_LINES)
+                .toList();
         title = fitting;
     }
 

@@ -21,16 +21,18 @@ final class AlertTexts {
 
     static AlertText silent(List<KnownVantage> affected) {
         var first = affected.getFirst();
-        return AlertText.of("No results from the agents of vantage " + first.vantage().name()
-                + ". Evenkeel continues with the others", why(first.cluster().value()),
+        return AlertText.of(
+                "No results from the agents of vantage " + first.vantage().name()
+                        + ". Evenkeel continues with the others",
+                why(first.cluster().value()),
                 "Start the agents of " + first.vantage().name() + " again, or repair their connection to Kafka",
                 "They watch: " + clusters(affected), first.reason());
     }
 
     static AlertText doubted(List<KnownVantage> affected) {
         var first = affected.getFirst();
-        return AlertText.of("vantage " + first.vantage().name() + " has a problem of its own", why(
-                first.cluster().value()),
+        return AlertText.of("vantage " + first.vantage().name() + " has a problem of its own",
+                why(first.cluster().value()),
                 "Evenkeel ignores the failures that it reports. Check its host and network",
                 "Clusters: " + clusters(affected), first.reason());
     }
@@ -41,8 +43,10 @@ final class AlertTexts {
 
     static AlertText blind(Collection<KnownCluster> clusters, Collection<KnownVantage> vantages) {
         var silent = vantages.stream().map(known -> known.vantage().name()).distinct().sorted().toList();
-        var failed = clusters.stream().filter(cluster -> cluster.state() == ClusterState.FAILED)
-                .map(cluster -> cluster.cluster().value()).toList();
+        var failed = clusters.stream()
+                .filter(cluster -> cluster.state() == ClusterState.FAILED)
+                .map(cluster -> cluster.cluster().value())
+                .toList();
         return AlertText.of("Evenkeel does not know the state of any cluster, so it cannot detect failures",
                 CommandLine.evenkeel("doctor"),
                 "Check whether your clients are served. Then start the agents, or repair their connection to Kafka",
@@ -57,25 +61,31 @@ final class AlertTexts {
     }
 
     static AlertText noPager(Set<String> pagers) {
-        return AlertText.of("Pages reach nobody: no channel delivers them", pagers.stream().sorted().findFirst()
-                .map(channel -> CommandLine.evenkeel("alerts", "send-test", channel)).orElse(""),
+        return AlertText.of("Pages reach nobody: no channel delivers them",
+                pagers.stream()
+                        .sorted()
+                        .findFirst()
+                        .map(channel -> CommandLine.evenkeel("alerts", "send-test", channel))
+                        .orElse(""),
                 "Channels: " + pagers.stream().sorted().collect(Collectors.joining(", ")),
                 "Until one delivers again, look at: " + CommandLine.evenkeel("alerts"));
     }
 
     static AlertText incomplete(NodeId node, KnownDecision progress) {
         boolean isOverdue = progress.verdict() == Decision.Verdict.OVERDUE;
-        return AlertText.of(node + (isOverdue
-                ? " was replaced, but no new node has come up"
-                : " is being replaced. The new node is not up yet"), isOverdue ? why(progress.incident()) : "",
-                progress.blocks().getFirst().detail(),
+        return AlertText.of(
+                node + (isOverdue
+                        ? " was replaced, but no new node has come up"
+                        : " is being replaced. The new node is not up yet"),
+                isOverdue ? why(progress.incident()) : "", progress.blocks().getFirst().detail(),
                 "Evenkeel replaces no other node of " + node.cluster() + " until the new node is UP");
     }
 
     static AlertText following(Decision decision) {
-        return AlertText.of(decision.verdict() == Decision.Verdict.OVERDUE
-                ? "clients of " + decision.subject() + " do not reach the standby"
-                : decision.subject() + " has failed over. Clients follow when their DNS entry expires",
+        return AlertText.of(
+                decision.verdict() == Decision.Verdict.OVERDUE
+                        ? "clients of " + decision.subject() + " do not reach the standby"
+                        : decision.subject() + " has failed over. Clients follow when their DNS entry expires",
                 why(decision.subject()), decision.reason());
     }
 
@@ -108,15 +118,13 @@ final class AlertTexts {
 
     static AlertText braked(Decision decision) {
         return AlertText.of("Evenkeel has stopped all actions: " + firstClause(decision.reason()),
-                why(decision.incident()),
-                "It replaces no node and moves no traffic until you run: " + CommandLine.evenkeel("release", "--brake")
-                        + " --by NAME " + CommandLine.REASON);
+                why(decision.incident()), "It replaces no node and moves no traffic until you run: "
+                        + CommandLine.evenkeel("release", "--brake") + " --by NAME " + CommandLine.REASON);
     }
 
     static AlertText factsMissing(String cluster, String problem) {
-        return AlertText.of("Evenkeel cannot see everything that it needs to replace nodes of " + cluster,
-                why(cluster), problem,
-                "If a node fails, a gate may block its replacement until this can be read");
+        return AlertText.of("Evenkeel cannot see everything that it needs to replace nodes of " + cluster, why(cluster),
+                problem, "If a node fails, a gate may block its replacement until this can be read");
     }
 
     static AlertText rightsMissing(Decision decision, String host) {
@@ -145,8 +153,7 @@ final class AlertTexts {
             default -> clusters.size() + " clusters";
         } + ". Failures there go unnoticed", CommandLine.evenkeel("doctor"),
                 "Check whether your clients are served. Then repair the run processes or Kafka",
-                "Last check: " + Times.minute(since, now),
-                clusters.size() > 3 ? "Clusters: " + names : "");
+                "Last check: " + Times.minute(since, now), clusters.size() > 3 ? "Clusters: " + names : "");
     }
 
     static AlertText notDelivering(Delivery delivery) {

@@ -21,8 +21,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The alerts about clusters and the services that they serve. A cluster has one alert, whatever its state. A service has one
- * from its failover until it can fail over again.
+ * The alerts about clusters and the services that they serve. A cluster has one alert, whatever its state. A service
+ * has one from its failover until it can fail over again.
  */
 final class ClusterAlerts {
 
@@ -45,7 +45,8 @@ final class ClusterAlerts {
         }
         state.clusters().put(transition.cluster().value(), KnownCluster.of(transition));
         if (transition.to() == ClusterState.HEALTHY) {
-            step.policy().using(transition.cluster())
+            step.policy()
+                    .using(transition.cluster())
                     .forEach(service -> state.decisions().remove(key(service.id(), transition.cluster())));
         }
         update(transition.cluster());
@@ -70,11 +71,10 @@ final class ClusterAlerts {
 
     void on(ServiceStatus status) {
         state.services().put(status.service().value(), status);
-        step.policy().services().stream().filter(service -> service.id().equals(status.service()))
-                .forEach(service -> {
-                    update(service.primary());
-                    update(service.standby());
-                });
+        step.policy().services().stream().filter(service -> service.id().equals(status.service())).forEach(service -> {
+            update(service.primary());
+            update(service.standby());
+        });
     }
 
     void on(ActionOutcome outcome, Command.FailOver over) {
@@ -92,7 +92,9 @@ final class ClusterAlerts {
     void onTick() {
         state.clusters().values().stream().filter(this::isPending).forEach(cluster -> update(cluster.cluster()));
         // While files differ, the file of this process may be the one that lacks a new service.
-        if (state.open().values().stream()
+        if (state.open()
+                .values()
+                .stream()
                 .noneMatch(open -> open.alert().label(Labels.NAME).equals(AlertName.POLICY_DIFFERS.label()))) {
             forgetRemovedServices();
         }
@@ -100,8 +102,13 @@ final class ClusterAlerts {
 
     private void forgetRemovedServices() {
         var configured = step.policy().services().stream().map(Service::id).toList();
-        state.services().values().stream().map(ServiceStatus::service).filter(service -> !configured.contains(service))
-                .toList().forEach(this::forget);
+        state.services()
+                .values()
+                .stream()
+                .map(ServiceStatus::service)
+                .filter(service -> !configured.contains(service))
+                .toList()
+                .forEach(this::forget);
     }
 
     /** Nothing else would end the alerts of a service that is not in the configuration any more. */
@@ -140,18 +147,26 @@ final class ClusterAlerts {
         if (cluster.state() != ClusterState.HEALTHY && cluster.state() != ClusterState.DEGRADED) {
             return cluster;
         }
-        var dead = state.nodes().values().stream().filter(node -> node.dead() && node.masterEligible()
-                && node.node().cluster().equals(cluster.cluster())).toList();
-        return dead.stream().max(Comparator.comparing(KnownNode::since))
+        var dead = state.nodes()
+                .values()
+                .stream()
+                .filter(node -> node.dead() && node.masterEligible() && node.node().cluster().equals(cluster.cluster()))
+                .toList();
+        return dead.stream()
+                .max(Comparator.comparing(KnownNode::since))
                 .filter(last -> last.since().isAfter(cluster.since()))
                 // Of two master-eligible nodes, Elasticsearch lets only one vote. Losing the other one does no harm.
                 .filter(last -> last.voters().expected() > 2)
                 .filter(last -> last.voters().expected() - dead.size() < last.voters().needed())
-                .map(last -> cluster.withoutQuorum(last, dead.size())).orElse(cluster);
+                .map(last -> cluster.withoutQuorum(last, dead.size()))
+                .orElse(cluster);
     }
 
     private Problem problem(KnownCluster cluster) {
-        var uses = step.policy().using(cluster.cluster()).stream().map(service -> use(service, cluster.cluster()))
+        var uses = step.policy()
+                .using(cluster.cluster())
+                .stream()
+                .map(service -> use(service, cluster.cluster()))
                 .toList();
         var texts = new ClusterTexts(cluster, uses, step.now());
         return switch (cluster.state()) {
@@ -169,8 +184,8 @@ final class ClusterAlerts {
             case UNKNOWN, HEALTHY, RETIRED -> cluster.ruleError().isEmpty()
                     ? problem(cluster, AlertName.CLUSTER_UNKNOWN,
                             cluster.cause() == ClusterCause.OBSERVERS ? Severity.PAGE : Severity.WARN, texts.unknown())
-                    : problem(cluster, AlertName.RULE_ERROR, Severity.PAGE, AlertTexts.ruleError(
-                            cluster.cluster().value(), cluster.ruleError()));
+                    : problem(cluster, AlertName.RULE_ERROR, Severity.PAGE,
+                            AlertTexts.ruleError(cluster.cluster().value(), cluster.ruleError()));
         };
     }
 
@@ -191,8 +206,7 @@ final class ClusterAlerts {
         var other = service.other(cluster);
         var known = state.clusters().get(other.value());
         return new ServiceUse(service.id(), other, known == null ? ClusterState.UNKNOWN : known.state(),
-                active.equals(cluster), hasFailedOver(status),
-                decision(service, cluster),
+                active.equals(cluster), hasFailedOver(status), decision(service, cluster),
                 Objects.requireNonNullElse(state.undos().get(service.id().value()), ""));
     }
 
@@ -200,8 +214,9 @@ final class ClusterAlerts {
     private Optional<KnownDecision> decision(Service service, ClusterId from) {
         var cluster = state.clusters().get(from.value());
         boolean hasFailed = cluster != null && cluster.state() == ClusterState.FAILED;
-        return Optional.ofNullable(state.decisions().get(key(service.id(), from))).filter(decision -> !hasFailed
-                || decision.blocks().stream().noneMatch(block -> block.gate().equals("evidence")));
+        return Optional.ofNullable(state.decisions().get(key(service.id(), from)))
+                .filter(decision -> !hasFailed
+                        || decision.blocks().stream().noneMatch(block -> block.gate().equals("evidence")));
     }
 
     private static boolean hasFailedOver(@Nullable ServiceStatus status) {

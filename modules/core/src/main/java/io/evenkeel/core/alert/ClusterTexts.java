@@ -39,19 +39,18 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
         }
         if (uses.isEmpty()) {
             return AlertText.of(cluster.cluster() + " is down. Evenkeel does nothing, because no service uses it",
-                    why(),
-                    reason());
+                    why(), reason());
         }
         var first = uses.getFirst();
         return isSurvived()
-                ? AlertText.of(first.service() + " works again, on " + first.other() + ". Nothing protects it until "
-                        + cluster.cluster() + " is repaired", why(),
-                        "If " + first.other() + " fails too, "
-                                + first.service() + " is down",
-                        reason())
-                : AlertText.of(cluster.cluster() + " is down. If " + first.other() + " fails now, " + names(uses)
-                        + " down too", why(), "No user is affected yet. Evenkeel does not repair a cluster",
-                        reason());
+                ? AlertText.of(
+                        first.service() + " works again, on " + first.other() + ". Nothing protects it until "
+                                + cluster.cluster() + " is repaired",
+                        why(), "If " + first.other() + " fails too, " + first.service() + " is down", reason())
+                : AlertText.of(
+                        cluster.cluster() + " is down. If " + first.other() + " fails now, " + names(uses)
+                                + " down too",
+                        why(), "No user is affected yet. Evenkeel does not repair a cluster", reason());
     }
 
     /** The title is about the service whose traffic is not moved, if there is one. */
@@ -59,7 +58,8 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
         var stuck = served.stream().filter(use -> !texts(use).isMoving()).findFirst().orElse(served.getFirst());
         var texts = texts(stuck);
         var lines = new ArrayList<>(texts.lines());
-        served.stream().filter(use -> !use.equals(stuck))
+        served.stream()
+                .filter(use -> !use.equals(stuck))
                 .forEach(use -> lines.add(use.service() + ": " + texts(use).sentence()));
         lines.add(reason());
         return new AlertText(names(served) + " down. " + texts.sentence(), lines, texts.command());
@@ -72,18 +72,23 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
     AlertText quorumLost(Collection<KnownNode> nodes) {
         String dead = nodes.stream()
                 .filter(node -> node.masterEligible() && node.dead() && node.node().cluster().equals(cluster.cluster()))
-                .map(node -> node.node().name()).sorted().collect(Collectors.joining(", "));
+                .map(node -> node.node().name())
+                .sorted()
+                .collect(Collectors.joining(", "));
         var moving = served().stream().map(this::texts).filter(FailoverTexts::isMoving).findFirst();
-        return AlertText.of("Writes fail" + (served().isEmpty() ? "" : " for " + list(served())) + ": "
-                + cluster.cluster() + " has lost its master quorum (" + cluster.voters() + ")", why(),
-                moving.map(FailoverTexts::sentence).orElse("Searches still work, so traffic is not moved"),
+        return AlertText.of(
+                "Writes fail" + (served().isEmpty() ? "" : " for " + list(served())) + ": " + cluster.cluster()
+                        + " has lost its master quorum (" + cluster.voters() + ")",
+                why(), moving.map(FailoverTexts::sentence).orElse("Searches still work, so traffic is not moved"),
                 "Start the dead masters again, on their old disks" + (dead.isEmpty() ? "" : ": " + dead));
     }
 
     AlertText overloaded() {
         var moving = served().stream().map(this::texts).filter(FailoverTexts::isMoving).findFirst();
-        return AlertText.of((served().isEmpty() ? "" : "Searches of " + list(served()) + " are rejected: ")
-                + cluster.cluster() + " is overloaded", why(),
+        return AlertText.of(
+                (served().isEmpty() ? "" : "Searches of " + list(served()) + " are rejected: ") + cluster.cluster()
+                        + " is overloaded",
+                why(),
                 moving.map(FailoverTexts::sentence)
                         .orElse("Traffic is not moved, because the other cluster would be overloaded next"),
                 "Reduce the load", reason());
@@ -92,9 +97,11 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
     AlertText degraded() {
         return cluster.isRecovering()
                 ? AlertText.of(cluster.cluster() + " works again. Evenkeel watches it until it is stable", "", reason())
-                : AlertText.of(cluster.cluster() + (cluster.cause() == ClusterCause.CANARY_REFUSED
-                        ? " refuses the test search, so Evenkeel cannot check its searches"
-                        : " is DEGRADED, but still serves searches"), why(),
+                : AlertText.of(
+                        cluster.cluster() + (cluster.cause() == ClusterCause.CANARY_REFUSED
+                                ? " refuses the test search, so Evenkeel cannot check its searches"
+                                : " is DEGRADED, but still serves searches"),
+                        why(),
                         cluster.cause() == ClusterCause.CANARY_REFUSED
                                 ? "Check that the canary index is open, and that Evenkeel may read it"
                                 : "Evenkeel does not fail over, because the cluster still works",
@@ -102,14 +109,13 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
     }
 
     AlertText unknown() {
-        return AlertText.of(
-                "The state of " + cluster.cluster() + " is unknown. If it fails, traffic is not moved",
+        return AlertText.of("The state of " + cluster.cluster() + " is unknown. If it fails, traffic is not moved",
                 why(), switch (cluster.cause()) {
                     case OBSERVERS ->
                         "Your clients may be unaffected. Fix what the agents report: a certificate, a name or a"
                                 + " proxy";
-                    case NEVER_ANSWERED -> "Most agents have never had an answer from it. Check its addresses and the"
-                            + " firewall";
+                    case NEVER_ANSWERED ->
+                        "Most agents have never had an answer from it. Check its addresses and the" + " firewall";
                     case NONE, CANARY_REFUSED, STATUS_REFUSED -> "Check the agents";
                 }, reason());
     }

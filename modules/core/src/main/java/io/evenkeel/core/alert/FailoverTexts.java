@@ -33,8 +33,7 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, Stri
         var lasting = decision.lasting();
         if (lasting.isEmpty()) {
             lines.add("To keep traffic on " + failed.cluster() + ": "
-                    + CommandLine.evenkeel("hold", use.service().value()) + " "
-                    + CommandLine.REASON);
+                    + CommandLine.evenkeel("hold", use.service().value()) + " " + CommandLine.REASON);
             return new FailoverTexts(true, "Traffic moves to " + use.other() + " at "
                     + Times.minute(decision.notBefore(), now) + ", unless " + failed.cluster() + " recovers", lines,
                     "");
@@ -55,8 +54,10 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, Stri
                     + " and moves traffic to " + use.other());
         }
         if (!first.gate().equals("latch")) {
-            lasting.stream().skip(1).forEach(block -> lines.add("Also blocked by: " + phrase(block, use)
-                    + (block.command().isEmpty() ? "" : ". To end that: " + block.command())));
+            lasting.stream()
+                    .skip(1)
+                    .forEach(block -> lines.add("Also blocked by: " + phrase(block, use)
+                            + (block.command().isEmpty() ? "" : ". To end that: " + block.command())));
         }
         return new FailoverTexts(false, sentence, lines, back && !use.undo().isEmpty()
                 ? use.undo()
@@ -67,13 +68,13 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, Stri
         return switch (block.gate()) {
             case "rule-error" -> "Evenkeel has an internal error";
             case "latch" -> "Evenkeel has moved it once already";
-            case "standby" -> use.other() + " is " + (use.otherState() == ClusterState.HEALTHY
-                    ? "not healthy for long enough"
-                    : use.otherState().toString());
+            case "standby" -> use.other() + " is "
+                    + (use.otherState() == ClusterState.HEALTHY
+                            ? "not healthy for long enough"
+                            : use.otherState().toString());
             case "approval" -> "it waits for your approval";
-            case "armed" -> block.detail().startsWith("dry run")
-                    ? "Evenkeel is in dry run for " + use.service()
-                    : block.detail();
+            case "armed" ->
+                block.detail().startsWith("dry run") ? "Evenkeel is in dry run for " + use.service() : block.detail();
             default -> block.detail();
         };
     }

@@ -18,9 +18,8 @@ public record KnownCluster(ClusterId cluster, ClusterState from, ClusterState st
 
     static KnownCluster of(ClusterTransition transition) {
         return new KnownCluster(transition.cluster(), transition.from(), transition.to(), transition.cause(),
-                transition.at(),
-                transition.firstFailureAt(), Incidents.of(transition), transition.reason(), transition.voters(),
-                transition.ruleError());
+                transition.at(), transition.firstFailureAt(), Incidents.of(transition), transition.reason(),
+                transition.voters(), transition.ruleError());
     }
 
     /** @param last master that died */
@@ -41,7 +40,6 @@ public record KnownCluster(ClusterId cluster, ClusterState from, ClusterState st
 
     /** It has failed and works again, but HEALTH still watches it. */
     boolean isRecovering() {
-        return state == ClusterState.DEGRADED
-                && (from == ClusterState.FAILED || from == ClusterState.QUORUM_LOST);
+        return state == ClusterState.DEGRADED && (from == ClusterState.FAILED || from == ClusterState.QUORUM_LOST);
     }
 }

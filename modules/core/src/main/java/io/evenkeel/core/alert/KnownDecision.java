@@ -50,7 +50,10 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
 
     /** When time alone has ended all blocks that it can end; {@link Instant#EPOCH} if there are none. */
     Instant notBefore() {
-        return blocks.stream().filter(KnownDecision::isTimed).map(GateAnswer::nextCheckAt)
-                .max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
+        return blocks.stream()
+                .filter(KnownDecision::isTimed)
+                .map(GateAnswer::nextCheckAt)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
     }
 }

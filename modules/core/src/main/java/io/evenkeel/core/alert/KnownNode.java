@@ -15,15 +15,15 @@ import java.time.Instant;
  * @param dead whether its process is gone or hangs, and not only answers with errors
  * @param watched whether agents probe it
  */
-public record KnownNode(NodeId node, String zone, boolean masterEligible, NodeState state, Instant since,
-        boolean dead, Instant firstFailureAt, String incident, String reason, Voters voters, boolean watched) {
+public record KnownNode(NodeId node, String zone, boolean masterEligible, NodeState state, Instant since, boolean dead,
+        Instant firstFailureAt, String incident, String reason, Voters voters, boolean watched) {
 
     static KnownNode of(NodeTransition transition) {
         return new KnownNode(transition.node(), transition.target().zone(), transition.target().masterEligible(),
                 transition.to(), transition.at(),
                 transition.to() == NodeState.DOWN && transition.cause().mayFollow() == Consequence.REPLACE,
-                transition.firstFailureAt(), Incidents.of(transition), transition.reason(),
-                transition.voters(), transition.target().isWatched());
+                transition.firstFailureAt(), Incidents.of(transition), transition.reason(), transition.voters(),
+                transition.target().isWatched());
     }
 
     KnownNode with(Voters next) {

@@ -52,10 +52,13 @@ final class NodeAlerts {
 
     /** The alert of each dead master says whether one more may fail. */
     private void updateOtherMasters(NodeTransition transition) {
-        state.nodes().values().stream()
+        state.nodes()
+                .values()
+                .stream()
                 .filter(node -> node.masterEligible() && node.node().cluster().equals(transition.node().cluster())
                         && !node.voters().equals(transition.voters()))
-                .toList().forEach(node -> {
+                .toList()
+                .forEach(node -> {
                     state.nodes().put(node.node().toString(), node.with(transition.voters()));
                     update(node.node().toString());
                 });
@@ -63,17 +66,24 @@ final class NodeAlerts {
 
     /** The alert of a dead master names the services that use its cluster. */
     void onServiceMoved() {
-        state.nodes().values().stream().filter(KnownNode::masterEligible)
+        state.nodes()
+                .values()
+                .stream()
+                .filter(KnownNode::masterEligible)
                 .forEach(node -> update(node.node().toString()));
     }
 
     /** A warning becomes a page when it lasts. */
     void onTick() {
-        state.nodes().values().stream()
+        state.nodes()
+                .values()
+                .stream()
                 .filter(node -> node.state() == NodeState.UNREACHABLE
                         || (node.state() == NodeState.DOWN && node.masterEligible()))
-                .filter(node -> step.outlastsRestart(node.since())).map(node -> node.node().toString())
-                .filter(this::isWarning).forEach(this::update);
+                .filter(node -> step.outlastsRestart(node.since()))
+                .map(node -> node.node().toString())
+                .filter(this::isWarning)
+                .forEach(this::update);
     }
 
     private boolean isWarning(String subject) {
@@ -129,9 +139,8 @@ final class NodeAlerts {
 
     private void reportProgress(NodeId node, KnownDecision progress) {
         boolean isOverdue = progress.verdict() == Decision.Verdict.OVERDUE;
-        step.report(new Problem(node.toString(), progress.incident(), isOverdue ? Severity.PAGE : Severity.WARN,
-                Labels.of(AlertName.REPLACEMENT_INCOMPLETE, Labels.CLUSTER, node.cluster().value(), Labels.NODE,
-                        node.name()),
+        step.report(new Problem(node.toString(), progress.incident(), isOverdue ? Severity.PAGE : Severity.WARN, Labels
+                .of(AlertName.REPLACEMENT_INCOMPLETE, Labels.CLUSTER, node.cluster().value(), Labels.NODE, node.name()),
                 AlertTexts.incomplete(node, progress), step.now()));
     }
 
@@ -139,16 +148,15 @@ final class NodeAlerts {
         boolean lasts = step.outlastsRestart(node.since());
         var texts = new NodeTexts(node, state.decisions().get(subject), served(node), step.now());
         switch (node.state()) {
-            case DOWN -> report(node, AlertName.NODE_DOWN, texts.hasGivenUp()
-                    || (texts.isLastVoter() && lasts) ? Severity.PAGE : Severity.WARN,
-                    texts.down());
-            case UNREACHABLE -> report(node, AlertName.NODE_UNREACHABLE,
-                    lasts ? Severity.PAGE : Severity.WARN, texts.unreachable(lasts));
+            case DOWN -> report(node, AlertName.NODE_DOWN,
+                    texts.hasGivenUp() || (texts.isLastVoter() && lasts) ? Severity.PAGE : Severity.WARN, texts.down());
+            case UNREACHABLE -> report(node, AlertName.NODE_UNREACHABLE, lasts ? Severity.PAGE : Severity.WARN,
+                    texts.unreachable(lasts));
             case FLAPPING -> report(node, AlertName.NODE_FLAPPING, Severity.WARN, texts.flapping());
             case UNKNOWN -> report(node, AlertName.NODE_UNKNOWN, Severity.WARN, texts.unknown());
             case RECOVERING -> report(node, AlertName.NODE_DOWN, Severity.INFO, texts.recovering());
-            case UP, JOINING, SUSPECT, DRAINING, RETIRED -> throw new IllegalStateException(
-                    subject + " has no alert while it is " + node.state());
+            case UP, JOINING, SUSPECT, DRAINING, RETIRED ->
+                throw new IllegalStateException(subject + " has no alert while it is " + node.state());
         }
     }
 

@@ -23,7 +23,8 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
 
     /** Evenkeel has stopped trying. */
     boolean hasGivenUp() {
-        return decision != null && decision.blocks().stream()
+        return decision != null && decision.blocks()
+                .stream()
                 .anyMatch(block -> block.gate().equals("attempts") && block.answer() == GateAnswer.Answer.NO);
     }
 
@@ -70,9 +71,12 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
         if (ordered && !first.command().isEmpty()) {
             lines.add("To let Evenkeel replace it: " + first.command());
         }
-        return new AlertText(node.node() + " is down and is NOT replaced: " + (first.detail().startsWith("dry run")
-                ? "Evenkeel is in dry run for " + node.node().cluster()
-                : first.detail()), lines, ordered || first.command().isEmpty() ? why() : first.command());
+        return new AlertText(
+                node.node() + " is down and is NOT replaced: "
+                        + (first.detail().startsWith("dry run")
+                                ? "Evenkeel is in dry run for " + node.node().cluster()
+                                : first.detail()),
+                lines, ordered || first.command().isEmpty() ? why() : first.command());
     }
 
     AlertText recovering() {
@@ -97,8 +101,7 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
                     "Give it an address that the agents can reach", node.reason());
         }
         return AlertText.of("The state of " + node.node() + " is unknown", why(),
-                "If it fails, Evenkeel does not replace it",
-                node.reason());
+                "If it fails, Evenkeel does not replace it", node.reason());
     }
 
     private String why() {

@@ -12,8 +12,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The alerts about Evenkeel itself: a vantage or a channel that fails, and blindness. It is blind if for two minutes it can
- * judge no cluster, carry out no action or deliver no page.
+ * The alerts about Evenkeel itself: a vantage or a channel that fails, and blindness. It is blind if for two minutes it
+ * can judge no cluster, carry out no action or deliver no page.
  */
 final class ObserverAlerts {
 
@@ -38,8 +38,11 @@ final class ObserverAlerts {
         String name = transition.vantage().name();
         String key = name + "/" + transition.cluster();
         switch (transition.to()) {
-            case SILENT, UNRELIABLE -> state.vantages().put(key, new KnownVantage(transition.cluster(),
-                    transition.vantage(), transition.to(), transition.reason(), transition.at()));
+            case SILENT,
+                    UNRELIABLE ->
+                state.vantages()
+                        .put(key, new KnownVantage(transition.cluster(), transition.vantage(), transition.to(),
+                                transition.reason(), transition.at()));
             case JOINING, VOTING -> state.vantages().remove(key);
         }
         var affected = state.vantages().values().stream().filter(known -> known.vantage().name().equals(name)).toList();
@@ -54,10 +57,11 @@ final class ObserverAlerts {
     private void reportVantage(String subject, List<KnownVantage> affected) {
         var first = affected.getFirst();
         boolean silent = affected.stream().anyMatch(known -> known.state() == VantageState.SILENT);
-        step.report(new Problem(subject, Incidents.of("vantage/" + first.vantage().name(), first.since()),
-                Severity.WARN, Labels.of(silent ? AlertName.VANTAGE_SILENT : AlertName.VANTAGE_UNRELIABLE,
-                        Labels.VANTAGE, first.vantage().name(), Labels.ZONE, first.vantage().zone()),
-                silent ? AlertTexts.silent(affected) : AlertTexts.doubted(affected), first.since()));
+        step.report(
+                new Problem(subject, Incidents.of("vantage/" + first.vantage().name(), first.since()), Severity.WARN,
+                        Labels.of(silent ? AlertName.VANTAGE_SILENT : AlertName.VANTAGE_UNRELIABLE, Labels.VANTAGE,
+                                first.vantage().name(), Labels.ZONE, first.vantage().zone()),
+                        silent ? AlertTexts.silent(affected) : AlertTexts.doubted(affected), first.since()));
     }
 
     /** An action was requested: a process must report what comes of it. */
@@ -69,7 +73,12 @@ final class ObserverAlerts {
 
     /** Any outcome shows that a process carries out actions. */
     void on(ActionOutcome outcome) {
-        state.begun().rows().keySet().stream().filter(key -> key.startsWith(REQUEST)).toList()
+        state.begun()
+                .rows()
+                .keySet()
+                .stream()
+                .filter(key -> key.startsWith(REQUEST))
+                .toList()
                 .forEach(state.begun()::remove);
         step.resolve("*/actions", "Requests are carried out again: " + outcome.request().id());
     }
@@ -102,15 +111,19 @@ final class ObserverAlerts {
 
     void onTick() {
         checkHealth();
-        check("*/blind", AlertName.BLIND, isBlind(), AlertTexts.blind(state.clusters().values(),
-                state.vantages().values()));
-        check("*/actions", AlertName.ACTIONS_STALLED, state.begun().rows().entrySet().stream()
-                .anyMatch(begun -> begun.getKey().startsWith(REQUEST)
-                        && begun.getValue().isBefore(step.now().minus(CLAIM_WITHIN))),
+        check("*/blind", AlertName.BLIND, isBlind(),
+                AlertTexts.blind(state.clusters().values(), state.vantages().values()));
+        check("*/actions", AlertName.ACTIONS_STALLED,
+                state.begun()
+                        .rows()
+                        .entrySet()
+                        .stream()
+                        .anyMatch(begun -> begun.getKey().startsWith(REQUEST)
+                                && begun.getValue().isBefore(step.now().minus(CLAIM_WITHIN))),
                 AlertTexts.actionsStalled());
         var pagers = step.policy().pagers();
-        check("*/pagers", AlertName.PAGERS_FAILED, !pagers.isEmpty()
-                && pagers.stream().allMatch(channel -> state.begun().contains(CHANNEL + channel)),
+        check("*/pagers", AlertName.PAGERS_FAILED,
+                !pagers.isEmpty() && pagers.stream().allMatch(channel -> state.begun().contains(CHANNEL + channel)),
                 AlertTexts.noPager(pagers));
     }
 
@@ -149,7 +162,10 @@ final class ObserverAlerts {
         var limit = step.now().minus(MAX_LAG);
         // After a restart of ALERT, wait for the progress of HEALTH. Until it arrives, an open alert stays open.
         var assumed = state.open().contains(subject) ? limit.minusMillis(1) : step.now();
-        state.clusters().values().stream().map(KnownCluster::cluster)
+        state.clusters()
+                .values()
+                .stream()
+                .map(KnownCluster::cluster)
                 .filter(cluster -> state.watermarks().of(cluster).isEmpty())
                 .forEach(cluster -> state.watermarks().advance(state.watermarks().partition(cluster), assumed));
         var stalled = state.watermarks().stalledSince(limit);

@@ -14,5 +14,5 @@ import java.util.Optional;
  * @param decision on the failover away from this cluster
  * @param undo the command that moves traffic back after a failover; empty if it is unknown
  */
-record ServiceUse(ServiceId service, ClusterId other, ClusterState otherState, boolean isServed,
-        boolean hasFailedOver, Optional<KnownDecision> decision, String undo) {}
+record ServiceUse(ServiceId service, ClusterId other, ClusterState otherState, boolean isServed, boolean hasFailedOver,
+        Optional<KnownDecision> decision, String undo) {}

@@ -22,8 +22,7 @@ final class StopAlerts {
 
     /**
      * Something stops actions, or no longer does. Its incident is {@code storm/CLUSTER@...}, {@code zone/ZONE@...},
-     * {@code policy/HOST@...}, {@code facts/CLUSTER@...},
-     * {@code brake@...} or {@code CLUSTER/rule-error@...}.
+     * {@code policy/HOST@...}, {@code facts/CLUSTER@...}, {@code brake@...} or {@code CLUSTER/rule-error@...}.
      */
     void on(Decision decision) {
         if (decision.verdict() == Decision.Verdict.CLOSED) {
@@ -35,8 +34,8 @@ final class StopAlerts {
         switch (decision.subject().endsWith("/rule-error") ? "rule-error" : parts[0]) {
             case "storm" -> raiseSoon(decision, Labels.of(AlertName.STORM, Labels.CLUSTER, parts[1]),
                     AlertTexts.storm(decision, parts[1]));
-            case "rights" -> raise(decision, Labels.of(AlertName.RIGHTS_MISSING),
-                    AlertTexts.rightsMissing(decision, parts[1]));
+            case "rights" ->
+                raise(decision, Labels.of(AlertName.RIGHTS_MISSING), AlertTexts.rightsMissing(decision, parts[1]));
             case "policy" -> step.report(new Problem(decision.subject(), decision.incident(), Severity.WARN,
                     Labels.of(AlertName.POLICY_DIFFERS), AlertTexts.policyDiffers(decision, parts[1]), decision.at()));
             case "facts" -> step.report(new Problem(decision.subject(), decision.incident(), Severity.WARN,
@@ -52,13 +51,17 @@ final class StopAlerts {
     private void raiseSoon(Decision decision, SortedMap<String, String> labels, AlertText text) {
         var open = step.state().open().get(decision.subject());
         var since = open == null ? decision.at() : open.alert().since();
-        step.report(new Problem(decision.subject(), decision.incident(), step.pageUnlessExplained(since),
-                labels, text, since));
+        step.report(new Problem(decision.subject(), decision.incident(), step.pageUnlessExplained(since), labels, text,
+                since));
     }
 
     /** Nothing greater explains these storms and impaired zones. */
     void onTick() {
-        step.state().open().values().stream().map(OpenAlert::alert)
+        step.state()
+                .open()
+                .values()
+                .stream()
+                .map(OpenAlert::alert)
                 .filter(alert -> SOON.contains(alert.label(Labels.NAME)) && alert.severity() == Severity.INFO)
                 .filter(alert -> step.pageUnlessExplained(alert.since()) == Severity.PAGE)
                 .forEach(alert -> step.report(new Problem(alert.subject(), alert.key(), Severity.PAGE, alert.labels(),
@@ -100,7 +103,9 @@ final class StopAlerts {
     /** If all failing nodes are of one cluster, its own failure may explain that of the zone. So it has its label. */
     private SortedMap<String, String> zoneLabels(String zone) {
         List<String> clusters = failing().filter(node -> node.zone().equals(zone))
-                .map(node -> node.node().cluster().value()).distinct().toList();
+                .map(node -> node.node().cluster().value())
+                .distinct()
+                .toList();
         return Labels.of(AlertName.ZONE_IMPAIRED, Labels.ZONE, zone, Labels.CLUSTER,
                 clusters.size() == 1 ? clusters.getFirst() : "");
     }

@@ -23,10 +23,11 @@ public final class NodeSearch {
         }
         // If several nodes have the same node.name, it is also the name of the first one in our topics.
         var named = targets.stream()
-                .filter(target -> target.node().name().equals(text) || target.member().name().equals(text)).toList();
+                .filter(target -> target.node().name().equals(text) || target.member().name().equals(text))
+                .toList();
         return switch (named.size()) {
-            case 0 -> throw new IllegalArgumentException("there is no node '" + text + "' in " + cluster
-                    + ". There are: " + list(targets, _ -> true));
+            case 0 -> throw new IllegalArgumentException(
+                    "there is no node '" + text + "' in " + cluster + ". There are: " + list(targets, _ -> true));
             case 1 -> named.getFirst();
             default -> throw new IllegalArgumentException(named.size() + " nodes of " + cluster + " have the name '"
                     + text + "'. Use the node id of one of these: "
@@ -36,9 +37,11 @@ public final class NodeSearch {
 
     /** @param nameOnly whether the node id would not help */
     private static String list(Collection<NodeTarget> targets, Predicate<NodeTarget> nameOnly) {
-        return targets.stream().map(target -> target.node().name() + (nameOnly.test(target)
-                ? ""
-                : " (node id " + target.member().id() + ", " + target.incarnation() + ")")).sorted()
+        return targets.stream()
+                .map(target -> target.node().name() + (nameOnly.test(target)
+                        ? ""
+                        : " (node id " + target.member().id() + ", " + target.incarnation() + ")"))
+                .sorted()
                 .collect(Collectors.joining(", "));
     }
 }

@@ -73,8 +73,7 @@ public record NodeTarget(NodeId node, Member member, String incarnation, String 
                 ? new Member(member.id(), node.name(), parts.same(member.problem()))
                 : member;
         return new NodeTarget(new NodeId(parts.same(node.cluster()), node.name()), named, incarnation, url,
-                parts.same(zone),
-                parts.same(roles), parts.same(autoScalingGroup), parts.same(vantages), phase);
+                parts.same(zone), parts.same(roles), parts.same(autoScalingGroup), parts.same(vantages), phase);
     }
 
     public NodeTarget withPhase(Phase next) {

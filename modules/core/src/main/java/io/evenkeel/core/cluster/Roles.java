@@ -12,8 +12,8 @@ public final class Roles {
     /** OpenSearch: {@code search} and {@code warm} nodes hold shards too. */
     private static final Set<String> DATA = Set.of("data", "search", "warm");
 
-    private static final Set<String> OTHER = Set.of("ingest", "ml", "remote_cluster_client", "transform",
-            "voting_only");
+    private static final Set<String> OTHER =
+            Set.of("ingest", "ml", "remote_cluster_client", "transform", "voting_only");
 
     private Roles() {}
 

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Makes equal objects the same object: zones, roles, vantages and agents that many nodes have in common. Halves the memory
- * of a node. Only for immutable values; not thread-safe.
+ * Makes equal objects the same object: zones, roles, vantages and agents that many nodes have in common. Halves the
+ * memory of a node. Only for immutable values; not thread-safe.
  */
 public final class SharedParts {
 

@@ -4,8 +4,8 @@ import io.evenkeel.core.probe.FailureReason;
 
 /**
  * The probes that follow one failure, or one dropped connection, and when the next is due. A relaxed round in which a
- * connection is refused becomes a prompt one. After a dropped connection the first probe decides whether there is a failure,
- * and the cadence. Times are of {@link System#nanoTime}. Not thread-safe.
+ * connection is refused becomes a prompt one. After a dropped connection the first probe decides whether there is a
+ * failure, and the cadence. Times are of {@link System#nanoTime}. Not thread-safe.
  */
 public final class ConfirmationRound {
 

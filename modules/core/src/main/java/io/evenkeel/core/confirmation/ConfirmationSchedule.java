@@ -4,8 +4,8 @@ import io.evenkeel.core.probe.FailureReason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a failure is confirmed. An episode lasts from the first failure until a scheduled probe succeeds. It has at most
- * one round of each cadence, one after the other. Not thread-safe.
+ * Decides when a failure is confirmed. An episode lasts from the first failure until a scheduled probe succeeds. It has
+ * at most one round of each cadence, one after the other. Not thread-safe.
  *
  * <pre>
  * scheduled probe fails       start a round, unless one is running, or one of this cadence or a more urgent one has run

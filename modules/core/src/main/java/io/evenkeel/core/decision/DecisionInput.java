@@ -52,7 +52,13 @@ public sealed interface DecisionInput {
             case VantageChanged(var transition) -> Optional.of(transition.cluster());
             case FactsRead(var facts, _) -> Optional.of(facts.cluster());
             case RuleFailed(var cluster, _) -> Optional.of(cluster);
-            case TrafficChecked _,OutcomeReported _,StandingOrderSet _,StandingOrderReleased _,OneTimeOrderGiven _,HealthProgressed _,Ticked _ ->
+            case TrafficChecked _,
+                    OutcomeReported _,
+                    StandingOrderSet _,
+                    StandingOrderReleased _,
+                    OneTimeOrderGiven _,
+                    HealthProgressed _,
+                    Ticked _ ->
                 Optional.empty();
         };
     }

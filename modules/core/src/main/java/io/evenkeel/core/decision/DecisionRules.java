@@ -10,12 +10,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The decision rules: state, policy, input and time in; a changed state and outputs out. {@code now} is broker append time.
+ * The decision rules: state, policy, input and time in; a changed state and outputs out. {@code now} is broker append
+ * time.
  *
- * <p>A node that is DOWN is a fault, and so is a cluster that is FAILED, OVERLOADED or
- * QUORUM_LOST, once for each service that uses it.
- * While a fault is open, its {@linkplain Gates gates} are asked at each input about its cluster and at each tick. A decision is
- * published when the verdict or the deciding gate changes, and a request when all gates pass.
+ * <p>
+ * A node that is DOWN is a fault, and so is a cluster that is FAILED, OVERLOADED or QUORUM_LOST, once for each service
+ * that uses it. While a fault is open, its {@linkplain Gates gates} are asked at each input about its cluster and at
+ * each tick. A decision is published when the verdict or the deciding gate changes, and a request when all gates pass.
  *
  * <pre>
  * service: ON_PRIMARY -> FAILING_OVER   all gates of FAIL_OVER passed; a request is published
@@ -31,14 +32,12 @@ import java.util.List;
  */
 public final class DecisionRules {
 
-    
-
     private DecisionRules() {}
 
     /**
-     * Applies one input, or throws and changes nothing. The caller then applies {@link DecisionInput.RuleFailed} for the
-     * input's cluster. If a rule throws while one fault is evaluated, only the fault's cluster is isolated, and this does not
-     * throw.
+     * Applies one input, or throws and changes nothing. The caller then applies {@link DecisionInput.RuleFailed} for
+     * the input's cluster. If a rule throws while one fault is evaluated, only the fault's cluster is isolated, and
+     * this does not throw.
      */
     public static List<DecisionOutput> apply(DecisionState state, DecisionPolicy policy, DecisionInput input,
             Instant now) {
@@ -107,7 +106,6 @@ public final class DecisionRules {
         step.state().isolations().put(cluster.value(), isolation);
         step.publish(isolation.incident(), isolation.decisionSubject(), Decision.Action.FREEZE, Decision.Verdict.ACT,
                 "a rule of Evenkeel failed for " + cluster + ": " + error
-                        + "; it does nothing there until: evenkeel release "
-                        + cluster);
+                        + "; it does nothing there until: evenkeel release " + cluster);
     }
 }

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports what the agents cannot read, so that a person learns of it before a node fails. A cluster that has failed has an
- * alert already.
+ * Reports what the agents cannot read, so that a person learns of it before a node fails. A cluster that has failed has
+ * an alert already.
  */
 final class FactProblems {
 
@@ -31,7 +31,13 @@ final class FactProblems {
         if (step.policy().safety().facts().use() == Use.OFF) {
             return;
         }
-        String problem = step.state().facts(cluster).facts().problems().values().stream().distinct()
+        String problem = step.state()
+                .facts(cluster)
+                .facts()
+                .problems()
+                .values()
+                .stream()
+                .distinct()
                 .collect(Collectors.joining("; "));
         var known = step.state().missingFacts().get(cluster.value());
         if (problem.isEmpty()) {
@@ -59,8 +65,7 @@ final class FactProblems {
         }
         step.state().missingFacts().remove(known.cluster().value());
         if (known.reported()) {
-            step.publish(known.incident(), known.decisionSubject(), Decision.Action.FREEZE, Verdict.CLOSED,
-                    reason);
+            step.publish(known.incident(), known.decisionSubject(), Decision.Action.FREEZE, Verdict.CLOSED, reason);
         }
     }
 }

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Could a service fail over now? Asks the rules what they would decide if all vantages reported that the active cluster has
- * FAILED. A vantage that is SILENT or UNRELIABLE still has no vote.
+ * Could a service fail over now? Asks the rules what they would decide if all vantages reported that the active cluster
+ * has FAILED. A vantage that is SILENT or UNRELIABLE still has no vote.
  *
  * @param active the cluster that serves the service now
  * @param activeState its real state
@@ -36,24 +36,30 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
         var known = state.services().get(service.id().value());
         var active = known == null ? service.primary() : known.status().active();
         var cluster = state.cluster(active);
-        var open = state.faults().values().stream().filter(fault -> fault.action() == Action.FAIL_OVER
-                && fault.cluster().equals(active) && fault.name().equals(service.id().value())).findFirst();
+        var open = state.faults()
+                .values()
+                .stream()
+                .filter(fault -> fault.action() == Action.FAIL_OVER && fault.cluster().equals(active)
+                        && fault.name().equals(service.id().value()))
+                .findFirst();
         var failed = failed(cluster, policy, now);
         String incident = open.map(Fault::incident).orElseGet(() -> Incidents.of(failed));
         var copy = state.copy();
         // Clears the newest verdict, so that a failure that was decided already is decided and published again.
         open.ifPresent(fault -> copy.put(fault.undecided()));
         var decision = DecisionRules.apply(copy, policy, new DecisionInput.ClusterChanged(failed), now)
-                .stream().flatMap(FailoverCheck::decided)
+                .stream()
+                .flatMap(FailoverCheck::decided)
                 .filter(decided -> !decided.gates().isEmpty() && decided.subject().equals(service.id().value())
                         && decided.incident().equals(incident))
-                .findFirst().orElseThrow(() -> new IllegalStateException(
-                        "the rules published no decision for service " + service.id() + "; see the decisions on "
-                                + active));
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the rules published no decision for service "
+                        + service.id() + "; see the decisions on " + active));
         var traffic = state.traffic().get(service.id().value());
         var other = service.other(active);
         return new FailoverCheck(service, active, cluster.state(), other, state.cluster(other).state(),
-                assumed(decision, cluster), traffic == null
+                assumed(decision, cluster),
+                traffic == null
                         ? List.of("Route 53 was not checked yet. Check the processes of evenkeel run")
                         : traffic.problems(now),
                 traffic == null ? List.of() : traffic.check().notChecked());
@@ -64,10 +70,14 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
     }
 
     private static Decision assumed(Decision decided, ClusterSituation cluster) {
-        var gates = decided.gates().stream().map(gate -> gate.gate().equals("evidence") && gate.isYes()
-                ? GateAnswer.yes("evidence", "assumed: FAILED, and all " + cluster.expectedVantages().size()
-                        + " vantages see it; it is " + cluster.state() + " now")
-                : gate).toList();
+        var gates = decided.gates()
+                .stream()
+                .map(gate -> gate.gate().equals("evidence") && gate.isYes()
+                        ? GateAnswer.yes("evidence",
+                                "assumed: FAILED, and all " + cluster.expectedVantages().size()
+                                        + " vantages see it; it is " + cluster.state() + " now")
+                        : gate)
+                .toList();
         return new Decision(decided.incident(), decided.subject(), decided.action(), decided.verdict(),
                 decided.reason(), gates, decided.requestId(), decided.at(), decided.nextCheckAt(),
                 decided.transitionVersion(), decided.policyRevision(), decided.factAges());
@@ -78,11 +88,12 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
     }
 
     private static ClusterTransition failed(ClusterSituation cluster, DecisionPolicy policy, Instant now) {
-        var votes = cluster.expectedVantages().stream()
-                .map(vantage -> new Vote(vantage.name(), vantage.zone(), Vote.State.CONFIRMED_DOWN, 1)).toList();
+        var votes = cluster.expectedVantages()
+                .stream()
+                .map(vantage -> new Vote(vantage.name(), vantage.zone(), Vote.State.CONFIRMED_DOWN, 1))
+                .toList();
         return new ClusterTransition(cluster.cluster(), cluster.state(), ClusterState.FAILED, now,
                 cluster.version() + 1, cluster.version(), now.minus(policy.failover().after()), "assumed",
-                cluster.voters(), votes, List.of(),
-                policy.revision());
+                cluster.voters(), votes, List.of(), policy.revision());
     }
 }

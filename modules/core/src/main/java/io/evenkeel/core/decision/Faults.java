@@ -36,16 +36,19 @@ final class Faults {
             new Freezes(step).check(next, node.target().zone());
         }
         var open = open(Action.REPLACE_INSTANCE, id.name()).stream()
-                .filter(fault -> fault.cluster().equals(id.cluster())).toList();
+                .filter(fault -> fault.cluster().equals(id.cluster()))
+                .toList();
         if (known != null && known.growsWorseBy(transition)) {
-            open.stream().filter(fault -> fault.judgement().verdict() != Verdict.ACT)
+            open.stream()
+                    .filter(fault -> fault.judgement().verdict() != Verdict.ACT)
                     .forEach(fault -> step.state().put(fault.worsened(transition.at())));
         }
         switch (transition.to()) {
             case DOWN -> {
                 if (open.isEmpty()) {
-                    step.state().put(Fault.opened(Incidents.of(transition), Action.REPLACE_INSTANCE, id.cluster(),
-                            id.name(), transition.at(), node.firstFailureAt(), transition.version()));
+                    step.state()
+                            .put(Fault.opened(Incidents.of(transition), Action.REPLACE_INSTANCE, id.cluster(),
+                                    id.name(), transition.at(), node.firstFailureAt(), transition.version()));
                 }
             }
             case UP, JOINING, DRAINING, RETIRED -> {
@@ -78,27 +81,34 @@ final class Faults {
     }
 
     private void closeFailovers(ClusterTransition transition) {
-        step.state().faults().values().stream()
+        step.state()
+                .faults()
+                .values()
+                .stream()
                 .filter(fault -> fault.action() == Action.FAIL_OVER && fault.cluster().equals(transition.cluster()))
                 .forEach(fault -> close(fault, "the cluster is " + transition.to()));
     }
 
     private void openFailovers(ClusterTransition transition) {
         var using = step.policy().services().stream().filter(service -> service.uses(transition.cluster())).toList();
-        boolean mayHaveServed = transition.from() == ClusterState.QUORUM_LOST
-                || transition.from() == ClusterState.UNKNOWN;
+        boolean mayHaveServed =
+                transition.from() == ClusterState.QUORUM_LOST || transition.from() == ClusterState.UNKNOWN;
         for (var service : using) {
             var open = open(Action.FAIL_OVER, service.id().value()).stream()
-                    .filter(fault -> fault.cluster().equals(transition.cluster())).toList();
+                    .filter(fault -> fault.cluster().equals(transition.cluster()))
+                    .toList();
             if (mayHaveServed && !step.policy().failover().onQuorumLost()) {
                 // An operator may be restarting the cluster.
-                open.stream().filter(fault -> fault.judgement().verdict() != Verdict.ACT)
+                open.stream()
+                        .filter(fault -> fault.judgement().verdict() != Verdict.ACT)
                         .filter(fault -> fault.firstFailureAt().isBefore(transition.firstFailureAt()))
                         .forEach(fault -> step.state().put(fault.worsened(transition.firstFailureAt())));
             }
             if (open.isEmpty()) {
-                step.state().put(Fault.opened(Incidents.of(transition), Action.FAIL_OVER, transition.cluster(),
-                        service.id().value(), transition.at(), transition.firstFailureAt(), transition.version()));
+                step.state()
+                        .put(Fault.opened(Incidents.of(transition), Action.FAIL_OVER, transition.cluster(),
+                                service.id().value(), transition.at(), transition.firstFailureAt(),
+                                transition.version()));
             }
         }
         if (using.isEmpty()) {
@@ -110,8 +120,12 @@ final class Faults {
     }
 
     private List<Fault> open(Action action, String name) {
-        return step.state().faults().values().stream()
-                .filter(fault -> fault.action() == action && fault.name().equals(name)).toList();
+        return step.state()
+                .faults()
+                .values()
+                .stream()
+                .filter(fault -> fault.action() == action && fault.name().equals(name))
+                .toList();
     }
 
     private void close(Fault fault, String reason) {

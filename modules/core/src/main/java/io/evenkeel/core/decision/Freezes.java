@@ -39,23 +39,29 @@ final class Freezes {
         var expected = cluster.nodes().values().stream().filter(this::counts).toList();
         var bad = failing(cluster);
         var since = step.now().minus(numbers.window());
-        int together = (int) expected.stream()
-                .filter(node -> node.bad() && !node.firstFailureAt().isBefore(since)).count();
+        int together =
+                (int) expected.stream().filter(node -> node.bad() && !node.firstFailureAt().isBefore(since)).count();
         int threshold = numbers.threshold(expected.size());
-        check(Kind.STORM, cluster.cluster().value(), new NodeCount(bad.size(), expected.size()), new Signs(
-                together >= threshold, bad.size() >= threshold, storm -> !storm.nodes().containsAll(bad)));
+        check(Kind.STORM, cluster.cluster().value(), new NodeCount(bad.size(), expected.size()),
+                new Signs(together >= threshold, bad.size() >= threshold, storm -> !storm.nodes().containsAll(bad)));
     }
 
     /** A node on an instance that somebody has put aside may be down. */
     private boolean counts(NodeSituation node) {
-        return node.expected() && step.state().facts(node.target().node().cluster())
+        return node.expected() && step.state()
+                .facts(node.target().node().cluster())
                 .instance(node.target().incarnation(), step.now(), step.policy().safety().facts().maxAge())
-                .filter(ScalingInstance::isAside).isEmpty();
+                .filter(ScalingInstance::isAside)
+                .isEmpty();
     }
 
     private SortedSet<String> failing(ClusterSituation cluster) {
-        return cluster.nodes().values().stream().filter(node -> counts(node) && node.bad())
-                .map(node -> node.target().node().name()).collect(Collectors.toCollection(TreeSet::new));
+        return cluster.nodes()
+                .values()
+                .stream()
+                .filter(node -> counts(node) && node.bad())
+                .map(node -> node.target().node().name())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private void zone(String name) {
@@ -72,8 +78,8 @@ final class Freezes {
             }
         }
         boolean hit = here.total() >= numbers.targets() && here.bad() * 100 >= here.total() * numbers.percent();
-        boolean othersHealthy = elsewhere.total() > 0
-                && elsewhere.bad() * 100 < elsewhere.total() * numbers.othersBelow();
+        boolean othersHealthy =
+                elsewhere.total() > 0 && elsewhere.bad() * 100 < elsewhere.total() * numbers.othersBelow();
         int bad = here.bad();
         check(Kind.ZONE, name, here, new Signs(hit && othersHealthy, hit, zone -> bad > zone.worst().bad()));
     }
@@ -87,8 +93,7 @@ final class Freezes {
 
     private void check(Kind kind, String subject, NodeCount count, Signs signs) {
         var known = step.state().freeze(kind, subject);
-        boolean resumedLess = known
-                .filter(freeze -> freeze.resumed() && signs.worse().test(freeze)).isPresent();
+        boolean resumedLess = known.filter(freeze -> freeze.resumed() && signs.worse().test(freeze)).isPresent();
         boolean calm = known.filter(freeze -> freeze.isCalm() && !freeze.resumed()).isPresent();
         if (signs.begin() && (known.isEmpty() || calm || resumedLess)) {
             begin(Freeze.begun(kind, subject, step.now(), count));
@@ -100,14 +105,15 @@ final class Freezes {
     private void begin(Freeze freeze) {
         step.state().put(freeze);
         switch (freeze.kind()) {
-            case STORM -> publish(freeze, Verdict.ACT, "storm: at least " + freeze.numbers()
-                    + "; no node of " + freeze.subject() + " is replaced until "
-                    + words(step.policy().safety().storm().coolDown())
-                    + " after fewer fail. To replace them now, one by one: "
-                    + OneTimeOrder.resumeCommand(freeze.orderSubject()));
-            case ZONE -> publish(freeze, Verdict.DRY_RUN, "zone impaired: at least " + freeze.numbers() + " in "
-                    + freeze.subject() + ", the other zones are healthy; no node there is replaced. "
-                    + "Move traffic out of the zone by hand (zonal shift)");
+            case STORM -> publish(freeze, Verdict.ACT,
+                    "storm: at least " + freeze.numbers() + "; no node of " + freeze.subject() + " is replaced until "
+                            + words(step.policy().safety().storm().coolDown())
+                            + " after fewer fail. To replace them now, one by one: "
+                            + OneTimeOrder.resumeCommand(freeze.orderSubject()));
+            case ZONE -> publish(freeze, Verdict.DRY_RUN,
+                    "zone impaired: at least " + freeze.numbers() + " in " + freeze.subject()
+                            + ", the other zones are healthy; no node there is replaced. "
+                            + "Move traffic out of the zone by hand (zonal shift)");
         }
     }
 
@@ -117,16 +123,19 @@ final class Freezes {
 
     /** The node recovered, was removed or is a new instance: a resumption no longer covers it. */
     void leave(NodeId node) {
-        step.state().freeze(Kind.STORM, node.cluster().value())
+        step.state()
+                .freeze(Kind.STORM, node.cluster().value())
                 .filter(storm -> storm.nodes().contains(node.name()))
                 .ifPresent(storm -> step.state().put(storm.without(node.name())));
     }
 
     /** Ends the block. The failing nodes of a storm no longer block one another's replacement. */
     void resume(OneTimeOrder order) {
-        step.state().freezes().values().stream()
-                .filter(freeze -> freeze.orderSubject().equals(order.subject())
-                        && !freeze.resumed())
+        step.state()
+                .freezes()
+                .values()
+                .stream()
+                .filter(freeze -> freeze.orderSubject().equals(order.subject()) && !freeze.resumed())
                 .forEach(freeze -> {
                     var resumed = freeze.withResumed(switch (freeze.kind()) {
                         case STORM -> failing(step.state().cluster(new ClusterId(freeze.subject())));
@@ -143,7 +152,11 @@ final class Freezes {
 
     void expire() {
         var coolDown = step.policy().safety().storm().coolDown();
-        step.state().freezes().values().stream().filter(freeze -> freeze.isOver(coolDown, step.now()))
+        step.state()
+                .freezes()
+                .values()
+                .stream()
+                .filter(freeze -> freeze.isOver(coolDown, step.now()))
                 .forEach(freeze -> {
                     step.state().freezes().remove(freeze.key());
                     if (!freeze.resumed()) {

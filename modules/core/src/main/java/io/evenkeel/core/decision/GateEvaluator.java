@@ -69,12 +69,15 @@ final class GateEvaluator {
             return Optional.empty();
         }
         return switch (fault.action()) {
-            case REPLACE_INSTANCE -> Optional
-                    .ofNullable(step.state().cluster(fault.cluster()).nodes().get(fault.name()))
-                    .map(node -> new GateContext.Replacement(step.state(), step.policy(), fault, node,
-                            voters(fault.cluster()), step.now()));
-            case FAIL_OVER -> step.policy().services().stream()
-                    .filter(service -> service.id().value().equals(fault.name())).findFirst()
+            case REPLACE_INSTANCE ->
+                Optional.ofNullable(step.state().cluster(fault.cluster()).nodes().get(fault.name()))
+                        .map(node -> new GateContext.Replacement(step.state(), step.policy(), fault, node,
+                                voters(fault.cluster()), step.now()));
+            case FAIL_OVER -> step.policy()
+                    .services()
+                    .stream()
+                    .filter(service -> service.id().value().equals(fault.name()))
+                    .findFirst()
                     .map(service -> new GateContext.Failover(step.state(), step.policy(), fault, service, step.now()));
             case ZONAL_SHIFT, FREEZE -> throw new IllegalStateException("no fault leads to " + fault.action());
         };
@@ -114,12 +117,15 @@ final class GateEvaluator {
     }
 
     /**
-     * The gates whose change is published. For a failover, these are all gates that do not pass, with the commands that end them,
-     * because its alert names them all. For a replacement, it is only the first one, because a storm has thousands.
+     * The gates whose change is published. For a failover, these are all gates that do not pass, with the commands that
+     * end them, because its alert names them all. For a replacement, it is only the first one, because a storm has
+     * thousands.
      */
     private static String blocking(GateContext context, GateAnswer deciding) {
         return context instanceof GateContext.Failover
-                ? Gates.answers(context).stream().filter(answer -> !answer.isYes())
+                ? Gates.answers(context)
+                        .stream()
+                        .filter(answer -> !answer.isYes())
                         .map(answer -> (answer.gate() + " " + answer.command()).strip())
                         .collect(Collectors.joining(", "))
                 : deciding.gate();
@@ -129,19 +135,25 @@ final class GateEvaluator {
     private boolean tripsTheBrake(Fault fault) {
         var brake = step.policy().safety().brake();
         var since = step.now().minus(brake.window());
-        var released = step.state().standingOrders()
+        var released = step.state()
+                .standingOrders()
                 .get(StandingOrder.key(StandingOrder.Kind.BRAKE, StandingOrder.EVERYTHING));
         var from = released != null && released.setAt().isAfter(since) ? released.setAt() : since;
         long incidents = Stream.concat(Stream.of(fault.incident()),
-                step.state().recentActions().values().stream().filter(action -> !action.at().isBefore(from))
+                step.state()
+                        .recentActions()
+                        .values()
+                        .stream()
+                        .filter(action -> !action.at().isBefore(from))
                         .map(RecentAction::incident))
-                .distinct().count();
+                .distinct()
+                .count();
         if (incidents <= brake.incidents()) {
             return false;
         }
-        var tripped = StandingOrder
-                .trippedBrake(incidents + " incidents needed an action within " + brake.window().toSeconds()
-                        + " s in all clusters, at most " + brake.incidents() + " are allowed", step.now());
+        var tripped = StandingOrder.trippedBrake(incidents + " incidents needed an action within "
+                + brake.window().toSeconds() + " s in all clusters, at most " + brake.incidents() + " are allowed",
+                step.now());
         step.state().put(tripped);
         step.publish(new DecisionOutput.StandingOrderRaised(tripped));
         step.publish(brakeIncident(tripped), BRAKE_SUBJECT, Action.FREEZE, Verdict.ACT, "brake tripped: "
@@ -203,9 +215,9 @@ final class GateEvaluator {
     private void publish(GateContext context, Verdict verdict, String reason, List<GateAnswer> answers,
             String requestId, Instant nextCheckAt) {
         var fault = context.fault();
-        step.publish(new Decision(fault.incident(), fault.subject(), fault.action(), verdict, reason, answers,
-                requestId, step.now(), nextCheckAt, fault.version(), step.policy().revision(),
-                factAges(fault.cluster())));
+        step.publish(
+                new Decision(fault.incident(), fault.subject(), fault.action(), verdict, reason, answers, requestId,
+                        step.now(), nextCheckAt, fault.version(), step.policy().revision(), factAges(fault.cluster())));
     }
 
     private List<FactAge> factAges(ClusterId cluster) {

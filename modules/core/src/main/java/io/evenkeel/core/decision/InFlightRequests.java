@@ -60,7 +60,10 @@ final class InFlightRequests {
 
     /** A person has checked the subject: overdue requests stop blocking, and the gates decide again. */
     void release(StandingOrder order) {
-        step.state().inFlight().values().stream()
+        step.state()
+                .inFlight()
+                .values()
+                .stream()
                 .filter(request -> covers(order, request) && request.isOverdue(step.now()))
                 .forEach(request -> giveUp(request, fault -> fault.retried(step.now()), "released by a person"));
     }
@@ -87,14 +90,15 @@ final class InFlightRequests {
             return;
         }
         boolean done = to == FailoverTransition.State.FAILED_OVER;
-        step.move(new FailoverTransition(command.service(), done ? command.to() : command.from(), to, step.now(),
-                step.nextVersion(command.epoch()), command.epoch(), request.request().incident(), reason),
+        step.move(
+                new FailoverTransition(command.service(), done ? command.to() : command.from(), to, step.now(),
+                        step.nextVersion(command.epoch()), command.epoch(), request.request().incident(), reason),
                 done ? step.now() : service.lastFailoverAt());
     }
 
     /**
-     * Ends replacements whose cluster has its data nodes again, and failovers that succeeded. A failover that no process has
-     * carried out in time is tried again.
+     * Ends replacements whose cluster has its data nodes again, and failovers that succeeded. A failover that no
+     * process has carried out in time is tried again.
      */
     void finish() {
         for (var request : step.state().inFlight().values()) {
@@ -115,8 +119,7 @@ final class InFlightRequests {
     /** The cluster has as many data nodes as before, or all that its Auto Scaling groups want by now. */
     private boolean isRestored(InFlightRequest request) {
         var cluster = step.state().cluster(request.cluster());
-        return cluster.state() == ClusterState.RETIRED
-                || cluster.dataNodesUp(request.excused()) >= request.dataNodes()
+        return cluster.state() == ClusterState.RETIRED || cluster.dataNodesUp(request.excused()) >= request.dataNodes()
                 || (request.request().command() instanceof Command.ReplaceInstance replace
                         && new ClusterCapacity(cluster, step.state().facts(request.cluster()))
                                 .isWhole(request.request().issuedAt(), replace.instanceId()));
@@ -140,8 +143,8 @@ final class InFlightRequests {
                 step.state().put(request.at(verdict + " " + at));
                 publish(request, verdict,
                         (failure.isEmpty() ? at.text() : "AWS cannot launch a new instance: " + failure) + " ("
-                                + replace.instanceId() + " in " + replace.autoScalingGroup()
-                                + "), " + cluster.dataNodesUp(request.excused()) + " of " + request.dataNodes()
+                                + replace.instanceId() + " in " + replace.autoScalingGroup() + "), "
+                                + cluster.dataNodesUp(request.excused()) + " of " + request.dataNodes()
                                 + " data nodes are UP" + (verdict == Verdict.OVERDUE ? ". " + at.advice() : ""));
             }
         }
@@ -155,8 +158,8 @@ final class InFlightRequests {
     private void publish(InFlightRequest request, Verdict verdict, String reason) {
         var made = request.request();
         step.publish(new Decision(made.incident(), subject(made.command()), Decision.Action.of(made.command()), verdict,
-                reason,
-                List.of(), made.id(), step.now(), step.now(), made.transitionVersion(), step.policy().revision()));
+                reason, List.of(), made.id(), step.now(), step.now(), made.transitionVersion(),
+                step.policy().revision()));
     }
 
     private static String subject(Command command) {

@@ -68,7 +68,10 @@ final class OperatorInputs {
     }
 
     private void endIsolation(String subject) {
-        step.state().isolations().values().stream()
+        step.state()
+                .isolations()
+                .values()
+                .stream()
                 .filter(isolation -> subject.equals(StandingOrder.EVERYTHING)
                         || subject.equals(isolation.cluster().value()))
                 .forEach(isolation -> {
@@ -83,7 +86,10 @@ final class OperatorInputs {
             return;
         }
         switch (order.kind()) {
-            case APPROVE -> step.state().faults().values().stream()
+            case APPROVE -> step.state()
+                    .faults()
+                    .values()
+                    .stream()
                     .filter(fault -> fault.incident().equals(order.incident())
                             && fault.subject().equals(order.subject()))
                     .forEach(fault -> step.state().put(fault.approved(step.now())));
@@ -97,8 +103,12 @@ final class OperatorInputs {
     }
 
     void expire() {
-        step.state().standingOrders().values().stream()
-                .filter(order -> !order.activeAt(step.now()) && order.kind() != Kind.BRAKE).forEach(order -> {
+        step.state()
+                .standingOrders()
+                .values()
+                .stream()
+                .filter(order -> !order.activeAt(step.now()) && order.kind() != Kind.BRAKE)
+                .forEach(order -> {
                     step.state().standingOrders().remove(order.key());
                     step.state().end(order, order.expiresAt());
                 });

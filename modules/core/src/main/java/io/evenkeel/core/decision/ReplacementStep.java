@@ -35,7 +35,11 @@ public enum ReplacementStep {
         if (old != null && old.expected() && old.target().incarnation().equals(command.instanceId())) {
             return TERMINATING;
         }
-        return cluster.nodes().values().stream().anyMatch(node -> node.expected() && node.target().holdsData()
-                && node.state() == NodeState.JOINING) ? JOINING : LAUNCHING;
+        return cluster.nodes()
+                .values()
+                .stream()
+                .anyMatch(node -> node.expected() && node.target().holdsData() && node.state() == NodeState.JOINING)
+                        ? JOINING
+                        : LAUNCHING;
     }
 }

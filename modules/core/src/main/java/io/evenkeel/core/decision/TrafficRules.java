@@ -17,8 +17,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Compares where traffic should go with where it goes. A failover ends when clients reach the standby. If somebody moves
- * traffic, the state of the service follows. Nothing here leads to an action.
+ * Compares where traffic should go with where it goes. A failover ends when clients reach the standby. If somebody
+ * moves traffic, the state of the service follows. Nothing here leads to an action.
  */
 final class TrafficRules {
 
@@ -61,8 +61,8 @@ final class TrafficRules {
     void onCheck(TrafficCheck check) {
         step.state().put(new KnownTraffic(check, step.now()));
         var situation = step.state().services().get(check.service().value());
-        var known = step.policy().services().stream().filter(service -> service.id().equals(check.service()))
-                .findFirst();
+        var known =
+                step.policy().services().stream().filter(service -> service.id().equals(check.service())).findFirst();
         // What was read before the newest move says nothing about it.
         if (situation != null && known.isPresent()
                 && step.now().minus(check.age()).isAfter(situation.status().since())) {
@@ -98,16 +98,18 @@ final class TrafficRules {
             report(situation, Progress.REACHED, "somebody has moved traffic back to " + service.primary());
             move(situation, State.ON_PRIMARY, service.primary(), "traffic is back on " + service.primary());
         } else {
-            report(situation, Progress.CHANGED_BACK, "somebody has changed Route 53 back to " + service.primary()
-                    + ", which is " + primary.state() + ". Evenkeel does not change it again: move traffic to "
-                    + service.standby() + " by hand");
+            report(situation, Progress.CHANGED_BACK,
+                    "somebody has changed Route 53 back to " + service.primary() + ", which is " + primary.state()
+                            + ". Evenkeel does not change it again: move traffic to " + service.standby() + " by hand");
         }
     }
 
     private void move(ServiceSituation from, State to, ClusterId active, String reason) {
         var status = from.status();
-        step.move(new FailoverTransition(status.service(), active, to, step.now(), step.nextVersion(status.version()),
-                status.version(), Incidents.of(status.service().value(), step.now()), reason), from.lastFailoverAt());
+        step.move(
+                new FailoverTransition(status.service(), active, to, step.now(), step.nextVersion(status.version()),
+                        status.version(), Incidents.of(status.service().value(), step.now()), reason),
+                from.lastFailoverAt());
     }
 
     /** Follows failovers until clients reach the standby. */
@@ -119,10 +121,11 @@ final class TrafficRules {
                         "AWS has accepted the change, clients follow to " + status.active());
             } else if (situation.progress() == Progress.WAITING && isLate(status.since())) {
                 var traffic = step.state().traffic().get(status.service().value());
-                report(situation, Progress.LATE, "clients do not reach " + status.active() + " after "
-                        + REACHED_WITHIN.toMinutes() + " min: " + (traffic == null
-                                ? "there is no DNS result for the service"
-                                : whyLate(traffic.check(), status.active())));
+                report(situation, Progress.LATE,
+                        "clients do not reach " + status.active() + " after " + REACHED_WITHIN.toMinutes() + " min: "
+                                + (traffic == null
+                                        ? "there is no DNS result for the service"
+                                        : whyLate(traffic.check(), status.active())));
             }
         }
     }

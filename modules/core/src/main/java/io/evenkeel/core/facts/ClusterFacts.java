@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Facts about a cluster, as one agent read them. A group that is missing from {@code ages} could not be read, and its component
- * is empty.
+ * Facts about a cluster, as one agent read them. A group that is missing from {@code ages} could not be read, and its
+ * component is empty.
  *
  * @param agent id of the agent
  * @param ages by group, time from the read until the record was sent, by the agent's monotonic clock
@@ -49,8 +49,11 @@ public record ClusterFacts(ClusterId cluster, String agent, SortedMap<FactGroup,
 
         /** Names of the members on this instance. */
         public List<String> on(String instanceId) {
-            return machines.entrySet().stream().filter(entry -> entry.getValue().equals(instanceId))
-                    .map(Map.Entry::getKey).toList();
+            return machines.entrySet()
+                    .stream()
+                    .filter(entry -> entry.getValue().equals(instanceId))
+                    .map(Map.Entry::getKey)
+                    .toList();
         }
     }
 
@@ -58,8 +61,8 @@ public record ClusterFacts(ClusterId cluster, String agent, SortedMap<FactGroup,
      * Shards that would be lost together with one machine. Several copies on one machine count as one, and copies on an
      * instance that is leaving do not count.
      *
-     * @param lastOn by name of a node on the machine that has, or last had, the only started copies; the name is empty when
-     *     the node is unknown
+     * @param lastOn by name of a node on the machine that has, or last had, the only started copies; the name is empty
+     *     when the node is unknown
      * @param leaving the instances whose copies were not counted
      */
     public record Copies(SortedMap<String, LastCopies> lastOn, SortedSet<String> leaving) {
@@ -122,13 +125,18 @@ public record ClusterFacts(ClusterId cluster, String agent, SortedMap<FactGroup,
 
     /** The instance, if a group lists it. */
     public Optional<ScalingInstance> instance(String instanceId) {
-        return scalingGroups.values().stream().map(group -> group.instances().get(instanceId)).filter(Objects::nonNull)
+        return scalingGroups.values()
+                .stream()
+                .map(group -> group.instances().get(instanceId))
+                .filter(Objects::nonNull)
                 .findFirst();
     }
 
     /** The id of the instance that has this private address. */
     public Optional<String> instanceAt(String address) {
-        return scalingGroups.values().stream().flatMap(group -> group.instances().entrySet().stream())
+        return scalingGroups.values()
+                .stream()
+                .flatMap(group -> group.instances().entrySet().stream())
                 .filter(entry -> !address.isEmpty() && entry.getValue().address().equals(address))
                 .map(Map.Entry::getKey)
                 .findFirst();

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest facts of each group from any agent, and when they were read. A group that one agent can't read keeps the value of
- * another agent.
+ * The newest facts of each group from any agent, and when they were read. A group that one agent can't read keeps the
+ * value of another agent.
  *
  * @param readAt by group, on the broker's clock
  */

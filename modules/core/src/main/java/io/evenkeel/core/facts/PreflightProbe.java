@@ -5,8 +5,8 @@ import io.evenkeel.core.cluster.ClusterId;
 import java.time.Duration;
 
 /**
- * Reads a cluster again right before a call to AWS: the pre-flight check. Blocks until the timeout at the latest, and leaves
- * out what it could not read by then. Never throws for what a cluster, the network or AWS does. Thread-safe.
+ * Reads a cluster again right before a call to AWS: the pre-flight check. Blocks until the timeout at the latest, and
+ * leaves out what it could not read by then. Never throws for what a cluster, the network or AWS does. Thread-safe.
  */
 public interface PreflightProbe {
 

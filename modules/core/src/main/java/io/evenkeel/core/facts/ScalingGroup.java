@@ -50,7 +50,9 @@ public record ScalingGroup(int desired, SortedMap<String, ScalingInstance> insta
     /** With weights, a group may have more than it wants, but not by a whole instance. */
     public boolean isComplete() {
         int excess = inService() - desired;
-        return excess >= 0 && instances.values().stream().filter(ScalingInstance::stays)
+        return excess >= 0 && instances.values()
+                .stream()
+                .filter(ScalingInstance::stays)
                 .allMatch(instance -> instance.weight() > excess);
     }
 

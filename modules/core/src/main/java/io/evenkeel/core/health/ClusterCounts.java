@@ -5,7 +5,8 @@ import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.Proof;
 
 /**
- * How many scheduled results of one vantage in a row had each property. A result can have several, such as red and without a master.
+ * How many scheduled results of one vantage in a row had each property. A result can have several, such as red and
+ * without a master.
  *
  * @param gone connections to all nodes were refused or reset; also counts confirmations
  * @param unusable clients get errors, or no node answers: {@link Proof#isOutage}
@@ -27,16 +28,15 @@ public record ClusterCounts(int gone, int unusable, int failing, int usable, int
         boolean outage = view.canary().isOutage();
         boolean fails = outage || view.canary() == Proof.OVERLOADED;
         return new ClusterCounts(next(gone, view.canary() == Proof.GONE), next(unusable, outage), next(failing, fails),
-                next(usable, !fails),
-                next(unserved, view.canary() != Proof.SERVED), next(serving, view.servesSearches()),
-                next(masterless, view.master() == ClusterView.Master.ABSENT),
+                next(usable, !fails), next(unserved, view.canary() != Proof.SERVED),
+                next(serving, view.servesSearches()), next(masterless, view.master() == ClusterView.Master.ABSENT),
                 next(withMaster, view.master() == ClusterView.Master.SEEN), next(unhealthy, !view.healthy()),
                 next(healthy, view.healthy()));
     }
 
     /**
-     * With a probe that follows a first sign of death. It only counts if all nodes are gone. Successes are no longer in a row
-     * once that is confirmed, since otherwise they would end the outage.
+     * With a probe that follows a first sign of death. It only counts if all nodes are gone. Successes are no longer in
+     * a row once that is confirmed, since otherwise they would end the outage.
      *
      * @param refused whether all nodes are gone, and the agent does not doubt it
      */
@@ -45,8 +45,7 @@ public record ClusterCounts(int gone, int unusable, int failing, int usable, int
         return next >= HealthDefaults.CONFIRMATIONS
                 ? new ClusterCounts(next, unusable, failing, 0, unserved, 0, masterless, 0, unhealthy, 0)
                 : new ClusterCounts(next, unusable, failing, usable, unserved, serving, masterless, withMaster,
-                        unhealthy,
-                        healthy);
+                        unhealthy, healthy);
     }
 
     private static int next(int inARow, boolean goesOn) {
@@ -56,8 +55,7 @@ public record ClusterCounts(int gone, int unusable, int failing, int usable, int
     /** No rule looks at more than this many in a row. */
     ClusterCounts upTo(int most) {
         return new ClusterCounts(Math.min(gone, most), Math.min(unusable, most), Math.min(failing, most),
-                Math.min(usable, most),
-                Math.min(unserved, most), Math.min(serving, most), Math.min(masterless, most),
+                Math.min(usable, most), Math.min(unserved, most), Math.min(serving, most), Math.min(masterless, most),
                 Math.min(withMaster, most), Math.min(unhealthy, most), Math.min(healthy, most));
     }
 }

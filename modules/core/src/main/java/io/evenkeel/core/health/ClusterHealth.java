@@ -20,20 +20,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The health of one cluster: a state machine that takes one {@link HealthInput} after the other. Every step depends on state,
- * policy, input and time alone. The tables of states and transitions are in {@link NodeRules}, {@link ClusterRules} and
- * {@link VantageRules}. Not thread-safe.
+ * The health of one cluster: a state machine that takes one {@link HealthInput} after the other. Every step depends on
+ * state, policy, input and time alone. The tables of states and transitions are in {@link NodeRules},
+ * {@link ClusterRules} and {@link VantageRules}. Not thread-safe.
  *
- * <p>A vantage votes on a node:
- * <pre>
+ * <p>
+ * A vantage votes on a node: <pre>
  * DOWN            its results meet the {@linkplain Threshold threshold} of a {@linkplain FailureClass failure class}
  * CONFIRMED_DOWN  {@code confirmations} re-probes right after a failure were refused or reset; counts as DOWN
  * UP              {@code recoveryThreshold} successes in a row
  * UNRELIABLE      the agent doubts its own failures, or runs late; does not count
  * SILENT          no result for {@code staleAfter}; does not count
- * </pre>
- * A quorum is a majority of the <em>expected</em> vantages, from at least two zones if they are in two or more. Results from
- * other vantages, duplicates and results older than {@link #MAX_AGE} change nothing.
+ * </pre> A quorum is a majority of the <em>expected</em> vantages, from at least two zones if they are in two or more.
+ * Results from other vantages, duplicates and results older than {@link #MAX_AGE} change nothing.
  */
 public final class ClusterHealth {
 
@@ -64,7 +63,8 @@ public final class ClusterHealth {
      * The result of one input.
      *
      * @param outputs transitions, in order
-     * @param nextCheck when time alone could change a state, at the earliest; the next {@link HealthInput.Ticked} is due then
+     * @param nextCheck when time alone could change a state, at the earliest; the next {@link HealthInput.Ticked} is
+     *     due then
      */
     public record Step(List<HealthOutput> outputs, Instant nextCheck) {
 
@@ -107,8 +107,8 @@ public final class ClusterHealth {
     }
 
     /**
-     * Applies a result from a topic that anyone may write to. Empty if it can't count here: its vantage or its node is not
-     * expected.
+     * Applies a result from a topic that anyone may write to. Empty if it can't count here: its vantage or its node is
+     * not expected.
      */
     public Optional<Step> applyIfExpected(HealthPolicy policy, ProbeResult result, EvaluationTime moment) {
         return isExpected(result)
@@ -137,8 +137,8 @@ public final class ClusterHealth {
     }
 
     /**
-     * Makes the cluster UNKNOWN until no rule has thrown for {@link #TRUSTED_AFTER}: what should have followed from the input
-     * is not known. The first error is a transition. Calls no rule.
+     * Makes the cluster UNKNOWN until no rule has thrown for {@link #TRUSTED_AFTER}: what should have followed from the
+     * input is not known. The first error is a transition. Calls no rule.
      *
      * @param error what was thrown
      */

@@ -21,7 +21,8 @@ import java.util.TreeMap;
  * @param vantages the vantages that probe the cluster; empty until they are known
  * @param cause of the state
  * @param version of the last transition, 0 before the first
- * @param lostSince first failure of the outage that made it FAILED, OVERLOADED or QUORUM_LOST; EPOCH once it is HEALTHY again
+ * @param lostSince first failure of the outage that made it FAILED, OVERLOADED or QUORUM_LOST; EPOCH once it is HEALTHY
+ *     again
  * @param tallies by vantage name
  * @param trustedFrom a rule threw, so it is UNKNOWN until then; EPOCH if none did
  */
@@ -62,8 +63,7 @@ public record ClusterLevelHealth(ClusterId cluster, List<Vantage> vantages, Clus
 
     ClusterLevelHealth moved(ClusterTransition transition) {
         return new ClusterLevelHealth(cluster, vantages, transition.to(), transition.cause(), transition.at(),
-                transition.version(),
-                lostSince(transition), tallies, trustedFrom);
+                transition.version(), lostSince(transition), tallies, trustedFrom);
     }
 
     private Instant lostSince(ClusterTransition transition) {
@@ -86,9 +86,8 @@ public record ClusterLevelHealth(ClusterId cluster, List<Vantage> vantages, Clus
     /** Whether the other one needs no write: what differs may be lost in a crash. */
     boolean survivesAs(ClusterLevelHealth other, ClusterPolicy policy) {
         return state == other.state && cause == other.cause && version == other.version
-                && lostSince.equals(other.lostSince)
-                && vantages.equals(other.vantages) && trustedFrom.equals(other.trustedFrom)
-                && tallies.keySet().equals(other.tallies.keySet())
+                && lostSince.equals(other.lostSince) && vantages.equals(other.vantages)
+                && trustedFrom.equals(other.trustedFrom) && tallies.keySet().equals(other.tallies.keySet())
                 && tallies.entrySet().stream().allMatch(entry -> {
                     var tally = other.tallies.get(entry.getKey());
                     return tally != null && entry.getValue().survivesAs(tally, policy);
@@ -97,6 +96,8 @@ public record ClusterLevelHealth(ClusterId cluster, List<Vantage> vantages, Clus
 
     /** To UNKNOWN, because a rule threw. */
     ClusterTransition transitionOnRuleError(Instant now, String error, String policyRevision) {
-        return new ClusterTransition(cluster, state, ClusterState.UNKNOWN, ClusterCause.NONE, now, Versions.next(version, now), version, now, "a rule threw: " + error, Voters.of(0, 0), List.of(), List.of(), policyRevision, error);
+        return new ClusterTransition(cluster, state, ClusterState.UNKNOWN, ClusterCause.NONE, now,
+                Versions.next(version, now), version, now, "a rule threw: " + error, Voters.of(0, 0), List.of(),
+                List.of(), policyRevision, error);
     }
 }

@@ -88,8 +88,8 @@ final class ClusterRules {
 
     private ClusterTransition transition(Verdict verdict) {
         var now = moment.now();
-        return new ClusterTransition(cluster.cluster(), cluster.state(), verdict.state(), verdict.cause(),
-                now, Versions.next(cluster.version(), now), cluster.version(), firstFailure(verdict.state()),
+        return new ClusterTransition(cluster.cluster(), cluster.state(), verdict.state(), verdict.cause(), now,
+                Versions.next(cluster.version(), now), cluster.version(), firstFailure(verdict.state()),
                 verdict.reason(), health.voters(), ballot.votes(), evidence(), policy.revision(), "");
     }
 
@@ -106,8 +106,8 @@ final class ClusterRules {
 
     private Verdict verdict() {
         if (moment.now().isBefore(cluster.trustedFrom())) {
-            return new Verdict(ClusterState.UNKNOWN, "Evenkeel had an internal error less than "
-                    + ClusterHealth.TRUSTED_AFTER.toSeconds() + " s ago");
+            return new Verdict(ClusterState.UNKNOWN,
+                    "Evenkeel had an internal error less than " + ClusterHealth.TRUSTED_AFTER.toSeconds() + " s ago");
         }
         if (!ballot.liveQuorum()) {
             return unjudged();
@@ -123,17 +123,16 @@ final class ClusterRules {
         boolean masterless = agreed(ClusterCounts::masterless, worse);
         if (!isBack()) {
             return !masterless && isContested()
-                    ? new Verdict(ClusterState.UNKNOWN, "it was " + cluster.state()
-                            + ", and the vantages disagree now")
+                    ? new Verdict(ClusterState.UNKNOWN, "it was " + cluster.state() + ", and the vantages disagree now")
                     : unchanged();
         }
-        return masterless
-                ? new Verdict(ClusterState.QUORUM_LOST, "no elected master: " + health.voters())
-                : usable();
+        return masterless ? new Verdict(ClusterState.QUORUM_LOST, "no elected master: " + health.voters()) : usable();
     }
 
     private String unusable() {
-        long blocked = cluster.vantages().stream().map(vantage -> counted(vantage.name()))
+        long blocked = cluster.vantages()
+                .stream()
+                .map(vantage -> counted(vantage.name()))
                 .filter(tally -> tally != null && Math.max(tally.counts().gone(), tally.counts().unserved()) > 0)
                 .count();
         return blocked + " of " + cluster.vantages().size() + " vantages cannot use it: ";
@@ -190,7 +189,9 @@ final class ClusterRules {
         };
     }
 
-    /** Whether a quorum has seen the end of the outage {@code recoveryThreshold} times in a row. True if there was none. */
+    /**
+     * Whether a quorum has seen the end of the outage {@code recoveryThreshold} times in a row. True if there was none.
+     */
     private boolean isBack() {
         return !isLost(cluster.state()) || agreed(this::over, better);
     }
@@ -202,13 +203,17 @@ final class ClusterRules {
 
     /** One vantage has seen it usable for longer than a quorum would need. */
     private boolean isContested() {
-        return cluster.vantages().stream().map(vantage -> counted(vantage.name()))
+        return cluster.vantages()
+                .stream()
+                .map(vantage -> counted(vantage.name()))
                 .anyMatch(tally -> tally != null && over(tally.counts()) > better);
     }
 
     /** After an outage the cluster must be healthy for {@code minimumHealthy}. Until then it is DEGRADED. */
     private Verdict healthy() {
-        boolean longEnough = cluster.tallies().values().stream()
+        boolean longEnough = cluster.tallies()
+                .values()
+                .stream()
                 .filter(tally -> tally.counts().healthy() >= better)
                 .noneMatch(tally -> moment.now().isBefore(tally.streakSince().plus(policy.cluster().minimumHealthy())));
         return !cluster.wasLost() || longEnough
@@ -234,15 +239,18 @@ final class ClusterRules {
     }
 
     /**
-     * Since when a quorum has seen the failure, or the first vantage if there is no quorum. Time in DEGRADED is no part of an
-     * outage. If nothing fails any more, it is still the same incident until the cluster is HEALTHY.
+     * Since when a quorum has seen the failure, or the first vantage if there is no quorum. Time in DEGRADED is no part
+     * of an outage. If nothing fails any more, it is still the same incident until the cluster is HEALTHY.
      */
     private Instant firstFailure(ClusterState next) {
         boolean outage = next == ClusterState.FAILED || next == ClusterState.OVERLOADED;
-        var begun = cluster.vantages().stream()
+        var begun = cluster.vantages()
+                .stream()
                 .flatMap(vantage -> Optional.ofNullable(counted(vantage.name())).stream())
                 .filter(tally -> outage ? !tally.failingSince().equals(Instant.MAX) : tally.counts().unhealthy() > 0)
-                .map(outage ? ClusterTally::failingSince : ClusterTally::streakSince).sorted().toList();
+                .map(outage ? ClusterTally::failingSince : ClusterTally::streakSince)
+                .sorted()
+                .toList();
         var dataNodesDead = health.dataNodesDeadSince();
         if (outage && begun.isEmpty() && !dataNodesDead.equals(Instant.MAX)) {
             return dataNodesDead;
@@ -251,13 +259,21 @@ final class ClusterRules {
     }
 
     private String newestSummary() {
-        return evidence().reversed().stream().filter(evidence -> !evidence.healthy()).map(Evidence::summary)
-                .findFirst().orElse("no failure on record");
+        return evidence().reversed()
+                .stream()
+                .filter(evidence -> !evidence.healthy())
+                .map(Evidence::summary)
+                .findFirst()
+                .orElse("no failure on record");
     }
 
     private List<Evidence> evidence() {
-        return cluster.tallies().values().stream().map(ClusterTally::newest)
-                .sorted(Comparator.comparing(Evidence::observedAt)).toList();
+        return cluster.tallies()
+                .values()
+                .stream()
+                .map(ClusterTally::newest)
+                .sorted(Comparator.comparing(Evidence::observedAt))
+                .toList();
     }
 
     ClusterExplanation explained() {
@@ -268,13 +284,16 @@ final class ClusterRules {
                     : new ClusterExplanation.View(vote, tally.newest().observedAt(), tally.counts(),
                             tally.newest().summary());
         }).toList();
-        var watched = health.vantageTable().rows().entrySet().stream().map(entry -> new ClusterExplanation.Watched(
-                entry.getKey(), entry.getValue().state(), entry.getValue().since(), entry.getValue().lastReportAt(),
-                entry.getValue().doubt())).toList();
+        var watched = health.vantageTable()
+                .rows()
+                .entrySet()
+                .stream()
+                .map(entry -> new ClusterExplanation.Watched(entry.getKey(), entry.getValue().state(),
+                        entry.getValue().since(), entry.getValue().lastReportAt(), entry.getValue().doubt()))
+                .toList();
         return new ClusterExplanation(cluster.cluster(), cluster.state(), cluster.since(), health.voters(),
-                ballot.quorum(), ballot.zonesNeeded(), views, watched,
-                nextCheck(cluster, policy, moment), policy.cluster(),
-                policy.revision());
+                ballot.quorum(), ballot.zonesNeeded(), views, watched, nextCheck(cluster, policy, moment),
+                policy.cluster(), policy.revision());
     }
 
     /** When time alone could change the state, at the earliest; MAX if it can not. */

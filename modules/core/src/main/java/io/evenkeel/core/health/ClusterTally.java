@@ -16,7 +16,8 @@ import java.time.Instant;
  *
  * @param counts results in a row
  * @param streakSince time of the first of the {@code healthy} or {@code unhealthy} results
- * @param failingSince time of the first of the {@code failing} or {@code gone} results; {@link Instant#MAX} if there is none
+ * @param failingSince time of the first of the {@code failing} or {@code gone} results; {@link Instant#MAX} if there is
+ *     none
  * @param answered whether the vantage has ever had an answer from this cluster. If not, it has no vote
  * @param doubt why the newest result does not count
  * @param newest the newest result
@@ -54,8 +55,7 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
         boolean same = view.healthy() == counts.healthy() > 0;
         var next = counts.plus(view);
         boolean known = answered || view.isOwnAnswer();
-        return new ClusterTally(next, same ? streakSince : evidence.observedAt(),
-                failingSince(next, evidence), known,
+        return new ClusterTally(next, same ? streakSince : evidence.observedAt(), failingSince(next, evidence), known,
                 known ? Doubt.NONE : new Doubt(Vote.State.UNRELIABLE, "has never had an answer from this cluster"),
                 evidence);
     }

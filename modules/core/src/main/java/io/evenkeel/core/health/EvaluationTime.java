@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The time that rules use. Silence only counts while records are processed: when the pipeline moves, or the pipeline or Kafka is
- * down, results do not arrive.
+ * The time that rules use. Silence only counts while records are processed: when the pipeline moves, or the pipeline or
+ * Kafka is down, results do not arrive.
  *
  * @param now newest append time of the partition
  * @param consumingSince append time of the first record after a gap; not after {@code now}

@@ -21,9 +21,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of {@link ClusterHealth}: records the input, then applies the rules to the nodes, vantages and clusters that it changed. A new state is
- * saved unless the old one {@code survivesAs} it: the time of the newest healthy result may be lost in a crash, which saves a
- * write for each result.
+ * One step of {@link ClusterHealth}: records the input, then applies the rules to the nodes, vantages and clusters that
+ * it changed. A new state is saved unless the old one {@code survivesAs} it: the time of the newest healthy result may
+ * be lost in a crash, which saves a write for each result.
  */
 final class HealthStep {
 
@@ -96,8 +96,7 @@ final class HealthStep {
         boolean alive = report.outcome() instanceof ProbeResult.Outcome.Success;
         var node = nodes.get(report.node().name());
         if (node != null && report.incarnation().equals(node.target().incarnation())) {
-            judge(node, new LifeSign(LifeSign.Kind.OWN_REPORT, alive,
-                    moment.now().minus(report.timing().ageAtSend())));
+            judge(node, new LifeSign(LifeSign.Kind.OWN_REPORT, alive, moment.now().minus(report.timing().ageAtSend())));
         }
     }
 
@@ -112,8 +111,8 @@ final class HealthStep {
 
     private void membersSeen(Set<String> members, Instant observed) {
         for (var node : nodes.values()) {
-            judge(node, new LifeSign(LifeSign.Kind.MEMBERSHIP, members.contains(node.target().node().name()),
-                    observed));
+            judge(node,
+                    new LifeSign(LifeSign.Kind.MEMBERSHIP, members.contains(node.target().node().name()), observed));
         }
     }
 
@@ -152,18 +151,20 @@ final class HealthStep {
         var known = vantages.get(name);
         vantages.remove(name);
         if (known != null && known.state() != VantageState.JOINING) {
-            before.vantage(name).ifPresent(vantage -> outputs.add(new HealthOutput.VantageChanged(
-                    new VantageTransition(before.cluster(), vantage, known.state(), VantageState.JOINING, moment.now(),
-                            Versions.next(known.version(), moment.now()), known.version(), "no longer expected",
-                            policy.revision()))));
+            before.vantage(name)
+                    .ifPresent(vantage -> outputs.add(new HealthOutput.VantageChanged(
+                            new VantageTransition(before.cluster(), vantage, known.state(), VantageState.JOINING,
+                                    moment.now(), Versions.next(known.version(), moment.now()), known.version(),
+                                    "no longer expected", policy.revision()))));
         }
     }
 
     private void nodeExpected(NodeTarget target) {
         var known = nodes.get(target.node().name());
-        judge(known, known == null || !known.target().incarnation().equals(target.incarnation())
-                ? NodeHealth.joining(target, known == null ? 0 : known.version(), moment.now())
-                : known.with(target));
+        judge(known,
+                known == null || !known.target().incarnation().equals(target.incarnation())
+                        ? NodeHealth.joining(target, known == null ? 0 : known.version(), moment.now())
+                        : known.with(target));
     }
 
     private void ticked() {
@@ -181,8 +182,9 @@ final class HealthStep {
             nodes.put(name, judged.node());
         }
         checkBy(judged.nextCheck());
-        judged.transition().ifPresent(transition -> outputs.add(new HealthOutput.NodeChanged(
-                node.target().masterEligible() ? transition.with(cluster.voters()) : transition)));
+        judged.transition()
+                .ifPresent(transition -> outputs.add(new HealthOutput.NodeChanged(
+                        node.target().masterEligible() ? transition.with(cluster.voters()) : transition)));
     }
 
     private void judgeVantage(ProbeResult result) {

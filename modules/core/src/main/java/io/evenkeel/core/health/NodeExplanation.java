@@ -28,8 +28,7 @@ import java.util.List;
  */
 public record NodeExplanation(NodeTarget target, NodeRole role, NodeState state, Instant since, Cause cause,
         double flapScore, int quorum, int zonesNeeded, List<View> views, List<LifeSign> lifeSigns,
-        List<Evidence> evidence,
-        Instant nextCheck, NodePolicy policy, String revision) {
+        List<Evidence> evidence, Instant nextCheck, NodePolicy policy, String revision) {
 
     public NodeExplanation {
         views = List.copyOf(views);

@@ -116,9 +116,9 @@ public record NodeHealth(NodeTarget target, Instant expectedSince, CurrentState 
 
     /** Whether the other one needs no write: what differs may be lost in a crash. */
     boolean survivesAs(NodeHealth other, NodePolicy policy) {
-        return current.equals(other.current) && target.equals(other.target)
-                && expectedSince.equals(other.expectedSince) && downSince.equals(other.downSince)
-                && flaps.equals(other.flaps) && lifeSigns.size() == other.lifeSigns.size()
+        return current.equals(other.current) && target.equals(other.target) && expectedSince.equals(other.expectedSince)
+                && downSince.equals(other.downSince) && flaps.equals(other.flaps)
+                && lifeSigns.size() == other.lifeSigns.size()
                 && ((isNew() && other.isNew()) || sameTallies(other.tallies, policy));
     }
 

@@ -85,8 +85,7 @@ public final class NodeRules {
         var tally = known == null || known.isSilent(moment, policy.of(node.role()).staleAfter())
                 ? NodeTally.empty(sender)
                 : known;
-        return node.with(tally.plus(result, sender, observed, policy.of(node.role()),
-                Doubts.of(result, policy)));
+        return node.with(tally.plus(result, sender, observed, policy.of(node.role()), Doubts.of(result, policy)));
     }
 
     /** The state by the present votes; a transition if it is a new one. */
@@ -113,8 +112,8 @@ public final class NodeRules {
     private NodeHealth withBallot(NodeHealth before) {
         boolean down = ballot.decides(Ballot.DOWN);
         var downSince = down ? earlier(before.downSince(), now) : Instant.MAX;
-        var flaps = before.flaps().next(ballot.decides(Ballot.FAILING), before.state() != NodeState.JOINING,
-                nodePolicy.flapping(), now);
+        var flaps = before.flaps()
+                .next(ballot.decides(Ballot.FAILING), before.state() != NodeState.JOINING, nodePolicy.flapping(), now);
         return downSince.equals(before.downSince()) && flaps.equals(before.flaps())
                 ? before
                 : before.with(downSince, flaps);
@@ -160,14 +159,18 @@ public final class NodeRules {
 
     private boolean allows(Vote vote, Consequence wanted) {
         var tally = node.tally(vote.vantage());
-        return Ballot.DOWN.contains(vote.state()) && tally != null
-                && tally.allowed(nodePolicy).compareTo(wanted) >= 0;
+        return Ballot.DOWN.contains(vote.state()) && tally != null && tally.allowed(nodePolicy).compareTo(wanted) >= 0;
     }
 
     private List<FailureReason> reasons() {
-        return ballot.votes().stream().filter(vote -> Ballot.DOWN.contains(vote.state()))
+        return ballot.votes()
+                .stream()
+                .filter(vote -> Ballot.DOWN.contains(vote.state()))
                 .flatMap(vote -> Optional.ofNullable(node.tally(vote.vantage())).stream())
-                .map(tally -> tally.failures().reason()).distinct().sorted().toList();
+                .map(tally -> tally.failures().reason())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private Verdict verdict() {
@@ -195,10 +198,12 @@ public final class NodeRules {
         return switch (node.state()) {
             case FLAPPING -> flapping();
             case DOWN, UNREACHABLE, RECOVERING -> recovering();
-            case JOINING, UNKNOWN, DRAINING, RETIRED -> ballot.decides(Ballot.UP)
-                    ? new Verdict(NodeState.UP, ballot.tally(Ballot.UP, "UP"))
-                    : new Verdict(node.state() == NodeState.JOINING ? NodeState.JOINING : NodeState.UNKNOWN,
-                            "no quorum for UP or DOWN");
+            case JOINING, UNKNOWN, DRAINING,
+                    RETIRED ->
+                ballot.decides(Ballot.UP)
+                        ? new Verdict(NodeState.UP, ballot.tally(Ballot.UP, "UP"))
+                        : new Verdict(node.state() == NodeState.JOINING ? NodeState.JOINING : NodeState.UNKNOWN,
+                                "no quorum for UP or DOWN");
             case UP, SUSPECT -> upOrSuspect();
         };
     }
@@ -208,8 +213,7 @@ public final class NodeRules {
             return flappingVerdict();
         }
         return ballot.count(Ballot.FAILING) > 0
-                ? new Verdict(NodeState.SUSPECT,
-                        ballot.tally(Ballot.FAILING, "see failures") + ": " + newestFailure())
+                ? new Verdict(NodeState.SUSPECT, ballot.tally(Ballot.FAILING, "see failures") + ": " + newestFailure())
                 : new Verdict(NodeState.UP,
                         ballot.live() + " of " + ballot.votes().size() + " vantages report it healthy");
     }
@@ -254,8 +258,9 @@ public final class NodeRules {
         }
         if (ballot.decides(Ballot.UP)) {
             return healthyLongEnough()
-                    ? new Verdict(NodeState.UP, ballot.tally(Ballot.UP, "UP") + " for at least "
-                            + nodePolicy.minimumHealthy().toSeconds() + " s")
+                    ? new Verdict(NodeState.UP,
+                            ballot.tally(Ballot.UP, "UP") + " for at least " + nodePolicy.minimumHealthy().toSeconds()
+                                    + " s")
                     : new Verdict(NodeState.RECOVERING, "healthy, but not yet for long enough");
         }
         if (ballot.count(Ballot.ANSWERING) > 0) {
@@ -276,13 +281,15 @@ public final class NodeRules {
     }
 
     private Verdict flappingVerdict() {
-        return new Verdict(NodeState.FLAPPING, String.format(Locale.ROOT,
-                "it keeps failing: flap score %.1f. FLAPPING ends when the score is below %.1f",
-                node.flaps().decayed(nodePolicy.flapping(), now), nodePolicy.flapping().low()));
+        return new Verdict(NodeState.FLAPPING,
+                String.format(Locale.ROOT,
+                        "it keeps failing: flap score %.1f. FLAPPING ends when the score is below %.1f",
+                        node.flaps().decayed(nodePolicy.flapping(), now), nodePolicy.flapping().low()));
     }
 
     private boolean healthyLongEnough() {
-        return node.tallies().stream()
+        return node.tallies()
+                .stream()
                 .filter(tally -> tally.voteState(nodePolicy, moment) == Vote.State.UP)
                 .noneMatch(tally -> now.isBefore(tally.streakSince().plus(nodePolicy.minimumHealthy())));
     }
@@ -300,15 +307,24 @@ public final class NodeRules {
 
     /** Since when a quorum sees failures. Vantages without a counted vote are ignored. */
     private Instant failingSince() {
-        var begun = ballot.votes().stream().filter(Vote::isCounted)
+        var begun = ballot.votes()
+                .stream()
+                .filter(Vote::isCounted)
                 .flatMap(vote -> Optional.ofNullable(node.tally(vote.vantage())).stream())
-                .filter(NodeTally::inTrouble).map(tally -> tally.failures().since()).sorted().toList();
+                .filter(NodeTally::inTrouble)
+                .map(tally -> tally.failures().since())
+                .sorted()
+                .toList();
         return ballot.sinceQuorum(begun).orElse(Instant.MAX);
     }
 
     private String newestFailure() {
-        return evidence().reversed().stream().filter(evidence -> !evidence.healthy()).map(Evidence::summary)
-                .findFirst().orElse("no failure on record");
+        return evidence().reversed()
+                .stream()
+                .filter(evidence -> !evidence.healthy())
+                .map(Evidence::summary)
+                .findFirst()
+                .orElse("no failure on record");
     }
 
     /** For a vantage without failures this is its newest result. */
@@ -340,10 +356,8 @@ public final class NodeRules {
                             tally.inTrouble() ? nodePolicy.of(tally.failures().reason()).threshold().toString() : "");
         }).toList();
         return new NodeExplanation(node.target(), node.role(), node.state(), node.current().since(),
-                node.current().cause(),
-                node.flaps().decayed(nodePolicy.flapping(), now), ballot.quorum(), ballot.zonesNeeded(), views,
-                node.lifeSigns(),
-                evidence(), nextCheck(), nodePolicy, policy.revision());
+                node.current().cause(), node.flaps().decayed(nodePolicy.flapping(), now), ballot.quorum(),
+                ballot.zonesNeeded(), views, node.lifeSigns(), evidence(), nextCheck(), nodePolicy, policy.revision());
     }
 
     private Instant nextCheck() {

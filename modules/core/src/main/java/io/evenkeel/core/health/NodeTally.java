@@ -80,8 +80,7 @@ public record NodeTally(AgentRun observer, long counter, Instant observedAt, boo
         String summary = failure.detail().isEmpty() ? reason.name() : reason + ": " + failure.detail();
         return new NodeTally(sender, result.source().counter(), observed, true,
                 (failing ? streak : 0) + (counts ? 1 : 0), failing ? streakSince : observed,
-                counts ? ResultHistory.failed(history, reason) : history,
-                failures.failed(reason, !scheduled && refused,
+                counts ? ResultHistory.failed(history, reason) : history, failures.failed(reason, !scheduled && refused,
                         new Evidence(result.source(), observed, result.purpose(), false, summary)),
                 "");
     }
@@ -112,9 +111,8 @@ public record NodeTally(AgentRun observer, long counter, Instant observedAt, boo
     /** The strongest action that its vote allows. */
     Consequence allowed(NodePolicy policy) {
         var counted = ResultHistory.allowed(history, policy.classes());
-        var confirmed = isConfirmedDown(policy)
-                ? policy.of(FailureReason.CONNECT_REFUSED).mayFollow()
-                : Consequence.NOTHING;
+        var confirmed =
+                isConfirmedDown(policy) ? policy.of(FailureReason.CONNECT_REFUSED).mayFollow() : Consequence.NOTHING;
         return counted.compareTo(confirmed) >= 0 ? counted : confirmed;
     }
 

@@ -23,8 +23,8 @@ record OtherEvidence(List<LifeSign> lifeSigns, Instant failingSince, NodePolicy 
     }
 
     /**
-     * A sign of life that may date from before the failure. The next one will show: two vantages that are cut off see the
-     * same as a quorum that probes a dead node. Empty after {@code contradictionAfter}.
+     * A sign of life that may date from before the failure. The next one will show: two vantages that are cut off see
+     * the same as a quorum that probes a dead node. Empty after {@code contradictionAfter}.
      *
      * @param downSince since when a quorum votes DOWN
      */

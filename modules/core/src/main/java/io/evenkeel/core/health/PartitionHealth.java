@@ -14,15 +14,15 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Applies the rules of {@link ClusterHealth} to all clusters of one partition. Time is the newest append time of the partition. A
- * tick only checks the clusters that are due. A rule that throws makes its own cluster UNKNOWN, and the others continue. Not
- * thread-safe.
+ * Applies the rules of {@link ClusterHealth} to all clusters of one partition. Time is the newest append time of the
+ * partition. A tick only checks the clusters that are due. A rule that throws makes its own cluster UNKNOWN, and the
+ * others continue. Not thread-safe.
  */
 public final class PartitionHealth {
 
     /**
-     * After so many outputs of one tick the remaining clusters wait for the next one. If all agents fall silent at once, a
-     * single tick for very many nodes would take longer than the transaction timeout.
+     * After so many outputs of one tick the remaining clusters wait for the next one. If all agents fall silent at
+     * once, a single tick for very many nodes would take longer than the transaction timeout.
      */
     public static final int OUTPUTS_OF_A_TICK = 5_000;
 

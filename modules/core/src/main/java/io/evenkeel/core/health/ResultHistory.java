@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The last {@value Threshold#MAX_WINDOW} scheduled results of one vantage for one node: 4 bits each in a long, the newest in
- * the lowest bits. 0 is no result, 1 a success, otherwise {@link FailureReason#code()}.
+ * The last {@value Threshold#MAX_WINDOW} scheduled results of one vantage for one node: 4 bits each in a long, the
+ * newest in the lowest bits. 0 is no result, 1 a success, otherwise {@link FailureReason#code()}.
  */
 public final class ResultHistory {
 
@@ -46,8 +46,9 @@ public final class ResultHistory {
     }
 
     /**
-     * The strongest action that the results allow. The threshold K of N of a class is reached if K of the last N results are
-     * failures that allow at least the same action. So three overloads and one refusal do not count as three refusals.
+     * The strongest action that the results allow. The threshold K of N of a class is reached if K of the last N
+     * results are failures that allow at least the same action. So three overloads and one refusal do not count as
+     * three refusals.
      */
     static Consequence allowed(long history, Map<FailureReason, FailureClass> classes) {
         var most = Consequence.NOTHING;

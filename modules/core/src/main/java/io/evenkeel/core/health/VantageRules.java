@@ -23,8 +23,7 @@ final class VantageRules {
     private VantageRules() {}
 
     static Optional<VantageTransition> judge(ClusterId cluster, Vantage vantage, VantageHealth known,
-            HealthPolicy policy,
-            EvaluationTime moment) {
+            HealthPolicy policy, EvaluationTime moment) {
         boolean waiting = known.state() == VantageState.JOINING || known.state() == VantageState.SILENT;
         boolean hasReported = !waiting || known.lastReportAt().isAfter(known.since());
         var verdict = known.verdict(hasReported, policy.staleAfter(), moment);

@@ -11,8 +11,8 @@ import java.util.TreeMap;
  *
  * @param key path of the route, and the labels
  * @param route path of the route
- * @param incident key of the first alert that was sent, with a number behind it if another group has that incident; empty
- *     until then
+ * @param incident key of the first alert that was sent, with a number behind it if another group has that incident;
+ *     empty until then
  * @param labels that the alerts have in common
  * @param members key of each alert, with its severity, title and command as they were sent last; empty if it never was
  * @param openedAt when the first alert came

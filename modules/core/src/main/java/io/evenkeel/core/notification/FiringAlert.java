@@ -21,11 +21,13 @@ public record FiringAlert(Alert alert, String suppressed) {
      * @param standingOrders all but active silences are ignored
      */
     public static List<FiringAlert> of(NotificationPolicy policy, Collection<Alert> alerts,
-            Collection<StandingOrder> standingOrders,
-            Instant now) {
+            Collection<StandingOrder> standingOrders, Instant now) {
         var suppression = new Suppression(policy, alerts, standingOrders, now);
-        return alerts.stream().filter(Alert::fires).sorted(Alert.MOST_URGENT_FIRST)
+        return alerts.stream()
+                .filter(Alert::fires)
+                .sorted(Alert.MOST_URGENT_FIRST)
                 .map(alert -> new FiringAlert(alert, suppression.reason(alert).orElse("")))
-                .sorted(Comparator.comparing(each -> !each.suppressed().isEmpty())).toList();
+                .sorted(Comparator.comparing(each -> !each.suppressed().isEmpty()))
+                .toList();
     }
 }

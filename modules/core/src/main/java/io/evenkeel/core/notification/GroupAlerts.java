@@ -13,7 +13,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The alerts of a group as they are now. Those of severity INFO take part only if they were sent as something else before.
+ * The alerts of a group as they are now. Those of severity INFO take part only if they were sent as something else
+ * before.
  *
  * @param active fire and are not suppressed, the most urgent first
  * @param resolved were sent, and do not fire any more
@@ -37,8 +38,8 @@ record GroupAlerts(AlertGroup group, List<Alert> active, List<Alert> resolved, L
                 continue;
             }
             sentFiring += group.hasSent(key) ? 1 : 0;
-            boolean isHidden = suppression.suppresses(alert)
-                    || (alert.severity() == Severity.INFO && !group.hasSent(key));
+            boolean isHidden =
+                    suppression.suppresses(alert) || (alert.severity() == Severity.INFO && !group.hasSent(key));
             if (!isHidden) {
                 active.add(alert);
             } else if (!group.hasSent(key)) {
@@ -61,14 +62,14 @@ record GroupAlerts(AlertGroup group, List<Alert> active, List<Alert> resolved, L
     /**
      * Alerts that were sent, pages, and alerts that have lasted for {@code groupWait}.
      *
-     * @param explained until when something else explained alerts, by key. They may end soon too, so they wait from then on
+     * @param explained until when something else explained alerts, by key. They may end soon too, so they wait from
+     *     then on
      */
     List<Alert> due(Table<Instant> explained, Duration groupWait, Instant now) {
         return active.stream().filter(alert -> {
             var ended = explained.get(alert.key());
             var from = alert.since().isAfter(group.openedAt()) ? alert.since() : group.openedAt();
-            return group.hasSent(alert.key())
-                    || (ended == null && alert.severity() == Severity.PAGE)
+            return group.hasSent(alert.key()) || (ended == null && alert.severity() == Severity.PAGE)
                     || !now.isBefore((ended == null ? from : ended).plus(groupWait));
         }).toList();
     }
@@ -78,9 +79,8 @@ record GroupAlerts(AlertGroup group, List<Alert> active, List<Alert> resolved, L
         if (alert.severity().compareTo(group.last().severity()) < 0) {
             return true;
         }
-        return (alert.severity() == Severity.PAGE && !group.hasPaged(alert.key()))
-                || (!alert.command().isEmpty()
-                        && !group.members().getOrDefault(alert.key(), "").endsWith(advice(alert)));
+        return (alert.severity() == Severity.PAGE && !group.hasPaged(alert.key())) || (!alert.command().isEmpty()
+                && !group.members().getOrDefault(alert.key(), "").endsWith(advice(alert)));
     }
 
     private static String advice(Alert alert) {
@@ -111,7 +111,9 @@ record GroupAlerts(AlertGroup group, List<Alert> active, List<Alert> resolved, L
     }
 
     Instant since(Instant now) {
-        return (active.isEmpty() ? resolved : active).stream().map(Alert::since).min(Comparator.naturalOrder())
+        return (active.isEmpty() ? resolved : active).stream()
+                .map(Alert::since)
+                .min(Comparator.naturalOrder())
                 .orElse(now);
     }
 }

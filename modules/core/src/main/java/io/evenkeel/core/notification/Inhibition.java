@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A bigger failure explains smaller ones: while a source fires, targets with the same labels are not sent. An alert never
- * inhibits itself.
+ * A bigger failure explains smaller ones: while a source fires, targets with the same labels are not sent. An alert
+ * never inhibits itself.
  *
  * @param sources names of alerts, as {@link AlertName#label}
  * @param targets names of alerts
@@ -23,12 +23,13 @@ public record Inhibition(Set<String> sources, Set<String> targets, List<String> 
 
     /** The alert with the widest cause inhibits the others. */
     public static final List<Inhibition> DEFAULTS = List.of(
-            new Inhibition(names(AlertName.BLIND), names(AlertName.VANTAGE_SILENT, AlertName.VANTAGE_UNRELIABLE,
-                    AlertName.CLUSTER_UNKNOWN, AlertName.NODE_UNKNOWN), List.of()),
+            new Inhibition(names(AlertName.BLIND),
+                    names(AlertName.VANTAGE_SILENT, AlertName.VANTAGE_UNRELIABLE, AlertName.CLUSTER_UNKNOWN,
+                            AlertName.NODE_UNKNOWN),
+                    List.of()),
             new Inhibition(names(AlertName.PAGERS_FAILED), names(AlertName.CHANNEL_FAILED), List.of()),
             new Inhibition(names(AlertName.CLUSTER_FAILED, AlertName.CLUSTER_OVERLOADED, AlertName.CLUSTER_QUORUM_LOST,
-                    AlertName.STORM), NODE,
-                    List.of(Labels.CLUSTER)),
+                    AlertName.STORM), NODE, List.of(Labels.CLUSTER)),
             new Inhibition(names(AlertName.CLUSTER_FAILED, AlertName.CLUSTER_QUORUM_LOST),
                     names(AlertName.STORM, AlertName.ZONE_IMPAIRED, AlertName.SERVICE_UNPROTECTED),
                     List.of(Labels.CLUSTER)),

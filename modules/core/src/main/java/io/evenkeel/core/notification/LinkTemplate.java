@@ -38,8 +38,8 @@ public record LinkTemplate(String text, String url) {
         if (names().stream().anyMatch(name -> values.getOrDefault(name, "").isEmpty())) {
             return Optional.empty();
         }
-        return Optional.of(new Link(text, PLACE.matcher(url)
-                .replaceAll(found -> encoded(values.getOrDefault(found.group(1), "")))));
+        return Optional.of(new Link(text,
+                PLACE.matcher(url).replaceAll(found -> encoded(values.getOrDefault(found.group(1), "")))));
     }
 
     /** Percent-encoding as in RFC 3986. The result has no character with a meaning in a regex replacement. */

@@ -8,8 +8,8 @@ import java.util.regex.PatternSyntaxException;
 
 /**
  * One condition on a label, as Alertmanager writes it: {@code severity=page}, {@code cluster!=lab},
- * {@code cluster=~prod-.*}, {@code zone!~eu-.*}. A missing label has the empty value. A regular expression must match the
- * whole value.
+ * {@code cluster=~prod-.*}, {@code zone!~eu-.*}. A missing label has the empty value. A regular expression must match
+ * the whole value.
  */
 public record Matcher(String label, Operator operator, String value, Pattern pattern) {
 

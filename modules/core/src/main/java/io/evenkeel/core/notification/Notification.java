@@ -27,8 +27,7 @@ import java.util.TreeMap;
  */
 public record Notification(String incident, int sequence, Kind kind, Alert.Severity severity, List<String> channels,
         SortedMap<String, String> labels, String title, List<Alert> alerts, int firing, int resolved,
-        String acknowledgedBy,
-        List<Link> links, Instant since, Instant at) {
+        String acknowledgedBy, List<Link> links, Instant since, Instant at) {
 
     /** The incident of all heartbeats. */
     public static final String HEARTBEATS = "heartbeat";

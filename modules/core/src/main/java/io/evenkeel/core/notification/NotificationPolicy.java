@@ -24,8 +24,7 @@ import java.util.stream.Stream;
  * @param links that every notification of an incident has
  */
 public record NotificationPolicy(Route route, List<Inhibition> inhibitions, Optional<Heartbeat> heartbeat,
-        Optional<TestPage> testPage, List<String> eventChannels, List<LinkTemplate> links,
-        List<Service> services) {
+        Optional<TestPage> testPage, List<String> eventChannels, List<LinkTemplate> links, List<Service> services) {
 
     private static final Duration HOUR = Duration.ofHours(1);
     private static final int HOURS_OF_A_WEEK = 168;
@@ -51,9 +50,10 @@ public record NotificationPolicy(Route route, List<Inhibition> inhibitions, Opti
 
     /** The defaults, with one route that sends every alert to these channels. */
     public static NotificationPolicy oneRoute(String... channels) {
-        return new NotificationPolicy(new Route("route", List.of(), Optional.empty(), List.of(channels),
-                List.of("cluster"), Route.Pace.DEFAULT, List.of(), false, List.of()), Inhibition.DEFAULTS,
-                Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
+        return new NotificationPolicy(
+                new Route("route", List.of(), Optional.empty(), List.of(channels), List.of("cluster"),
+                        Route.Pace.DEFAULT, List.of(), false, List.of()),
+                Inhibition.DEFAULTS, Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
     }
 
     public NotificationPolicy with(List<Service> next) {
@@ -67,8 +67,11 @@ public record NotificationPolicy(Route route, List<Inhibition> inhibitions, Opti
 
     /** The channels that get a page about a failed cluster at any hour of the week. */
     private Set<String> pagers() {
-        var clusters = services.stream().flatMap(service -> Stream.of(service.primary(), service.standby()))
-                .map(ClusterId::value).distinct().toList();
+        var clusters = services.stream()
+                .flatMap(service -> Stream.of(service.primary(), service.standby()))
+                .map(ClusterId::value)
+                .distinct()
+                .toList();
         var found = new TreeSet<String>();
         for (String cluster : clusters.isEmpty() ? List.of("") : clusters) {
             var page = withServices(Alert.example(AlertName.CLUSTER_FAILED, Alert.Severity.PAGE, cluster));
@@ -86,7 +89,8 @@ public record NotificationPolicy(Route route, List<Inhibition> inhibitions, Opti
         String using = services.stream()
                 .filter(service -> service.primary().value().equals(cluster)
                         || service.standby().value().equals(cluster))
-                .map(service -> service.id().value()).collect(Collectors.joining(","));
+                .map(service -> service.id().value())
+                .collect(Collectors.joining(","));
         return using.isEmpty() ? alert : alert.withLabel(Labels.SERVICE, using);
     }
 }

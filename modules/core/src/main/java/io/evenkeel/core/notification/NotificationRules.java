@@ -20,10 +20,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of who is notified when: state, input, policy and time in; a changed state and notifications out. Alerts that a
- * route groups are one incident, from the first one until all alerts that were sent are resolved. Suppressed alerts take no
- * part. They are sent if they still fire when the silence or the inhibition ends. RESOLVED is sent wherever FIRING was, also
- * during a silence.
+ * The rules of who is notified when: state, input, policy and time in; a changed state and notifications out. Alerts
+ * that a route groups are one incident, from the first one until all alerts that were sent are resolved. Suppressed
+ * alerts take no part. They are sent if they still fire when the silence or the inhibition ends. RESOLVED is sent
+ * wherever FIRING was, also during a silence.
  *
  * <pre>
  * new group  an alert is a page, or has lasted for groupWait                                             FIRING
@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  *            all alerts that were sent are resolved: at the next tick                                    RESOLVED
  * </pre>
  *
- * Groups are evaluated at ticks, and at once only for a page, so that a storm costs one evaluation a second for each group.
+ * Groups are evaluated at ticks, and at once only for a page, so that a storm costs one evaluation a second for each
+ * group.
  */
 public final class NotificationRules {
 
@@ -106,7 +107,11 @@ public final class NotificationRules {
 
     /** Restarts {@code groupWait} for alerts that are no longer suppressed. */
     private void waitAgain(Predicate<Alert> explained) {
-        state.alerts().values().stream().filter(Alert::fires).filter(explained)
+        state.alerts()
+                .values()
+                .stream()
+                .filter(Alert::fires)
+                .filter(explained)
                 .forEach(alert -> state.explained().put(alert.key(), now));
     }
 
@@ -168,8 +173,8 @@ public final class NotificationRules {
     }
 
     /**
-     * An alert that changes its severity or its labels may take another route, or belong to another group. Groups that have
-     * sent it keep it until it is resolved.
+     * An alert that changes its severity or its labels may take another route, or belong to another group. Groups that
+     * have sent it keep it until it is resolved.
      */
     private void leaveGroups(Alert alert, List<Route> routes) {
         var keys = routes.stream().map(route -> groupKey(route, alert)).toList();
@@ -204,8 +209,7 @@ public final class NotificationRules {
     }
 
     private void onTick() {
-        state.silences().values().stream().filter(silence -> !silence.activeAt(now))
-                .forEach(this::end);
+        state.silences().values().stream().filter(silence -> !silence.activeAt(now)).forEach(this::end);
         var suppression = suppression();
         state.groups().values().forEach(group -> evaluate(group, suppression));
         policy.heartbeat().ifPresent(this::sendHeartbeat);
@@ -221,7 +225,10 @@ public final class NotificationRules {
 
     private void sendHeartbeat(NotificationPolicy.Heartbeat heartbeat) {
         var last = state.lastHeartbeat();
-        boolean isBlind = state.alerts().rows().values().stream()
+        boolean isBlind = state.alerts()
+                .rows()
+                .values()
+                .stream()
                 .anyMatch(alert -> alert.fires() && AlertName.isBlindness(alert));
         if (!isBlind && !now.isBefore(last.at().plus(heartbeat.every()))) {
             state.put(new SentHeartbeat(last.sequence() + 1, now));
@@ -267,8 +274,10 @@ public final class NotificationRules {
     }
 
     private int stepsDue(AlertGroup group) {
-        return (int) route(group).escalation().stream()
-                .filter(step -> !now.isBefore(group.last().escalatingSince().plus(step.after()))).count();
+        return (int) route(group).escalation()
+                .stream()
+                .filter(step -> !now.isBefore(group.last().escalatingSince().plus(step.after())))
+                .count();
     }
 
     /** Alerts that are still suppressed and were never sent become an incident of their own when they are sent. */
@@ -277,7 +286,10 @@ public final class NotificationRules {
         send(Kind.RESOLVED, alerts);
         state.groups().remove(group.key());
         for (var alert : alerts.neverSent()) {
-            policy.route().of(alert, now).stream().filter(route -> route.path().equals(group.route()))
+            policy.route()
+                    .of(alert, now)
+                    .stream()
+                    .filter(route -> route.path().equals(group.route()))
                     .forEach(route -> join(route, alert));
         }
     }
@@ -313,15 +325,20 @@ public final class NotificationRules {
                     next.labels(), alerts.title(), alerts.shown(), alerts.active().size(), alerts.resolved().size(),
                     next.acknowledgedBy(), links(alerts), alerts.since(now), now));
         }
-        alerts.resolved().stream().map(Alert::key).filter(key -> groupsWith(key).isEmpty())
+        alerts.resolved()
+                .stream()
+                .map(Alert::key)
+                .filter(key -> groupsWith(key).isEmpty())
                 .forEach(state.alerts()::remove);
     }
 
     /** Labels that the group does not have in common are those of the most urgent alert. */
     private List<Link> links(GroupAlerts alerts) {
         var values = new TreeMap<String, String>();
-        alerts.shown().stream().findFirst().ifPresent(
-                alert -> Labels.ALL.forEach(label -> values.put(label, alert.label(label))));
+        alerts.shown()
+                .stream()
+                .findFirst()
+                .ifPresent(alert -> Labels.ALL.forEach(label -> values.put(label, alert.label(label))));
         values.putAll(alerts.group().labels());
         values.put(LinkTemplate.INCIDENT, alerts.group().incident());
         return policy.links().stream().map(template -> template.of(values)).flatMap(Optional::stream).toList();

@@ -7,8 +7,8 @@ import java.time.ZoneId;
 import java.util.Set;
 
 /**
- * When a route applies. If {@code from} is later than {@code to}, the hours include midnight and belong to the day on which
- * they begin.
+ * When a route applies. If {@code from} is later than {@code to}, the hours include midnight and belong to the day on
+ * which they begin.
  *
  * @param days at least one
  * @param to exclusive; the same as {@code from} means the whole day

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A node of the routing tree, which works as in Alertmanager: an alert goes to the deepest routes that match. Among siblings
- * that is the first match, and further ones while each match says {@code continues}. Values that the configuration leaves
- * out are those of the parent, so every value is set here.
+ * A node of the routing tree, which works as in Alertmanager: an alert goes to the deepest routes that match. Among
+ * siblings that is the first match, and further ones while each match says {@code continues}. Values that the
+ * configuration leaves out are those of the parent, so every value is set here.
  *
  * @param path identifies the route, such as {@code route.routes[1]}
  * @param matchers all must match
@@ -30,13 +30,14 @@ public record Route(String path, List<Matcher> matchers, Optional<OpeningHours> 
      * Times between notifications.
      *
      * @param groupWait how long an alert must last before it is sent, unless it is a page; a restart takes less
-     * @param groupInterval shortest time between two notifications of a group, unless it gets more severe or is resolved
+     * @param groupInterval shortest time between two notifications of a group, unless it gets more severe or is
+     *     resolved
      * @param remind time until a page that is not acknowledged is sent again
      * @param repeat the same for everything else
      */
     public record Pace(Duration groupWait, Duration groupInterval, Duration remind, Duration repeat) {
-        public static final Pace DEFAULT = new Pace(Duration.ofMinutes(2), Duration.ofSeconds(30),
-                Duration.ofMinutes(30), Duration.ofHours(4));
+        public static final Pace DEFAULT =
+                new Pace(Duration.ofMinutes(2), Duration.ofSeconds(30), Duration.ofMinutes(30), Duration.ofHours(4));
     }
 
     /**
@@ -79,7 +80,8 @@ public record Route(String path, List<Matcher> matchers, Optional<OpeningHours> 
     /** The {@code groupBy} labels of an alert, in their order; empty if it has none. */
     public Map<String, String> group(Alert alert) {
         var labels = new LinkedHashMap<String, String>();
-        groupBy.stream().filter(label -> !alert.label(label).isEmpty())
+        groupBy.stream()
+                .filter(label -> !alert.label(label).isEmpty())
                 .forEach(label -> labels.put(label, alert.label(label)));
         return labels;
     }
@@ -93,7 +95,8 @@ public record Route(String path, List<Matcher> matchers, Optional<OpeningHours> 
     List<String> channels(int steps) {
         return Stream
                 .concat(channels.stream(), escalation.stream().limit(steps).flatMap(step -> step.channels().stream()))
-                .distinct().toList();
+                .distinct()
+                .toList();
     }
 
     /** This route or one below it. */

@@ -17,8 +17,8 @@ public final class Silences {
     private Silences() {}
 
     /**
-     * Accepts a cluster with everything in it, a node, everything, or conditions on labels. No alert has a service as its
-     * subject: they have a label for it.
+     * Accepts a cluster with everything in it, a node, everything, or conditions on labels. No alert has a service as
+     * its subject: they have a label for it.
      *
      * @return the name of the node in alerts, otherwise the same subject
      * @throws IllegalArgumentException that lists what is accepted

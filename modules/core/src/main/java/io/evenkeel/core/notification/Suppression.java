@@ -15,15 +15,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which alerts are not sent now: those that a person has silenced, and those that a bigger failure explains. A silence names
- * a subject, or conditions as in {@link Matcher}, separated by commas, which must all match. A maintenance explains that
- * nodes are away, but not that a cluster serves nobody.
+ * Which alerts are not sent now: those that a person has silenced, and those that a bigger failure explains. A silence
+ * names a subject, or conditions as in {@link Matcher}, separated by commas, which must all match. A maintenance
+ * explains that nodes are away, but not that a cluster serves nobody.
  */
 public final class Suppression {
 
-    private static final Set<String> MAINTAINED = Stream.of(AlertName.NODE_DOWN, AlertName.NODE_UNREACHABLE,
-            AlertName.NODE_FLAPPING, AlertName.NODE_UNKNOWN, AlertName.STORM, AlertName.ZONE_IMPAIRED,
-            AlertName.CLUSTER_DEGRADED).map(AlertName::label).collect(Collectors.toUnmodifiableSet());
+    private static final Set<String> MAINTAINED = Stream
+            .of(AlertName.NODE_DOWN, AlertName.NODE_UNREACHABLE, AlertName.NODE_FLAPPING, AlertName.NODE_UNKNOWN,
+                    AlertName.STORM, AlertName.ZONE_IMPAIRED, AlertName.CLUSTER_DEGRADED)
+            .map(AlertName::label)
+            .collect(Collectors.toUnmodifiableSet());
 
     private final List<StandingOrder> silences;
     private final List<ActiveInhibition> inhibitions;
@@ -37,10 +39,12 @@ public final class Suppression {
      */
     public Suppression(NotificationPolicy policy, Collection<Alert> alerts, Collection<StandingOrder> standingOrders,
             Instant now) {
-        this.silences = standingOrders.stream()
-                .filter(order -> order.activeAt(now)).toList();
-        this.inhibitions = policy.inhibitions().stream().map(inhibition -> active(inhibition, alerts))
-                .filter(active -> !active.sources().isEmpty()).toList();
+        this.silences = standingOrders.stream().filter(order -> order.activeAt(now)).toList();
+        this.inhibitions = policy.inhibitions()
+                .stream()
+                .map(inhibition -> active(inhibition, alerts))
+                .filter(active -> !active.sources().isEmpty())
+                .toList();
     }
 
     private static ActiveInhibition active(Inhibition inhibition, Collection<Alert> alerts) {
@@ -75,9 +79,9 @@ public final class Suppression {
 
     /** Whether the maintenance of a cluster, node or service explains the alert. */
     static boolean isExplained(Alert alert, StandingOrder maintenance) {
-        return MAINTAINED.contains(alert.label(Labels.NAME)) && (maintenance.covers(alert.subject())
-                || maintenance.covers(alert.label(Labels.CLUSTER))
-                || List.of(alert.label(Labels.SERVICE).split(",")).contains(maintenance.subject()));
+        return MAINTAINED.contains(alert.label(Labels.NAME))
+                && (maintenance.covers(alert.subject()) || maintenance.covers(alert.label(Labels.CLUSTER))
+                        || List.of(alert.label(Labels.SERVICE).split(",")).contains(maintenance.subject()));
     }
 
     private static boolean matches(StandingOrder silence, Alert alert) {
@@ -87,7 +91,8 @@ public final class Suppression {
     }
 
     private Optional<Alert> source(Alert alert) {
-        return inhibitions.stream().filter(active -> active.inhibition().mayInhibit(alert))
+        return inhibitions.stream()
+                .filter(active -> active.inhibition().mayInhibit(alert))
                 .flatMap(active -> Optional.ofNullable(active.sources().get(active.inhibition().sharedValues(alert)))
                         .stream())
                 .findFirst();

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * A notification each day that shows that the path to the pager works. If it does not come, a real page would not come
  * either.
  *
- * @param at time of day. If the clocks skip it, the page comes later by as much. If they repeat it, only the first counts
+ * @param at time of day. If the clocks skip it, the page comes later by as much. If they repeat it, only the first
+ *     counts
  * @param days at least one
  */
 public record TestPage(List<String> channels, LocalTime at, Set<DayOfWeek> days, ZoneId zone) {

@@ -17,7 +17,8 @@ public final class DurationLimits {
      * @throws IllegalArgumentException with the allowed range
      */
     public static Duration of(String text) {
-        return Durations.parse(text).filter(d -> d.compareTo(SHORTEST) >= 0 && d.compareTo(LONGEST) <= 0)
+        return Durations.parse(text)
+                .filter(d -> d.compareTo(SHORTEST) >= 0 && d.compareTo(LONGEST) <= 0)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "must be a duration from 1s to 30d with one unit, such as 90m, was '" + text + "'"));
     }

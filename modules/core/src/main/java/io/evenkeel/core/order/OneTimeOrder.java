@@ -19,8 +19,7 @@ import java.util.Locale;
  * @param version of APPROVE, the version of the transition that the person saw; 0 for any
  */
 public record OneTimeOrder(String id, Kind kind, String incident, String subject, String by, String reason,
-        Instant givenAt,
-        Instant expiresAt, long version) {
+        Instant givenAt, Instant expiresAt, long version) {
 
     public enum Kind {
         /** Allows one action on one subject, once. */
@@ -33,7 +32,6 @@ public record OneTimeOrder(String id, Kind kind, String incident, String subject
 
     /** Time until an order that has not arrived expires. */
     private static final Duration TAKEN_WITHIN = Duration.ofMinutes(10);
-    
 
     public OneTimeOrder {
         if (by.isBlank()) {
@@ -59,11 +57,9 @@ public record OneTimeOrder(String id, Kind kind, String incident, String subject
     }
 
     /** The command that lets replacements continue. */
-    public static String resumeCommand( String subject) {
+    public static String resumeCommand(String subject) {
         return CommandLine.evenkeel("resume", subject) + " " + CommandLine.REASON;
     }
-
-
 
     /** The same order, which lasts as long from the time at which Kafka has it. The sender's clock may be wrong. */
     public OneTimeOrder appendedAt(Instant time) {

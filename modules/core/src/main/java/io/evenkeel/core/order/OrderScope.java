@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What an order stops and what it does not, for the person who gives it. Asks {@link OrdersInForce}, so the words say what
- * the rules do.
+ * What an order stops and what it does not, for the person who gives it. Asks {@link OrdersInForce}, so the words say
+ * what the rules do.
  *
  * @param stopped such as {@code search does not fail over}
  * @param possible such as {@code nodes of primary may still be replaced}; only what has to do with the subject
@@ -53,9 +53,12 @@ public record OrderScope(List<String> stopped, List<String> possible) {
                     subject + " may still be replaced"));
         }
         var related = related(subject, services);
-        clusters.stream().map(ClusterId::value).filter(related::contains).forEach(cluster -> lines
-                .add(line(order, Action.REPLACE_INSTANCE, List.of(cluster), "no node of " + cluster + " is replaced",
-                        (isNode ? "other nodes of " : "nodes of ") + cluster + " may still be replaced")));
+        clusters.stream()
+                .map(ClusterId::value)
+                .filter(related::contains)
+                .forEach(cluster -> lines.add(
+                        line(order, Action.REPLACE_INSTANCE, List.of(cluster), "no node of " + cluster + " is replaced",
+                                (isNode ? "other nodes of " : "nodes of ") + cluster + " may still be replaced")));
         for (var service : services) {
             var names = List.of(service.id().value(), service.primary().value(), service.standby().value());
             if (names.stream().anyMatch(related::contains)) {
@@ -68,8 +71,8 @@ public record OrderScope(List<String> stopped, List<String> possible) {
 
     private static Line line(StandingOrder order, Action action, List<String> subjects, String stopped,
             String possible) {
-        boolean stops = order.kind() != Kind.SILENCE && !new OrdersInForce(List.of(order), order.setAt())
-                .stopping(order.kind(), action, subjects).isEmpty();
+        boolean stops = order.kind() != Kind.SILENCE
+                && !new OrdersInForce(List.of(order), order.setAt()).stopping(order.kind(), action, subjects).isEmpty();
         return new Line(stops, stops ? stopped : possible);
     }
 
@@ -78,10 +81,10 @@ public record OrderScope(List<String> stopped, List<String> possible) {
         var related = new TreeSet<String>();
         related.add(subject.contains("/") ? subject.substring(0, subject.indexOf('/')) : subject);
         if (!subject.contains("/")) {
-            services.stream().filter(service -> service.id().value().equals(subject)
-                    || service.primary().value().equals(subject) || service.standby().value().equals(subject))
-                    .forEach(service -> related
-                            .addAll(List.of(service.primary().value(), service.standby().value())));
+            services.stream()
+                    .filter(service -> service.id().value().equals(subject) || service.primary().value().equals(subject)
+                            || service.standby().value().equals(subject))
+                    .forEach(service -> related.addAll(List.of(service.primary().value(), service.standby().value())));
         }
         return related;
     }

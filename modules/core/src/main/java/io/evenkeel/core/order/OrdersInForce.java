@@ -21,9 +21,13 @@ public record OrdersInForce(Collection<StandingOrder> orders, Instant now) {
      * @param subjects cluster, node or service that the action affects
      */
     public List<StandingOrder> stopping(Kind kind, Action action, Collection<String> subjects) {
-        return active(kind).filter(order -> subjects.stream().anyMatch(subject -> kind == Kind.DISARM
-                ? order.arms(subject, action) && !isArmedAgain(order, action)
-                : order.covers(subject))).sorted(Comparator.comparing(StandingOrder::expiresAt).reversed()).toList();
+        return active(kind)
+                .filter(order -> subjects.stream()
+                        .anyMatch(subject -> kind == Kind.DISARM
+                                ? order.arms(subject, action) && !isArmedAgain(order, action)
+                                : order.covers(subject)))
+                .sorted(Comparator.comparing(StandingOrder::expiresAt).reversed())
+                .toList();
     }
 
     /** The order that arms an action for one of these names. It counts only if no order disarms the action. */

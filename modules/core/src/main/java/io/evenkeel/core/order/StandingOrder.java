@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * An order that lasts until it expires or is released, such as a hold. Several may be in force for one
- * subject; {@link OrdersInForce} decides which one wins. A tombstone releases it. Only a brake is released by an expired
- * record with the same key, because a tombstone can't name the person.
+ * An order that lasts until it expires or is released, such as a hold. Several may be in force for one subject;
+ * {@link OrdersInForce} decides which one wins. A tombstone releases it. Only a brake is released by an expired record
+ * with the same key, because a tombstone can't name the person.
  *
  * @param id distinguishes orders of the same kind on the same subject; empty for the brake, of which there is one
  * @param subject cluster id, service id or {@code cluster/node}; {@code *} for everything. Of ARM and DISARM also
@@ -28,7 +28,9 @@ public record StandingOrder(String id, Kind kind, String subject, String by, Str
     public enum Kind {
         HOLD, MAINTENANCE, SILENCE, ARM, DISARM, BRAKE;
 
-        /** Whether it stops actions for a while. Disarming is a mode and not a stop: decisions continue as a dry run. */
+        /**
+         * Whether it stops actions for a while. Disarming is a mode and not a stop: decisions continue as a dry run.
+         */
         public boolean stops() {
             return switch (this) {
                 case HOLD, MAINTENANCE, BRAKE -> true;
@@ -57,7 +59,8 @@ public record StandingOrder(String id, Kind kind, String subject, String by, Str
      */
     public static Optional<StandingOrder> unreadable(String key, Instant appendedAt) {
         int end = key.lastIndexOf(ID);
-        return Arrays.stream(Kind.values()).filter(kind -> kind != Kind.ARM && key.startsWith(key(kind, "")))
+        return Arrays.stream(Kind.values())
+                .filter(kind -> kind != Kind.ARM && key.startsWith(key(kind, "")))
                 .findFirst()
                 .map(kind -> new StandingOrder(end < 0 ? "" : key.substring(end + 1), kind, subjectOf(key), "unknown",
                         "the record of this order can't be decoded", appendedAt, Instant.MAX));
@@ -126,8 +129,12 @@ public record StandingOrder(String id, Kind kind, String subject, String by, Str
         if (kind != Kind.ARM && kind != Kind.DISARM) {
             return subject;
         }
-        return Arrays.stream(Decision.Action.values()).map(action -> "/" + action.label()).filter(subject::endsWith)
-                .map(end -> subject.substring(0, subject.length() - end.length())).findFirst().orElse(subject);
+        return Arrays.stream(Decision.Action.values())
+                .map(action -> "/" + action.label())
+                .filter(subject::endsWith)
+                .map(end -> subject.substring(0, subject.length() - end.length()))
+                .findFirst()
+                .orElse(subject);
     }
 
     /** Of ARM and DISARM: whether it is about this action of the name, or about all of its actions. */

@@ -52,14 +52,16 @@ public record Subjects(Collection<ClusterId> clusters, Collection<ServiceId> ser
      */
     public String checkWithNodes(String subject) {
         int slash = subject.indexOf('/');
-        var cluster = clusters.stream()
-                .filter(id -> slash > 0 && id.value().equals(subject.substring(0, slash))).findFirst();
+        var cluster =
+                clusters.stream().filter(id -> slash > 0 && id.value().equals(subject.substring(0, slash))).findFirst();
         if (cluster.isEmpty()) {
             return check(subject, ". For a node, write CLUSTER/NODE");
         }
         return nodes.has(subject)
                 ? subject
-                : NodeSearch.find(cluster.get(), subject.substring(slash + 1), nodes.all().stream()
-                        .filter(target -> target.node().cluster().equals(cluster.get())).toList()).node().toString();
+                : NodeSearch.find(cluster.get(), subject.substring(slash + 1),
+                        nodes.all().stream().filter(target -> target.node().cluster().equals(cluster.get())).toList())
+                        .node()
+                        .toString();
     }
 }

@@ -78,13 +78,14 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colou
         if (colour == Colour.RED) {
             findings.add("status red");
         }
-        return Stream.of(String.join(", ", findings), detail).filter(text -> !text.isEmpty())
+        return Stream.of(String.join(", ", findings), detail)
+                .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(": "));
     }
 
     /** A response of the cluster itself, not of a proxy. */
     public boolean isOwnAnswer() {
-        return canary == Proof.SERVED || canary == Proof.ALIVE || canary == Proof.OVERLOADED
-                || master != Master.UNKNOWN || colour != Colour.UNKNOWN;
+        return canary == Proof.SERVED || canary == Proof.ALIVE || canary == Proof.OVERLOADED || master != Master.UNKNOWN
+                || colour != Colour.UNKNOWN;
     }
 }

@@ -6,13 +6,17 @@ import io.evenkeel.core.health.ResultHistory;
 public enum FailureReason {
     /** No process listens on the port. */
     CONNECT_REFUSED(2),
-    /** No connection before the deadline, or no route to the host: it is gone or unreachable, or its backlog is full. */
+    /**
+     * No connection before the deadline, or no route to the host: it is gone or unreachable, or its backlog is full.
+     */
     CONNECT_TIMEOUT(3),
     /** Connected, but no response before the deadline: overloaded, paused or unreachable. */
     READ_TIMEOUT(4),
     /** The connection was closed during the request. */
     RESET(5),
-    /** http instead of https or the other way round, or a certificate that is untrusted, expired or for another host. */
+    /**
+     * http instead of https or the other way round, or a certificate that is untrusted, expired or for another host.
+     */
     TLS(6),
     /** An HTTP status that a healthy node does not return. */
     HTTP_STATUS(7),

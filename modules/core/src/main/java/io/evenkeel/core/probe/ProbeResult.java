@@ -62,8 +62,7 @@ public sealed interface ProbeResult {
      * @param outcome of a probe over the loopback interface
      */
     record NodeReported(NodeId node, String incarnation, ProbeSource source, Outcome outcome, Timing timing)
-            implements
-                ProbeResult {
+            implements ProbeResult {
         @Override
         public ClusterId cluster() {
             return node.cluster();
@@ -76,8 +75,7 @@ public sealed interface ProbeResult {
      * @param purpose CONFIRMATION for those that follow each second after a first sign of its death
      */
     record ClusterProbed(ClusterId cluster, ProbeSource source, Purpose purpose, ClusterView view, Timing timing)
-            implements
-                ProbeResult {
+            implements ProbeResult {
 
         /** A scheduled probe. */
         public ClusterProbed(ClusterId cluster, ProbeSource source, ClusterView view, Timing timing) {

@@ -8,8 +8,8 @@ package io.evenkeel.core.probe;
  * @param agent the process, {@code host/pid} or as configured; for people, not for votes
  * @param bootId new at every start of the agent; with {@code counter} it identifies duplicates and late results
  * @param counter from 1, for each boot id and target
- * @param doubt why the agent does not trust its own failures, such as {@code 40 of 40 targets of other clusters fail}; empty
- *     if it does
+ * @param doubt why the agent does not trust its own failures, such as {@code 40 of 40 targets of other clusters fail};
+ *     empty if it does
  */
 public record ProbeSource(String vantage, String zone, String agent, String bootId, long counter, String doubt) {
 

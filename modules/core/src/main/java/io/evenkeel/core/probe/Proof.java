@@ -4,9 +4,9 @@ import java.util.Collection;
 import java.util.Set;
 
 /**
- * What one response, or the lack of one, proves about Elasticsearch and OpenSearch. Nodes, clusters and standbys are all
- * judged by this table, which docs/understand/proofs.md publishes. In ascending order: of several nodes that a client may
- * use, the best one decides.
+ * What one response, or the lack of one, proves about Elasticsearch and OpenSearch. Nodes, clusters and standbys are
+ * all judged by this table, which docs/understand/proofs.md publishes. In ascending order: of several nodes that a
+ * client may use, the best one decides.
  *
  * <pre>
  * GONE        connection refused or reset
@@ -44,8 +44,8 @@ public enum Proof {
     private static final Set<Integer> GATEWAY = Set.of(502, 503, 504);
 
     /** With status 503: no copy of a shard is available. Other indices may be searched. */
-    private static final Set<String> MISSING_SHARDS = Set.of("search_phase_execution_exception",
-            "no_shard_available_action_exception");
+    private static final Set<String> MISSING_SHARDS =
+            Set.of("search_phase_execution_exception", "no_shard_available_action_exception");
 
     /** OpenSearch cancels searches with status 500, and Elasticsearch may reject them with 503. */
     private static final Set<String> REJECTED = Set.of("es_rejected_execution_exception",

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One kind of state by key, in the order of the keys. Values must be immutable: to change one, put its successor. Created by
- * {@link Tables#table}; not thread-safe.
+ * One kind of state by key, in the order of the keys. Values must be immutable: to change one, put its successor.
+ * Created by {@link Tables#table}; not thread-safe.
  */
 public final class Table<V> {
 
@@ -66,8 +66,8 @@ public final class Table<V> {
     }
 
     /**
-     * For a change that may be lost in a crash: it reaches the store only with the next {@link #put} of this key. Saves a
-     * write for each probe result.
+     * For a change that may be lost in a crash: it reaches the store only with the next {@link #put} of this key. Saves
+     * a write for each probe result.
      */
     public void putUnsaved(String key, V value) {
         set(key, value, changed.contains(key));

@@ -68,7 +68,10 @@ public final class Tables {
         }
     }
 
-    /** Fills these tables with the rows of others that have the same names. Later changes of one do not show in the other. */
+    /**
+     * Fills these tables with the rows of others that have the same names. Later changes of one do not show in the
+     * other.
+     */
     public void copyFrom(Tables others) {
         byName.forEach((name, table) -> {
             var other = others.byName.get(name);

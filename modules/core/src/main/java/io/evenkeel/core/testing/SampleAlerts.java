@@ -80,8 +80,8 @@ public final class SampleAlerts {
 
     private SampleAlerts cluster(ClusterState to, int votersUp, String reason, String ruleError) {
         return on(new DecisionInput.ClusterChanged(
-                new ClusterTransition(PRIMARY, ClusterState.HEALTHY, to, ClusterCause.NONE, now, 2, 1,
-                        T0, reason, Voters.of(3, votersUp), List.of(), List.of(), "r1", ruleError)));
+                new ClusterTransition(PRIMARY, ClusterState.HEALTHY, to, ClusterCause.NONE, now, 2, 1, T0, reason,
+                        Voters.of(3, votersUp), List.of(), List.of(), "r1", ruleError)));
     }
 
     private SampleAlerts vantage(VantageState to, String reason) {
@@ -91,8 +91,8 @@ public final class SampleAlerts {
 
     private SampleAlerts decision(String incident, String subject, Decision.Action action, Decision.Verdict verdict,
             String reason) {
-        return on(new AlertInput.Decided(new Decision(incident, subject, action, verdict, reason, List.of(), "", T0, T0,
-                2, "r1")));
+        return on(new AlertInput.Decided(
+                new Decision(incident, subject, action, verdict, reason, List.of(), "", T0, T0, 2, "r1")));
     }
 
     private SampleAlerts failedOver() {
@@ -100,8 +100,7 @@ public final class SampleAlerts {
                 new Command.FailOver(new ServiceId("search"), PRIMARY, new ClusterId("standby"), 2), T0,
                 T0.plusSeconds(300), 2, "r1", "primary is FAILED");
         return on(new DecisionInput.OutcomeReported(new ActionOutcome(request, ActionOutcome.Status.SUCCEEDED, "run-1",
-                1, T0, T0,
-                ActionOutcome.reversible("Route 53 leads to standby now",
+                1, T0, T0, ActionOutcome.reversible("Route 53 leads to standby now",
                         "aws route53 update-health-check --health-check-id 1111 --no-inverted"))));
     }
 
@@ -112,36 +111,37 @@ public final class SampleAlerts {
 
     private SampleAlerts held() {
         return cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", "")
-                .on(new AlertInput.Decided(new Decision(INCIDENT, "search", Decision.Action.FAIL_OVER,
-                        Decision.Verdict.WAIT, "hold", List.of(new GateAnswer("hold", GateAnswer.Answer.WAIT,
-                                "ann holds search until 20:37 UTC (index rebuild)", T0.plusSeconds(3600),
-                                "evenkeel release search --id 3f9a1c2b")),
-                        "", T0, T0, 2, "r1")));
+                .on(new AlertInput.Decided(
+                        new Decision(INCIDENT, "search", Decision.Action.FAIL_OVER, Decision.Verdict.WAIT, "hold",
+                                List.of(new GateAnswer("hold", GateAnswer.Answer.WAIT,
+                                        "ann holds search until 20:37 UTC (index rebuild)", T0.plusSeconds(3600),
+                                        "evenkeel release search --id 3f9a1c2b")),
+                                "", T0, T0, 2, "r1")));
     }
 
     /** The same, after a failover. */
     public static Alert failedAndFailedOver(Alert.Status status) {
-        var sample = new SampleAlerts().cluster(ClusterState.FAILED, 0,
-                "3 of 3 vantages cannot use it: CONNECT_REFUSED", "")
-                .decision(INCIDENT, "search", Decision.Action.FAIL_OVER, Decision.Verdict.ACT,
-                        "all 14 gates passed")
-                .failedOver().onStandby();
-        return about("primary", status == Alert.Status.RESOLVED
-                ? sample.cluster(ClusterState.HEALTHY, 3, "", "")
-                : sample);
+        var sample = new SampleAlerts()
+                .cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", "")
+                .decision(INCIDENT, "search", Decision.Action.FAIL_OVER, Decision.Verdict.ACT, "all 14 gates passed")
+                .failedOver()
+                .onStandby();
+        return about("primary",
+                status == Alert.Status.RESOLVED ? sample.cluster(ClusterState.HEALTHY, 3, "", "") : sample);
     }
 
     /** A dead node of the failed cluster. */
     public static Alert down(Alert.Status status) {
         var sample = new SampleAlerts().node("data-2", NodeState.DOWN, "3 of 3 vantages DOWN: CONNECT_REFUSED")
-                .decision(
-                        DATA_2, "primary/data-2", Decision.Action.REPLACE_INSTANCE, Decision.Verdict.REFUSE,
+                .decision(DATA_2, "primary/data-2", Decision.Action.REPLACE_INSTANCE, Decision.Verdict.REFUSE,
                         "cluster: primary is FAILED");
         return last(status == Alert.Status.RESOLVED ? sample.node("data-2", NodeState.UP, "") : sample);
     }
 
     private static Alert about(String subject, SampleAlerts sample) {
-        return sample.alerts.stream().filter(alert -> alert.subject().equals(subject)).reduce((_, next) -> next)
+        return sample.alerts.stream()
+                .filter(alert -> alert.subject().equals(subject))
+                .reduce((_, next) -> next)
                 .orElseThrow();
     }
 
@@ -164,8 +164,8 @@ public final class SampleAlerts {
             case VANTAGE_SILENT -> sample.vantage(VantageState.SILENT, "no results for 94 s");
             case VANTAGE_UNRELIABLE ->
                 sample.vantage(VantageState.UNRELIABLE, "7 of 8 targets fail, and its references too");
-            case CLUSTER_OVERLOADED -> sample.cluster(ClusterState.OVERLOADED, 3,
-                    "3 of 3 vantages get HTTP 429 for every search", "");
+            case CLUSTER_OVERLOADED ->
+                sample.cluster(ClusterState.OVERLOADED, 3, "3 of 3 vantages get HTTP 429 for every search", "");
             case CLUSTER_FAILED -> sample.held();
             case CLUSTER_QUORUM_LOST ->
                 sample.cluster(ClusterState.QUORUM_LOST, 1, "3 of 3 vantages see no master", "");
@@ -178,32 +178,38 @@ public final class SampleAlerts {
                     Decision.Verdict.IN_PROGRESS, "the old instance is gone, AWS launches a new one");
             case FAILOVER_INCOMPLETE -> sample.decision(INCIDENT, "search", Decision.Action.FAIL_OVER,
                     Decision.Verdict.IN_PROGRESS, "AWS has accepted the change, clients follow to standby");
-            case FAILOVER_NOT_READY -> sample.on(new DecisionInput.TrafficChecked(new TrafficCheck(
-                    new ServiceId("search"), Duration.ZERO, "", "", false, List.of("AccessDenied"), List.of())));
+            case FAILOVER_NOT_READY ->
+                sample.on(new DecisionInput.TrafficChecked(new TrafficCheck(new ServiceId("search"), Duration.ZERO, "",
+                        "", false, List.of("AccessDenied"), List.of())));
             case ZONE_IMPAIRED -> sample.decision("zone/eu-1b@1795342503250000", "*/zone/eu-1b",
                     Decision.Action.ZONAL_SHIFT, Decision.Verdict.DRY_RUN,
                     "zone impaired: 3 of 4 nodes are DOWN or UNREACHABLE in eu-1b; no replacement there");
             case BRAKE_TRIPPED -> sample.decision("brake@1795342503250000", "*/brake", Decision.Action.FREEZE,
                     Decision.Verdict.ACT, "brake tripped: 6 incidents with an action within 1 h; nothing more is done");
-            case POLICY_DIFFERS -> sample.decision("policy/host-1@1795342503250000", "*/policy/host-1-3f9a",
-                    Decision.Action.FREEZE, Decision.Verdict.REFUSE,
-                    "decision.armed is false in the file and true in force."
-                            + " To use the file everywhere: evenkeel publish-policy --config evenkeel.yaml");
+            case POLICY_DIFFERS ->
+                sample.decision("policy/host-1@1795342503250000", "*/policy/host-1-3f9a", Decision.Action.FREEZE,
+                        Decision.Verdict.REFUSE, "decision.armed is false in the file and true in force."
+                                + " To use the file everywhere: evenkeel publish-policy --config evenkeel.yaml");
             case RIGHTS_MISSING -> sample.decision("rights/host-1@1795342503250000", "*/rights/host-1",
-                    Decision.Action.FREEZE, Decision.Verdict.REFUSE, "To grant them: kafka-acls.sh --add"
+                    Decision.Action.FREEZE, Decision.Verdict.REFUSE,
+                    "To grant them: kafka-acls.sh --add"
                             + " --allow-principal User:run --operation Write --transactional-id evenkeel."
                             + " --resource-pattern-type prefixed");
             case HEALTH_STALLED -> sample.stalled();
             case SERVICE_UNPROTECTED -> sample.cluster(ClusterState.HEALTHY, 3, "", "").onStandby();
             case BLIND -> sample.vantage(VantageState.SILENT, "no results for 94 s")
-                    .cluster(ClusterState.UNKNOWN, 0, "0 of 3 vantages report", "").pass(Duration.ofMinutes(3));
-            case ACTIONS_STALLED -> sample.on(new AlertInput.Decided(new Decision(INCIDENT, "search",
-                    Decision.Action.FAIL_OVER, Decision.Verdict.ACT, "all 14 gates passed", List.of(), "request-1", T0,
-                    T0, 2, "r1"))).pass(Duration.ofMinutes(3));
-            case PAGERS_FAILED -> sample.on(new AlertInput.Delivered(new Delivery(INCIDENT, 1, "pager",
-                    "pager", Delivery.Outcome.FAILING, 9, "", "HTTP 503", T0))).pass(Duration.ofMinutes(3));
-            case CHANNEL_FAILED -> sample.on(new AlertInput.Delivered(new Delivery(INCIDENT, 1, "chat",
-                    "pager", Delivery.Outcome.HANDED_OVER, 9, "", "HTTP 404: channel_not_found", T0)));
+                    .cluster(ClusterState.UNKNOWN, 0, "0 of 3 vantages report", "")
+                    .pass(Duration.ofMinutes(3));
+            case ACTIONS_STALLED -> sample
+                    .on(new AlertInput.Decided(new Decision(INCIDENT, "search", Decision.Action.FAIL_OVER,
+                            Decision.Verdict.ACT, "all 14 gates passed", List.of(), "request-1", T0, T0, 2, "r1")))
+                    .pass(Duration.ofMinutes(3));
+            case PAGERS_FAILED -> sample
+                    .on(new AlertInput.Delivered(new Delivery(INCIDENT, 1, "pager", "pager", Delivery.Outcome.FAILING,
+                            9, "", "HTTP 503", T0)))
+                    .pass(Duration.ofMinutes(3));
+            case CHANNEL_FAILED -> sample.on(new AlertInput.Delivered(new Delivery(INCIDENT, 1, "chat", "pager",
+                    Delivery.Outcome.HANDED_OVER, 9, "", "HTTP 404: channel_not_found", T0)));
         });
     }
 
@@ -221,7 +227,7 @@ public final class SampleAlerts {
     }
 
     private SampleAlerts onStandby() {
-        return on(new AlertInput.ServiceMoved(new ServiceStatus(
-                new ServiceId("search"), new ClusterId("standby"), FailoverTransition.State.FAILED_OVER, T0, 2)));
+        return on(new AlertInput.ServiceMoved(new ServiceStatus(new ServiceId("search"), new ClusterId("standby"),
+                FailoverTransition.State.FAILED_OVER, T0, 2)));
     }
 }

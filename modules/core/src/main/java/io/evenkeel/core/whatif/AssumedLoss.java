@@ -33,7 +33,8 @@ public record AssumedLoss(String subject, SortedSet<NodeId> nodes, SortedSet<Str
     }
 
     /**
-     * Reads {@code cluster/node}, a cluster id, {@code zone:NAME} or {@code region:NAME}, which is all zones with that prefix.
+     * Reads {@code cluster/node}, a cluster id, {@code zone:NAME} or {@code region:NAME}, which is all zones with that
+     * prefix.
      *
      * @throws IllegalArgumentException for an unknown name, with the known ones
      */
@@ -69,18 +70,27 @@ public record AssumedLoss(String subject, SortedSet<NodeId> nodes, SortedSet<Str
     }
 
     private static AssumedLoss ofZones(String subject, Predicate<String> wanted, DecisionState state) {
-        var all = state.clusters().values().stream().flatMap(cluster -> Stream.concat(
-                nodesOf(cluster).map(node -> node.target().zone()),
-                cluster.expectedVantages().stream().map(Vantage::zone))).filter(zone -> !zone.isEmpty())
+        var all = state.clusters()
+                .values()
+                .stream()
+                .flatMap(cluster -> Stream.concat(nodesOf(cluster).map(node -> node.target().zone()),
+                        cluster.expectedVantages().stream().map(Vantage::zone)))
+                .filter(zone -> !zone.isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
         var zones = all.stream().filter(wanted).collect(Collectors.toCollection(TreeSet::new));
         if (zones.isEmpty()) {
-            throw new IllegalArgumentException("there is no node or vantage in " + subject + "; zones: "
-                    + String.join(", ", all));
+            throw new IllegalArgumentException(
+                    "there is no node or vantage in " + subject + "; zones: " + String.join(", ", all));
         }
-        return new AssumedLoss(subject, state.clusters().values().stream().flatMap(AssumedLoss::nodesOf)
-                .filter(node -> zones.contains(node.target().zone())).map(node -> node.target().node())
-                .collect(Collectors.toCollection(TreeSet::new)), zones);
+        return new AssumedLoss(subject,
+                state.clusters()
+                        .values()
+                        .stream()
+                        .flatMap(AssumedLoss::nodesOf)
+                        .filter(node -> zones.contains(node.target().zone()))
+                        .map(node -> node.target().node())
+                        .collect(Collectors.toCollection(TreeSet::new)),
+                zones);
     }
 
     /** us-east-1a and us-east-1-bos-1a are in us-east-1, us-east-10a is not. */

@@ -25,8 +25,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * How Elasticsearch would react to the loss. A majority of the expected master-eligible nodes can elect a master. Searches work
- * while a data node answers. A shard that loses its last copy makes the cluster red. Nothing recovers or moves.
+ * How Elasticsearch would react to the loss. A majority of the expected master-eligible nodes can elect a master.
+ * Searches work while a data node answers. A shard that loses its last copy makes the cluster red. Nothing recovers or
+ * moves.
  */
 record LostCluster(ClusterSituation situation, AssumedLoss loss, KnownFacts facts) {
 
@@ -50,8 +51,7 @@ record LostCluster(ClusterSituation situation, AssumedLoss loss, KnownFacts fact
 
     ClusterView view(boolean lost) {
         var data = nodes(NodeTarget::holdsData);
-        boolean works = situation.state() != ClusterState.FAILED
-                && !(lost && hits(data) && answering(data, true) == 0);
+        boolean works = situation.state() != ClusterState.FAILED && !(lost && hits(data) && answering(data, true) == 0);
         int answering = answering(nodes(), lost);
         return new ClusterView(nodes().size(), lost && hits(nodes()) ? answering : Math.max(1, answering),
                 works ? Proof.SERVED : Proof.FAILED, colour(lost), hasMaster(lost) ? Master.SEEN : Master.ABSENT,
@@ -59,7 +59,8 @@ record LostCluster(ClusterSituation situation, AssumedLoss loss, KnownFacts fact
     }
 
     private Colour colour(boolean lost) {
-        boolean lastCopies = nodes().stream().filter(node -> loss.takes(node.target().node()))
+        boolean lastCopies = nodes().stream()
+                .filter(node -> loss.takes(node.target().node()))
                 .anyMatch(node -> facts.facts().copies().lastOn().containsKey(node.target().node().name()));
         if (situation.state() == ClusterState.DEGRADED || (lost && lastCopies)) {
             return Colour.RED;
@@ -68,7 +69,9 @@ record LostCluster(ClusterSituation situation, AssumedLoss loss, KnownFacts fact
     }
 
     private SortedSet<String> members() {
-        return nodes().stream().filter(node -> answers(node, true)).map(node -> node.target().node().name())
+        return nodes().stream()
+                .filter(node -> answers(node, true))
+                .map(node -> node.target().node().name())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -19,7 +19,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Summarizes a timeline: services first, then clusters, then other subjects of decisions, then nodes without an action. */
+/**
+ * Summarizes a timeline: services first, then clusters, then other subjects of decisions, then nodes without an action.
+ */
 final class TimelineSummary {
 
     private final AssumedLoss loss;
@@ -51,7 +53,10 @@ final class TimelineSummary {
         services(touched);
         touched.forEach(cluster -> lines.put(cluster, cluster(cluster)));
         decided.values().forEach(last -> lines.putIfAbsent(last.decision().subject(), outlook(last)));
-        end.faults().values().stream().filter(fault -> touched.contains(fault.cluster().value()))
+        end.faults()
+                .values()
+                .stream()
+                .filter(fault -> touched.contains(fault.cluster().value()))
                 .forEach(fault -> lines.putIfAbsent(fault.subject(), asBefore(fault)));
         loss.nodes().forEach(node -> lines.putIfAbsent(node.toString(), nothing(node.toString())));
         return new ArrayList<>(lines.values());
@@ -60,8 +65,8 @@ final class TimelineSummary {
     private void services(Set<String> touched) {
         for (var service : policy.services()) {
             var status = end.services().get(service.id().value());
-            if (status == null || !(touched.contains(service.primary().value())
-                    || touched.contains(service.standby().value()))) {
+            if (status == null
+                    || !(touched.contains(service.primary().value()) || touched.contains(service.standby().value()))) {
                 continue;
             }
             lines.put(service.id().value(), service(service, status.status().active().value()));
@@ -71,7 +76,9 @@ final class TimelineSummary {
     private Outlook service(DecisionPolicy.Service service, String active) {
         String id = service.id().value();
         // If both clusters have failed, each is an incident of its own. The decision that does the most counts.
-        var most = decided.values().stream().filter(last -> last.decision().subject().equals(id))
+        var most = decided.values()
+                .stream()
+                .filter(last -> last.decision().subject().equals(id))
                 .min(Comparator.comparing(last -> last.decision().verdict()));
         if (most.isEmpty()) {
             return new Outlook(id, "nothing", "", null, "the active cluster " + active + " is " + stateOf(active));

@@ -24,8 +24,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Generates the results that the vantages of one cluster would report, and applies HEALTH's rules to them. A vantage that has no
- * vote now reports nothing.
+ * Generates the results that the vantages of one cluster would report, and applies HEALTH's rules to them. A vantage
+ * that has no vote now reports nothing.
  */
 final class WatchedCluster {
 
@@ -49,8 +49,11 @@ final class WatchedCluster {
         this.policy = policy;
         this.interval = interval;
         health = new ClusterHealth(situation().cluster());
-        voting = situation().expectedVantages().stream().filter(vantage -> situation().vantages()
-                .getOrDefault(vantage.name(), VantageState.VOTING) == VantageState.VOTING).toList();
+        voting = situation().expectedVantages()
+                .stream()
+                .filter(vantage -> situation().vantages()
+                        .getOrDefault(vantage.name(), VantageState.VOTING) == VantageState.VOTING)
+                .toList();
     }
 
     private ClusterSituation situation() {
@@ -70,7 +73,11 @@ final class WatchedCluster {
     }
 
     private Duration longestGrace() {
-        return policy.nodes().values().stream().map(NodePolicy::startupGrace).max(Comparator.naturalOrder())
+        return policy.nodes()
+                .values()
+                .stream()
+                .map(NodePolicy::startupGrace)
+                .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
     }
 
@@ -102,8 +109,8 @@ final class WatchedCluster {
         for (var node : cluster.nodes()) {
             apply(now, probed(vantage, node, Purpose.SCHEDULED, cluster.answers(node, lost) ? HEALTHY : REFUSED));
         }
-        apply(now, new HealthInput.Probed(new ProbeResult.ClusterProbed(situation().cluster(), source(vantage),
-                cluster.view(lost), timing())));
+        apply(now, new HealthInput.Probed(
+                new ProbeResult.ClusterProbed(situation().cluster(), source(vantage), cluster.view(lost), timing())));
     }
 
     /** Agents confirm a first failure with more probes at once. All are refused. */

@@ -21,9 +21,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Simulates what Evenkeel would decide if something were lost now. Generates the results that the remaining vantages would
- * report, and feeds them to the rules of HEALTH and their outputs to those of DECISION: each simulated second for two minutes,
- * then in steps of up to 5 s. Assumes no outcome for requests: they stay in flight. Works on a copy of the state. For one use.
+ * Simulates what Evenkeel would decide if something were lost now. Generates the results that the remaining vantages
+ * would report, and feeds them to the rules of HEALTH and their outputs to those of DECISION: each simulated second for
+ * two minutes, then in steps of up to 5 s. Assumes no outcome for requests: they stay in flight. Works on a copy of the
+ * state. For one use.
  */
 public final class WhatIf {
 
@@ -49,8 +50,11 @@ public final class WhatIf {
         this.loss = loss;
         state = present.state().copy();
         var active = state.services().values().stream().map(service -> service.status().active()).toList();
-        var order = state.clusters().values().stream()
-                .sorted(Comparator.comparing(cluster -> !active.contains(cluster.cluster()))).toList();
+        var order = state.clusters()
+                .values()
+                .stream()
+                .sorted(Comparator.comparing(cluster -> !active.contains(cluster.cluster())))
+                .toList();
         for (var situation : order) {
             var id = situation.cluster();
             var lost = new LostCluster(situation, loss, state.facts(id));
@@ -89,7 +93,9 @@ public final class WhatIf {
         long every = Math.max(1, Math.min(FACTS_EVERY.toSeconds(), maxAge.toSeconds() / 2));
         if (since == 1 || since >= factsDue) {
             factsDue = since + every;
-            clusters.values().stream().filter(this::canBeRead)
+            clusters.values()
+                    .stream()
+                    .filter(this::canBeRead)
                     .map(cluster -> cluster.factsAfterLoss(present.asOf().minus(maxAge)))
                     .filter(facts -> !facts.ages().isEmpty())
                     .forEach(facts -> decide(new DecisionInput.FactsRead(facts, now), now, since));
@@ -100,9 +106,13 @@ public final class WhatIf {
 
     /** HEALTH itself is not lost: it keeps processing all partitions. */
     private void advanceHealth(Instant now, long since) {
-        state.clusters().values().stream().map(cluster -> state.watermarks().partition(cluster.cluster())).distinct()
-                .forEach(partition -> decide(
-                        new DecisionInput.HealthProgressed(new HealthProgress(partition, now)), now, since));
+        state.clusters()
+                .values()
+                .stream()
+                .map(cluster -> state.watermarks().partition(cluster.cluster()))
+                .distinct()
+                .forEach(partition -> decide(new DecisionInput.HealthProgressed(new HealthProgress(partition, now)),
+                        now, since));
     }
 
     private boolean canBeRead(LostCluster cluster) {
@@ -124,8 +134,8 @@ public final class WhatIf {
                 decide(new DecisionInput.ClusterChanged(moved), now, since);
             }
             case HealthOutput.VantageChanged(var moved) -> {
-                events.add(new Moved(after, moved.cluster() + "/vantage/" + moved.vantage().name(),
-                        moved.from().name(), moved.to().name(), moved.reason()));
+                events.add(new Moved(after, moved.cluster() + "/vantage/" + moved.vantage().name(), moved.from().name(),
+                        moved.to().name(), moved.reason()));
                 decide(new DecisionInput.VantageChanged(moved), now, since);
             }
         }

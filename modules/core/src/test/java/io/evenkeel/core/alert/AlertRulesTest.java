@@ -75,8 +75,8 @@ class AlertRulesTest {
         policy = new AlertPolicy(List.of(search), Set.of("pager"));
         node("m1", NodeState.UP, NodeState.DOWN);
         assertThat(alerts.getLast().title()).contains("writes fail for search");
-        apply(new AlertInput.ServiceMoved(new ServiceStatus(search.id(), search.standby(),
-                FailoverTransition.State.FAILED_OVER, T0, 1)));
+        apply(new AlertInput.ServiceMoved(
+                new ServiceStatus(search.id(), search.standby(), FailoverTransition.State.FAILED_OVER, T0, 1)));
         assertThat(alerts.getLast().title()).contains("primary/m1").doesNotContain("search");
     }
 
@@ -87,8 +87,7 @@ class AlertRulesTest {
         apply(new AlertInput.Shared(new DecisionInput.ClusterChanged(silent)));
         apply(new AlertInput.Shared(new DecisionInput.ClusterChanged(new ClusterTransition(silent.cluster(),
                 ClusterState.UNKNOWN, ClusterState.UNKNOWN, ClusterCause.NONE, T0, version, version - 1, T0,
-                "a rule threw: boom",
-                silent.voters(), List.of(), List.of(), "r1", "boom"))));
+                "a rule threw: boom", silent.voters(), List.of(), List.of(), "r1", "boom"))));
         assertThat(alerts).extracting(Alert::severity).containsExactly(Severity.WARN, Severity.PAGE);
         assertThat(alerts.getLast().title())
                 .isEqualTo("Evenkeel has an internal error and takes no action for primary");
@@ -112,8 +111,9 @@ class AlertRulesTest {
         var down = DecisionWorld.transition("m2", NodeState.SUSPECT, NodeState.DOWN, T0, 1).with(Voters.of(3, 2));
         apply(new AlertInput.Shared(new DecisionInput.NodeChanged(down)));
         tickAfter(Duration.ofMinutes(2));
-        assertThat(alerts).as("it may restart first").extracting(Alert::severity).containsExactly(Severity.WARN,
-                Severity.PAGE);
+        assertThat(alerts).as("it may restart first")
+                .extracting(Alert::severity)
+                .containsExactly(Severity.WARN, Severity.PAGE);
         assertThat(alerts.getLast().lines()).contains("2 of 3 masters up, 2 needed");
     }
 
@@ -139,8 +139,8 @@ class AlertRulesTest {
         apply(new AlertInput.Shared(new DecisionInput.TrafficChecked(new TrafficCheck(service, Duration.ofSeconds(1),
                 "primary", "primary", true, List.of("the health check is gone"), List.of()))));
         assertThat(alerts.getLast().status()).isEqualTo(Status.FIRING);
-        apply(new AlertInput.ServiceMoved(new ServiceStatus(service, DecisionWorld.PRIMARY,
-                FailoverTransition.State.ON_PRIMARY, T0, 1)));
+        apply(new AlertInput.ServiceMoved(
+                new ServiceStatus(service, DecisionWorld.PRIMARY, FailoverTransition.State.ON_PRIMARY, T0, 1)));
         apply(new AlertInput.Shared(new DecisionInput.Ticked()));
     }
 
@@ -171,8 +171,8 @@ class AlertRulesTest {
         cluster(ClusterState.DEGRADED, ClusterState.FAILED);
         assertThat(alerts).extracting(Alert::severity).containsExactly(Severity.WARN, Severity.PAGE);
         assertThat(alerts.get(1).key()).isEqualTo(alerts.get(0).key());
-        assertThat(alerts.get(1).lines()).as("no advice of the state before").doesNotContainAnyElementsOf(
-                alerts.get(0).lines().subList(0, 1));
+        assertThat(alerts.get(1).lines()).as("no advice of the state before")
+                .doesNotContainAnyElementsOf(alerts.get(0).lines().subList(0, 1));
     }
 
     @Test
@@ -194,8 +194,7 @@ class AlertRulesTest {
         tickAfter(Duration.ofSeconds(10));
         apply(new AlertInput.Decided(new Decision(storm.incident(), storm.subject(), storm.action(),
                 Decision.Verdict.CLOSED, "calm", List.of(), "", T0, T0, 0, "r1")));
-        assertThat(alerts).extracting(Alert::status).containsExactly(Status.FIRING, Status.FIRING,
-                Status.RESOLVED);
+        assertThat(alerts).extracting(Alert::status).containsExactly(Status.FIRING, Status.FIRING, Status.RESOLVED);
         assertThat(alerts.get(0).severity()).as("perhaps the whole cluster has failed").isEqualTo(Severity.INFO);
         assertThat(alerts.get(1).severity()).isEqualTo(Severity.PAGE);
         assertThat(alerts.getFirst().title()).isEqualTo("primary: 2 of 5 nodes. Evenkeel replaces none");
@@ -274,10 +273,11 @@ class AlertRulesTest {
         apply(new AlertInput.Decided(stop("zone/z1@1", "*/zone/z1")));
         apply(new AlertInput.Decided(stop("brake@1", "*/brake")));
         apply(new AlertInput.Decided(stop("primary/rule-error@1", "primary/rule-error")));
-        assertThat(alerts).extracting(alert -> alert.labels().toString()).containsExactly(
-                "{cluster=primary, name=NodeDown, node=d1, zone=z1}", "{cluster=primary, name=ClusterQuorumLost}",
-                "{cluster=primary, name=Storm}", "{cluster=primary, name=ZoneImpaired, zone=z1}", "{name=BrakeTripped}",
-                "{cluster=primary, name=RuleError}");
+        assertThat(alerts).extracting(alert -> alert.labels().toString())
+                .containsExactly("{cluster=primary, name=NodeDown, node=d1, zone=z1}",
+                        "{cluster=primary, name=ClusterQuorumLost}", "{cluster=primary, name=Storm}",
+                        "{cluster=primary, name=ZoneImpaired, zone=z1}", "{name=BrakeTripped}",
+                        "{cluster=primary, name=RuleError}");
     }
 
     private static Decision stop(String incident, String subject) {
@@ -313,10 +313,9 @@ class AlertRulesTest {
             }
             apply(new AlertInput.Shared(new DecisionInput.Ticked()));
         }
-        assertThat(alerts).extracting(alert -> alert.status() + " " + alert.at()).containsExactly(
-                "FIRING " + T0.plusSeconds(99 + 31 + 60), "RESOLVED " + T0.plusSeconds(250));
-        assertThat(alerts.getFirst().title()).isEqualTo(
-                "Evenkeel does not check primary. Failures there go unnoticed");
+        assertThat(alerts).extracting(alert -> alert.status() + " " + alert.at())
+                .containsExactly("FIRING " + T0.plusSeconds(99 + 31 + 60), "RESOLVED " + T0.plusSeconds(250));
+        assertThat(alerts.getFirst().title()).isEqualTo("Evenkeel does not check primary. Failures there go unnoticed");
     }
 
     @Test

@@ -20,7 +20,8 @@ class NamesTest {
                 assertThat(Names.checked("a cluster id", name)).isEqualTo(name);
             } else {
                 assertThatThrownBy(() -> Names.checked("a cluster id", name))
-                        .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("was '" + name + "'");
+                        .isInstanceOf(IllegalArgumentException.class)
+                        .hasMessageContaining("was '" + name + "'");
             }
         }
     }
@@ -29,7 +30,8 @@ class NamesTest {
     @ValueSource(ints = {0, 129, 1_000})
     void anEmptyNameAndALongOneAreRefused(int length) {
         assertThatThrownBy(() -> Names.checked("a node name", "n".repeat(length)))
-                .isInstanceOf(IllegalArgumentException.class).hasMessageStartingWith("a node name must be 1 to 128");
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageStartingWith("a node name must be 1 to 128");
     }
 
     @ParameterizedTest

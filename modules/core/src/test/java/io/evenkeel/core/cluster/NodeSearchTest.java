@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NodeSearchTest {
 
     private static final ClusterId CLUSTER = new ClusterId("search");
-    private static final List<NodeTarget> NODES = List.of(node("data_1", "a1", "data 1"), node("es-b2", "b2", "es"),
-            node("es-c3", "c3", "es"));
+    private static final List<NodeTarget> NODES =
+            List.of(node("data_1", "a1", "data 1"), node("es-b2", "b2", "es"), node("es-c3", "c3", "es"));
 
     private static NodeTarget node(String name, String id, String nodeName) {
         return new NodeTarget(new NodeId(CLUSTER, name), new Member(id, nodeName, ""), "i-" + id, "http://es", "z1",

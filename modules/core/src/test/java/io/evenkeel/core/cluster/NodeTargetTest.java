@@ -44,10 +44,8 @@ class NodeTargetTest {
 
     @Test
     void anUnknownRoleIsRecognizedAsSuchAndDoesNotVote() {
-        assertThat(target("n1", "data", "controller"))
-                .matches(node -> node.hasUnknownRole() && !node.masterEligible());
-        assertThat(target("n1", "master", "controller"))
-                .matches(node -> node.masterEligible() && !node.isVoter());
+        assertThat(target("n1", "data", "controller")).matches(node -> node.hasUnknownRole() && !node.masterEligible());
+        assertThat(target("n1", "master", "controller")).matches(node -> node.masterEligible() && !node.isVoter());
         assertThat(target("n1", "master", "voting_only")).matches(NodeTarget::isVoter);
     }
 

@@ -18,15 +18,15 @@ final class ConfirmationRoundTest {
 
     @Test
     void refusalsAreAskedAgainAt0And250And500Milliseconds() {
-        assertThat(starts(ConfirmationRound.afterFailure(CONNECT_REFUSED, T0), CONNECT_REFUSED, 1))
-                .containsExactly(0L, 250L, 500L);
+        assertThat(starts(ConfirmationRound.afterFailure(CONNECT_REFUSED, T0), CONNECT_REFUSED, 1)).containsExactly(0L,
+                250L, 500L);
         assertThat(starts(ConfirmationRound.afterFailure(RESET, T0), RESET, 1)).containsExactly(0L, 250L, 500L);
     }
 
     @Test
     void otherFailuresAreProbedThreeTimesOneSecondApart() {
-        assertThat(starts(ConfirmationRound.afterFailure(READ_TIMEOUT, T0), READ_TIMEOUT, 1))
-                .containsExactly(1000L, 2000L, 3000L);
+        assertThat(starts(ConfirmationRound.afterFailure(READ_TIMEOUT, T0), READ_TIMEOUT, 1)).containsExactly(1000L,
+                2000L, 3000L);
     }
 
     @Test

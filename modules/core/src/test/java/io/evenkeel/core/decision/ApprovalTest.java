@@ -51,8 +51,11 @@ class ApprovalTest {
         String incident = asked.last().incident();
         var replaced = new DecisionInput.OneTimeOrderGiven(asked.someOrder(OneTimeOrder.Kind.APPROVE, incident));
         var used = new DecisionInput.OneTimeOrderGiven(asked.someOrder(OneTimeOrder.Kind.APPROVE, incident));
-        asked.apply(new DecisionInput.StandingOrderSet(hold(asked.now))).apply(replaced).apply(used)
-                .apply(new DecisionInput.StandingOrderReleased("hold/primary")).later(60);
+        asked.apply(new DecisionInput.StandingOrderSet(hold(asked.now)))
+                .apply(replaced)
+                .apply(used)
+                .apply(new DecisionInput.StandingOrderReleased("hold/primary"))
+                .later(60);
         assertThat(asked.requests).hasSize(1);
         asked.outcome(asked.requests.getFirst(), Status.FAILED).later(60).apply(replaced).apply(used).later(60);
         assertThat(asked.requests).hasSize(1);
@@ -64,7 +67,9 @@ class ApprovalTest {
     void anApprovalExpires() {
         var asked = needing(Action.REPLACE_INSTANCE);
         asked.node("d1", NodeState.DOWN);
-        asked.order(OneTimeOrder.Kind.APPROVE, asked.last().incident()).node("d2", NodeState.SUSPECT).later(1_801)
+        asked.order(OneTimeOrder.Kind.APPROVE, asked.last().incident())
+                .node("d2", NodeState.SUSPECT)
+                .later(1_801)
                 .node("d2", NodeState.UP);
         assertThat(asked.requests).isEmpty();
         assertThat(asked.last().decidedBy()).isEqualTo("approval");
@@ -80,9 +85,11 @@ class ApprovalTest {
                 policy.standbyProof(), policy.coolDown(), policy.actWithin(), policy.replaceWithin(),
                 policy.retryAfter(), policy.maxAttempts(), policy.failover(), services, policy.safety()));
         asked.cluster(PRIMARY, ClusterState.FAILED).later(600);
-        assertThat(asked.decisions).filteredOn(decision -> decision.subject().equals("search")).last()
+        assertThat(asked.decisions).filteredOn(decision -> decision.subject().equals("search"))
+                .last()
                 .satisfies(waits -> assertThat(waits.gates()).filteredOn(gate -> gate.gate().equals("approval"))
-                        .singleElement().satisfies(gate -> assertThat(gate.command())
+                        .singleElement()
+                        .satisfies(gate -> assertThat(gate.command())
                                 .isEqualTo("evenkeel approve " + waits.incident() + " search --reason TEXT")));
         asked.order(OneTimeOrder.Kind.APPROVE, asked.last().incident()).later(600);
         assertThat(asked.requests).singleElement()

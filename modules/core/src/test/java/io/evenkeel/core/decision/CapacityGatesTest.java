@@ -64,9 +64,8 @@ class CapacityGatesTest {
         var none = ClusterFacts.none(PRIMARY);
         return next.apply(new DecisionInput.FactsRead(new ClusterFacts(PRIMARY, "agent", new TreeMap<>(ages),
                 new Membership(new TreeSet<>(members.keySet()), new TreeSet<>(), new TreeMap<>(members)), copies,
-                none.allocation(), new TreeMap<>(),
-                new TreeMap<>(Map.of("d2", new NodeDisk(1, 1L << 40))), new TreeMap<>(Map.of("data-group", group))),
-                next.now));
+                none.allocation(), new TreeMap<>(), new TreeMap<>(Map.of("d2", new NodeDisk(1, 1L << 40))),
+                new TreeMap<>(Map.of("data-group", group))), next.now));
     }
 
     private Decision after(Duration time) {

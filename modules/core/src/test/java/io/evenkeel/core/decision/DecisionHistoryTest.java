@@ -36,14 +36,13 @@ class DecisionHistoryTest {
                 isSafe(request, previous, world);
             }
         }
-        assertThat(world.requests).as("requests").isNotEmpty().extracting(ActionRequest::id)
-                .doesNotHaveDuplicates();
+        assertThat(world.requests).as("requests").isNotEmpty().extracting(ActionRequest::id).doesNotHaveDuplicates();
     }
 
     private static void step(DecisionWorld world, SplittableRandom random) {
         switch (random.nextInt(12)) {
-            case 0, 1, 2, 3 -> world.node(NODES[random.nextInt(NODES.length)],
-                    NODE_STATES[random.nextInt(NODE_STATES.length)]);
+            case 0, 1, 2, 3 ->
+                world.node(NODES[random.nextInt(NODES.length)], NODE_STATES[random.nextInt(NODE_STATES.length)]);
             case 4 -> world.cluster(PRIMARY, CLUSTER_STATES[random.nextInt(CLUSTER_STATES.length)]);
             case 5 -> world.cluster(STANDBY, CLUSTER_STATES[random.nextInt(CLUSTER_STATES.length)]);
             case 6 -> {
@@ -74,7 +73,8 @@ class DecisionHistoryTest {
                 assertThat(primary.state()).isIn(ClusterState.HEALTHY, ClusterState.DEGRADED);
                 assertThat(primary.nodes().values())
                         .filteredOn(other -> other.target().holdsData() && !other.equals(node))
-                        .isNotEmpty().allMatch(other -> other.state() == NodeState.UP);
+                        .isNotEmpty()
+                        .allMatch(other -> other.state() == NodeState.UP);
                 assertThat(world.state.inFlight().values())
                         .filteredOn(flight -> flight.request().command() instanceof Command.ReplaceInstance)
                         .hasSize(1);

@@ -41,11 +41,10 @@ class DecisionRulesTest {
         });
         world.later(1);
         assertThat(world.requests).singleElement().satisfies(request -> {
-            assertThat(request.command())
-                    .isInstanceOfSatisfying(Command.ReplaceInstance.class, replace -> {
-                        assertThat(replace.instanceId()).isEqualTo("i-d1");
-                        assertThat(replace.autoScalingGroup()).isEqualTo("data-group");
-                    });
+            assertThat(request.command()).isInstanceOfSatisfying(Command.ReplaceInstance.class, replace -> {
+                assertThat(replace.instanceId()).isEqualTo("i-d1");
+                assertThat(replace.autoScalingGroup()).isEqualTo("data-group");
+            });
             assertThat(request.expiresAt()).isEqualTo(world.now.plusSeconds(300));
         });
         assertThat(world.last().verdict()).isEqualTo(Verdict.ACT);
@@ -54,11 +53,14 @@ class DecisionRulesTest {
 
     @Test
     void aServiceThatRestartsWithin20SecondsIsNotReplacedHoweverSurelyItWasDown() {
-        world.node("d1", NodeState.DOWN).later(20).node("d1", NodeState.RECOVERING).later(60)
-                .node("d1", NodeState.UP).later(600);
+        world.node("d1", NodeState.DOWN)
+                .later(20)
+                .node("d1", NodeState.RECOVERING)
+                .later(60)
+                .node("d1", NodeState.UP)
+                .later(600);
         assertThat(world.requests).isEmpty();
-        assertThat(world.decisions).isNotEmpty()
-                .noneMatch(decision -> decision.verdict() == Verdict.ACT);
+        assertThat(world.decisions).isNotEmpty().noneMatch(decision -> decision.verdict() == Verdict.ACT);
     }
 
     @Test
@@ -182,8 +184,8 @@ class DecisionRulesTest {
 
     @Test
     void aClusterThatIsRestartedAfterALostQuorumHasTimeToComeBack() {
-        var patient = new DecisionWorld(DecisionWorld.POLICY.withArmed(true)
-                .with(new FailoverPolicy(Duration.ofSeconds(90), false, false)));
+        var patient = new DecisionWorld(
+                DecisionWorld.POLICY.withArmed(true).with(new FailoverPolicy(Duration.ofSeconds(90), false, false)));
         patient.cluster(PRIMARY, ClusterState.QUORUM_LOST).later(3_600).cluster(PRIMARY, ClusterState.FAILED).later(89);
         assertThat(patient.requests).isEmpty();
         patient.later(1);
@@ -253,10 +255,13 @@ class DecisionRulesTest {
 
     @Test
     void aRestartedClusterHasTimeToComeBackAlsoIfItWasUnknownInBetween() {
-        var patient = new DecisionWorld(DecisionWorld.POLICY.withArmed(true)
-                .with(new FailoverPolicy(Duration.ofSeconds(90), false, false)));
-        patient.cluster(PRIMARY, ClusterState.QUORUM_LOST).later(3_600).cluster(PRIMARY, ClusterState.UNKNOWN)
-                .cluster(PRIMARY, ClusterState.FAILED).later(89);
+        var patient = new DecisionWorld(
+                DecisionWorld.POLICY.withArmed(true).with(new FailoverPolicy(Duration.ofSeconds(90), false, false)));
+        patient.cluster(PRIMARY, ClusterState.QUORUM_LOST)
+                .later(3_600)
+                .cluster(PRIMARY, ClusterState.UNKNOWN)
+                .cluster(PRIMARY, ClusterState.FAILED)
+                .later(89);
         assertThat(patient.requests).isEmpty();
         patient.later(1);
         assertThat(patient.requests).hasSize(1);
@@ -265,8 +270,12 @@ class DecisionRulesTest {
     @Test
     void aRebootedNodeHasTimeToComeBackAlsoIfItWasUnknownInBetween() {
         var firstFailure = world.now;
-        world.node("d1", NodeState.DOWN).node("d1", NodeState.UNREACHABLE).later(7_200).node("d1", NodeState.UNKNOWN)
-                .downSince("d1", firstFailure).later(59);
+        world.node("d1", NodeState.DOWN)
+                .node("d1", NodeState.UNREACHABLE)
+                .later(7_200)
+                .node("d1", NodeState.UNKNOWN)
+                .downSince("d1", firstFailure)
+                .later(59);
         assertThat(world.requests).isEmpty();
         world.later(1);
         assertThat(world.requests).hasSize(1);
@@ -275,9 +284,11 @@ class DecisionRulesTest {
     @Test
     void aServiceWhosePrimaryBecomesItsStandbyFailsOverToIt() {
         var swapped = world.withService(/* primary= */ STANDBY, /* standby= */ PRIMARY)
-                .cluster(STANDBY, ClusterState.FAILED).later(600);
-        assertThat(swapped.requests).singleElement().satisfies(request -> assertThat(request.command())
-                .isInstanceOfSatisfying(Command.FailOver.class, over -> assertThat(over.to()).isEqualTo(PRIMARY)));
+                .cluster(STANDBY, ClusterState.FAILED)
+                .later(600);
+        assertThat(swapped.requests).singleElement()
+                .satisfies(request -> assertThat(request.command()).isInstanceOfSatisfying(Command.FailOver.class,
+                        over -> assertThat(over.to()).isEqualTo(PRIMARY)));
     }
 
     @Test
@@ -307,7 +318,8 @@ class DecisionRulesTest {
         world.node("d1", NodeState.UP).node("d2", NodeState.UP).later(10);
         world.node("d1", NodeState.DOWN).node("d2", NodeState.DOWN);
         assertThat(world.decisions).filteredOn(decision -> decision.incident().startsWith("storm/"))
-                .extracting(Decision::verdict).containsExactly(Verdict.ACT, Verdict.ACT);
+                .extracting(Decision::verdict)
+                .containsExactly(Verdict.ACT, Verdict.ACT);
     }
 
     @Test
@@ -322,8 +334,9 @@ class DecisionRulesTest {
     void aServiceWhosePrimaryIsRenamedFailsOverFromTheNewOne() {
         var other = new ClusterId("other");
         var renamed = world.withService(other, STANDBY).cluster(other, ClusterState.FAILED).later(600);
-        assertThat(renamed.requests).singleElement().satisfies(request -> assertThat(request.command())
-                .isInstanceOfSatisfying(Command.FailOver.class, over -> assertThat(over.from()).isEqualTo(other)));
+        assertThat(renamed.requests).singleElement()
+                .satisfies(request -> assertThat(request.command()).isInstanceOfSatisfying(Command.FailOver.class,
+                        over -> assertThat(over.from()).isEqualTo(other)));
     }
 
     @Test
@@ -437,9 +450,9 @@ class DecisionRulesTest {
     void aTransitionThatIsReadTwiceChangesNothing() {
         world.node("d1", NodeState.DOWN);
         String before = world.state.toString();
-        world.apply(new DecisionInput.NodeChanged(DecisionWorld.transition("d1", NodeState.UP, NodeState.DOWN,
-                world.now,
-                java.util.Objects.requireNonNull(world.state.cluster(PRIMARY).nodes().get("d1")).version())));
+        world.apply(
+                new DecisionInput.NodeChanged(DecisionWorld.transition("d1", NodeState.UP, NodeState.DOWN, world.now,
+                        java.util.Objects.requireNonNull(world.state.cluster(PRIMARY).nodes().get("d1")).version())));
         assertThat(world.state).hasToString(before);
     }
 

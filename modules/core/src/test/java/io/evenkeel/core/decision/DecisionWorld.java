@@ -56,7 +56,8 @@ public final class DecisionWorld {
             Duration.ofMinutes(30), Duration.ofMinutes(5), Duration.ofMinutes(15), Duration.ofSeconds(30), 3,
             new FailoverPolicy(Duration.ZERO, false, false),
             List.of(new DecisionPolicy.Service(SERVICE, PRIMARY, STANDBY)))
-            .with(SafetyPolicy.defaults().withBlockPeriod(Duration.ZERO)
+            .with(SafetyPolicy.defaults()
+                    .withBlockPeriod(Duration.ZERO)
                     .with(new SafetyPolicy.Facts(Use.OPTIONAL, Duration.ofSeconds(60)))
                     .with(new SafetyPolicy.Limits(3, 100, 3, 1))
                     .with(new SafetyPolicy.Brake(100, Duration.ofMinutes(10))));
@@ -111,8 +112,7 @@ public final class DecisionWorld {
         return "i-" + (node.cluster().equals(PRIMARY) ? "" : node.cluster() + "-") + node.name();
     }
 
-    static NodeTransition transition(NodeId node, String zone, NodeState from, NodeState to, Instant at,
-            long version) {
+    static NodeTransition transition(NodeId node, String zone, NodeState from, NodeState to, Instant at, long version) {
         boolean master = node.name().startsWith("m");
         var roles = master ? List.of("master") : List.of("data", "ingest");
         var target = new NodeTarget(node, instance(node), "http://127.0.0.1:9200", zone, roles,
@@ -124,8 +124,8 @@ public final class DecisionWorld {
 
     public static ClusterTransition transition(ClusterId cluster, ClusterState from, ClusterState to, Instant at,
             long version) {
-        return new ClusterTransition(cluster, from, to, at, version, version - 1, at, "because", Voters.of(3, 1),
-                VOTES, List.of(), "r1");
+        return new ClusterTransition(cluster, from, to, at, version, version - 1, at, "because", Voters.of(3, 1), VOTES,
+                List.of(), "r1");
     }
 
     DecisionWorld node(ClusterId cluster, String zone, String name, NodeState to) {
@@ -196,9 +196,8 @@ public final class DecisionWorld {
     }
 
     DecisionWorld hold(String subject) {
-        return apply(new DecisionInput.StandingOrderSet(
-                new StandingOrder(StandingOrder.Kind.HOLD, subject, "alex", "deploy", now,
-                        now.plus(Duration.ofHours(1)))));
+        return apply(new DecisionInput.StandingOrderSet(new StandingOrder(StandingOrder.Kind.HOLD, subject, "alex",
+                "deploy", now, now.plus(Duration.ofHours(1)))));
     }
 
     DecisionWorld release(String subject) {

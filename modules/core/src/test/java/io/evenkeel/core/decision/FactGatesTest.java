@@ -32,17 +32,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FactGatesTest {
 
     private static DecisionWorld world(Use use) {
-        return new DecisionWorld(POLICY.withArmed(true)
-                .with(POLICY.safety().with(new SafetyPolicy.Facts(use, Duration.ofSeconds(60)))));
+        return new DecisionWorld(
+                POLICY.withArmed(true).with(POLICY.safety().with(new SafetyPolicy.Facts(use, Duration.ofSeconds(60)))));
     }
 
     private static ClusterFacts facts() {
-        var ages = Arrays.stream(FactGroup.values())
-                .collect(Collectors.toMap(group -> group, _ -> Duration.ofSeconds(1)));
+        var ages =
+                Arrays.stream(FactGroup.values()).collect(Collectors.toMap(group -> group, _ -> Duration.ofSeconds(1)));
         return new ClusterFacts(PRIMARY, "agent-1", new TreeMap<>(ages),
                 new Membership(new TreeSet<>(List.of("m1", "m2", "m3", "d2")), new TreeSet<>(List.of("m1", "m2"))),
-                new Copies(new TreeMap<>(Map.of("d2", new LastCopies(3, List.of("a[0]"))))),
-                new Allocation(1, 0, 0, 0), new TreeMap<>(),
+                new Copies(new TreeMap<>(Map.of("d2", new LastCopies(3, List.of("a[0]"))))), new Allocation(1, 0, 0, 0),
+                new TreeMap<>(),
                 new TreeMap<>(Map.of("d1", new NodeDisk(5L << 30, 0), "d2", new NodeDisk(1, 6L << 30))),
                 new TreeMap<>(Map.of("data-group",
                         ScalingGroup.complete(List.of("i-d1", "i-d2"), List.of("AZRebalance"), ""))));
@@ -87,7 +87,8 @@ class FactGatesTest {
         var old = with(facts(), new Membership(new TreeSet<>(List.of("d1")), new TreeSet<>()));
         world.apply(new DecisionInput.FactsRead(facts(), now))
                 .apply(new DecisionInput.FactsRead(ClusterFacts.none(PRIMARY), now))
-                .apply(new DecisionInput.FactsRead(old, now.minusSeconds(30))).later(1);
+                .apply(new DecisionInput.FactsRead(old, now.minusSeconds(30)))
+                .later(1);
         assertThat(world.requests).hasSize(1);
     }
 
@@ -96,9 +97,8 @@ class FactGatesTest {
         var facts = facts();
         var ages = new TreeMap<>(facts.ages());
         ages.remove(FactGroup.DISKS);
-        var world = worldWith(Use.REQUIRED,
-                new ClusterFacts(PRIMARY, "agent-1", ages, facts.membership(), facts.copies(),
-                        facts.allocation(), facts.shutdowns(), facts.disks(), facts.scalingGroups()));
+        var world = worldWith(Use.REQUIRED, new ClusterFacts(PRIMARY, "agent-1", ages, facts.membership(),
+                facts.copies(), facts.allocation(), facts.shutdowns(), facts.disks(), facts.scalingGroups()));
         assertThat(world.requests).isEmpty();
         assertThat(world.last().reason()).startsWith("disk-headroom: no data");
     }
@@ -116,19 +116,23 @@ class FactGatesTest {
                 new Bad("membership", f -> with(f, new Membership(new TreeSet<>(List.of("d1")), new TreeSet<>()))),
                 new Bad("voting-configuration",
                         f -> with(f, new Membership(new TreeSet<>(), new TreeSet<>(List.of("d1"))))),
-                new Bad("last-copy", f -> with(f, new Copies(new TreeMap<>(Map.of("d1",
-                        new LastCopies(2, List.of("a[0]", "b[1]"))))))),
-                new Bad("last-copy", f -> with(f, new Copies(new TreeMap<>(Map.of("",
-                        new LastCopies(1, List.of("a[0]"))))))),
-                new Bad("allocation", f -> new ClusterFacts(PRIMARY, "a", f.ages(), f.membership(), f.copies(),
-                        new Allocation(0, 0, 4, 4), f.shutdowns(), f.disks(), f.scalingGroups())),
-                new Bad("foreign-operation", f -> new ClusterFacts(PRIMARY, "a", f.ages(), f.membership(), f.copies(),
-                        f.allocation(), new TreeMap<>(Map.of("d2", new Shutdown("RESTART", "upgrade"))), f.disks(),
-                        f.scalingGroups())),
-                new Bad("disk-headroom", f -> new ClusterFacts(PRIMARY, "a", f.ages(), f.membership(), f.copies(),
-                        f.allocation(), f.shutdowns(),
-                        new TreeMap<>(Map.of("d1", new NodeDisk(5L << 30, 0), "d2", new NodeDisk(1, 4L << 30))),
-                        f.scalingGroups())),
+                new Bad("last-copy",
+                        f -> with(f,
+                                new Copies(new TreeMap<>(Map.of("d1", new LastCopies(2, List.of("a[0]", "b[1]"))))))),
+                new Bad("last-copy",
+                        f -> with(f, new Copies(new TreeMap<>(Map.of("", new LastCopies(1, List.of("a[0]"))))))),
+                new Bad("allocation",
+                        f -> new ClusterFacts(PRIMARY, "a", f.ages(), f.membership(), f.copies(),
+                                new Allocation(0, 0, 4, 4), f.shutdowns(), f.disks(), f.scalingGroups())),
+                new Bad("foreign-operation",
+                        f -> new ClusterFacts(PRIMARY, "a", f.ages(), f.membership(), f.copies(), f.allocation(),
+                                new TreeMap<>(Map.of("d2", new Shutdown("RESTART", "upgrade"))), f.disks(),
+                                f.scalingGroups())),
+                new Bad("disk-headroom",
+                        f -> new ClusterFacts(PRIMARY, "a", f.ages(), f.membership(), f.copies(), f.allocation(),
+                                f.shutdowns(),
+                                new TreeMap<>(Map.of("d1", new NodeDisk(5L << 30, 0), "d2", new NodeDisk(1, 4L << 30))),
+                                f.scalingGroups())),
                 new Bad("foreign-operation",
                         f -> with(f, ScalingGroup.complete(List.of("i-d1", "i-d2"), List.of(), "InProgress"))),
                 new Bad("foreign-operation",

@@ -41,7 +41,8 @@ class FreezesTest {
         });
         world.node("d2", NodeState.UP).later(599);
         assertThat(world.requests).isEmpty();
-        assertThat(world.decisions).filteredOn(decision -> decision.subject().equals("primary/d1")).last()
+        assertThat(world.decisions).filteredOn(decision -> decision.subject().equals("primary/d1"))
+                .last()
                 .satisfies(waits -> assertThat(waits.decidedBy()).isEqualTo("storm"));
         world.later(1);
         assertThat(world.requests).hasSize(1);
@@ -61,8 +62,8 @@ class FreezesTest {
         world.node("d1", NodeState.DOWN).node("d2", NodeState.DOWN).later(10);
         world.resume("primary").later(10);
         world.node("m1", NodeState.DOWN);
-        assertThat(published(Action.FREEZE)).extracting(Decision::verdict).containsExactly(Verdict.ACT, Verdict.CLOSED,
-                Verdict.ACT);
+        assertThat(published(Action.FREEZE)).extracting(Decision::verdict)
+                .containsExactly(Verdict.ACT, Verdict.CLOSED, Verdict.ACT);
     }
 
     @Test
@@ -90,7 +91,9 @@ class FreezesTest {
         });
         assertThat(world.requests).isEmpty();
         assertThat(world.decisions).filteredOn(decision -> decision.subject().startsWith("standby/za"))
-                .isNotEmpty().last().satisfies(refused -> {
+                .isNotEmpty()
+                .last()
+                .satisfies(refused -> {
                     assertThat(refused.verdict()).isEqualTo(Verdict.REFUSE);
                     assertThat(refused.reason()).startsWith("zone: zone impaired");
                 });
@@ -110,9 +113,10 @@ class FreezesTest {
     }
 
     private DecisionWorld braked() {
-        var braked = new DecisionWorld(POLICY.withArmed(true).with(POLICY.safety()
-                .with(new SafetyPolicy.Limits(100, 100, 100, 1))
-                .with(new SafetyPolicy.Brake(1, Duration.ofMinutes(10)))));
+        var braked = new DecisionWorld(POLICY.withArmed(true)
+                .with(POLICY.safety()
+                        .with(new SafetyPolicy.Limits(100, 100, 100, 1))
+                        .with(new SafetyPolicy.Brake(1, Duration.ofMinutes(10)))));
         for (String name : List.of("e1", "e2", "e3", "e4", "e5")) {
             braked.node(STANDBY, "z9", name, NodeState.UP);
         }
@@ -159,8 +163,8 @@ class FreezesTest {
 
     @Test
     void theBrakeCountsIncidentsNotAttempts() {
-        var retried = new DecisionWorld(POLICY.withArmed(true)
-                .with(POLICY.safety().with(new SafetyPolicy.Brake(1, Duration.ofMinutes(10)))));
+        var retried = new DecisionWorld(
+                POLICY.withArmed(true).with(POLICY.safety().with(new SafetyPolicy.Brake(1, Duration.ofMinutes(10)))));
         retried.cluster(PRIMARY, ClusterState.FAILED);
         for (int attempt = 1; attempt <= 2; attempt++) {
             retried.outcome(retried.requests.getLast(), io.evenkeel.core.action.ActionOutcome.Status.FAILED).later(30);
@@ -194,7 +198,8 @@ class FreezesTest {
     @Test
     void anIsolatedStandbyGetsNoTraffic() {
         world.apply(new DecisionInput.RuleFailed(STANDBY, "java.lang.ArithmeticException"))
-                .cluster(PRIMARY, ClusterState.FAILED).later(600);
+                .cluster(PRIMARY, ClusterState.FAILED)
+                .later(600);
         assertThat(world.requests).isEmpty();
         assertThat(world.last().decidedBy()).isEqualTo("rule-error");
     }
@@ -218,7 +223,6 @@ class FreezesTest {
     private DecisionInput ruleError(long version) {
         return new DecisionInput.ClusterChanged(new ClusterTransition(PRIMARY, ClusterState.HEALTHY,
                 ClusterState.UNKNOWN, ClusterCause.NONE, world.now, version, version - 1, world.now, "a rule threw",
-                Voters.of(0, 0),
-                List.of(), List.of(), "r1", "NullPointerException"));
+                Voters.of(0, 0), List.of(), List.of(), "r1", "NullPointerException"));
     }
 }

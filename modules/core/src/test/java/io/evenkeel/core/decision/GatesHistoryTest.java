@@ -37,15 +37,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Random histories of two clusters in three zones against the limits, the brake, facts and approval. The test counts what is
- * allowed from inputs and outputs, and does not read the state of the rules. The seed is the parameter, so a failure can be
- * repeated.
+ * Random histories of two clusters in three zones against the limits, the brake, facts and approval. The test counts
+ * what is allowed from inputs and outputs, and does not read the state of the rules. The seed is the parameter, so a
+ * failure can be repeated.
  */
 class GatesHistoryTest {
 
     private static final SafetyPolicy SAFETY = SafetyPolicy.defaults()
-            .with(new SafetyPolicy.Limits(2, 4, 1, 2)).with(new SafetyPolicy.Brake(3, Duration.ofMinutes(30)))
-            .with(new SafetyPolicy.Facts(Use.REQUIRED, Duration.ofSeconds(60))).withBlockPeriod(Duration.ofMinutes(2))
+            .with(new SafetyPolicy.Limits(2, 4, 1, 2))
+            .with(new SafetyPolicy.Brake(3, Duration.ofMinutes(30)))
+            .with(new SafetyPolicy.Facts(Use.REQUIRED, Duration.ofSeconds(60)))
+            .withBlockPeriod(Duration.ofMinutes(2))
             .withApproval(Set.of(Action.REPLACE_INSTANCE));
     private static final List<ClusterId> CLUSTERS = List.of(PRIMARY, STANDBY);
     private static final NodeState[] STATES = {NodeState.UP, NodeState.UP, NodeState.UP, NodeState.UP, NodeState.DOWN,
@@ -80,15 +82,15 @@ class GatesHistoryTest {
         }
         zonesAreCountedRight();
         assertThat(storms.allowed()).as("requests that only a resumption allowed").isPositive();
-        assertThat(world.requests).as("requests").isNotEmpty().extracting(ActionRequest::id)
-                .doesNotHaveDuplicates();
+        assertThat(world.requests).as("requests").isNotEmpty().extracting(ActionRequest::id).doesNotHaveDuplicates();
     }
 
     private void zonesAreCountedRight() {
         for (var cluster : world.state.clusters().values()) {
             var counted = new TreeMap<String, NodeCount>();
-            cluster.nodes().values().forEach(node -> counted.merge(node.target().zone(), NodeCount.NONE.with(node),
-                    NodeCount::plus));
+            cluster.nodes()
+                    .values()
+                    .forEach(node -> counted.merge(node.target().zone(), NodeCount.NONE.with(node), NodeCount::plus));
             assertThat(cluster.zones()).isEqualTo(counted);
         }
     }
@@ -154,10 +156,10 @@ class GatesHistoryTest {
                         : new TreeMap<>()),
                 new ClusterFacts.Allocation(0, 0, 0, random.nextInt(5) == 0 ? 1 : 0), new TreeMap<>(),
                 new TreeMap<>(Map.of("n9", new ClusterFacts.NodeDisk(1, 1L << 40))),
-                new TreeMap<>(Map.of("data-group", ScalingGroup.complete(
-                        IntStream.range(0, 10)
-                                .mapToObj(number -> DecisionWorld.instance(new NodeId(cluster, "n" + number))).toList(),
-                        List.of(), ""))));
+                new TreeMap<>(Map.of("data-group",
+                        ScalingGroup.complete(IntStream.range(0, 10)
+                                .mapToObj(number -> DecisionWorld.instance(new NodeId(cluster, "n" + number)))
+                                .toList(), List.of(), ""))));
         var at = world.now.minus(ages.getOrDefault(FactGroup.COPIES, Duration.ofDays(1)));
         if (!at.isBefore(factsAt.getOrDefault(cluster, Instant.EPOCH)) && !ages.isEmpty()) {
             facts.put(cluster, read);
@@ -167,8 +169,11 @@ class GatesHistoryTest {
     }
 
     private void approve(SplittableRandom random) {
-        var waiting = world.state.faults().values().stream()
-                .filter(fault -> fault.judgement().gate().equals("approval")).toList();
+        var waiting = world.state.faults()
+                .values()
+                .stream()
+                .filter(fault -> fault.judgement().gate().equals("approval"))
+                .toList();
         if (!waiting.isEmpty()) {
             var incident = waiting.get(random.nextInt(waiting.size())).incident();
             approvals.put(incident, world.now.plusSeconds(1_800));
@@ -219,9 +224,10 @@ class GatesHistoryTest {
         var replace = (ReplaceInstance) request.command();
         var cluster = replace.node().cluster();
         assertThat(isolated).doesNotContain(cluster);
-        assertThat(world.state.standingOrders().values()).noneMatch(order -> order.activeAt(world.now)
-                && (order.covers(cluster.value()) || order.covers("*")));
-        assertThat(approvals.remove(request.incident())).as("one approval for one request").isNotNull()
+        assertThat(world.state.standingOrders().values())
+                .noneMatch(order -> order.activeAt(world.now) && (order.covers(cluster.value()) || order.covers("*")));
+        assertThat(approvals.remove(request.incident())).as("one approval for one request")
+                .isNotNull()
                 .isAfter(world.now);
         limits(request, replace);
         storms.isAllowed(replace.node());
@@ -229,7 +235,9 @@ class GatesHistoryTest {
         var since = brakeReleasedAt.isAfter(world.now.minusSeconds(1_800))
                 ? brakeReleasedAt
                 : world.now.minusSeconds(1_800);
-        assertThat(counted().stream().filter(other -> other.issuedAt().isAfter(since)).map(ActionRequest::incident)
+        assertThat(counted().stream()
+                .filter(other -> other.issuedAt().isAfter(since))
+                .map(ActionRequest::incident)
                 .distinct()).as("the brake").hasSizeLessThanOrEqualTo(3);
     }
 
@@ -238,19 +246,26 @@ class GatesHistoryTest {
     }
 
     private void limits(ActionRequest request, ReplaceInstance replace) {
-        var flying = world.state.inFlight().values().stream()
-                .map(flight -> (ReplaceInstance) flight.request().command()).toList();
+        var flying = world.state.inFlight()
+                .values()
+                .stream()
+                .map(flight -> (ReplaceInstance) flight.request().command())
+                .toList();
         assertThat(flying).as("at once").hasSizeLessThanOrEqualTo(2);
         assertThat(flying).filteredOn(other -> other.node().cluster().equals(replace.node().cluster()))
-                .as("in the cluster").hasSize(1);
+                .as("in the cluster")
+                .hasSize(1);
         assertThat(flying).filteredOn(other -> zoneOf(other).equals(zoneOf(replace))).as("per zone").hasSize(1);
-        assertThat(counted()).filteredOn(other -> other.command() instanceof ReplaceInstance same
-                && same.node().cluster().equals(replace.node().cluster())
-                && other.issuedAt().isAfter(world.now.minusSeconds(3_600))).extracting(ActionRequest::incident)
+        assertThat(counted())
+                .filteredOn(other -> other.command() instanceof ReplaceInstance same
+                        && same.node().cluster().equals(replace.node().cluster())
+                        && other.issuedAt().isAfter(world.now.minusSeconds(3_600)))
+                .extracting(ActionRequest::incident)
                 .satisfies(incidents -> assertThat(Set.copyOf(incidents)).as("per hour").hasSizeLessThanOrEqualTo(4));
-        assertThat(counted()).filteredOn(other -> !other.incident().equals(request.incident())
-                && other.command() instanceof ReplaceInstance same
-                && same.node().cluster().equals(replace.node().cluster()))
+        assertThat(counted())
+                .filteredOn(other -> !other.incident().equals(request.incident())
+                        && other.command() instanceof ReplaceInstance same
+                        && same.node().cluster().equals(replace.node().cluster()))
                 .allMatch(other -> !world.now.isBefore(other.issuedAt().plusSeconds(120)));
     }
 

@@ -54,28 +54,28 @@ class GatesTest {
         world.node("d1", NodeState.DOWN).later(60);
         assertThat(world.requests).hasSize(1);
         world.outcome(world.requests.getFirst(), Status.SUCCEEDED)
-                .node("d1", NodeState.RETIRED).node("d3", NodeState.UP);
+                .node("d1", NodeState.RETIRED)
+                .node("d3", NodeState.UP);
     }
 
     @Test
     void aReplacementAsksAllGatesInTheirOrder() {
         world.node("d1", NodeState.DOWN).later(60);
-        assertThat(world.last().gates()).extracting(GateAnswer::gate).containsExactly("rule-error", "brake", "hold",
-                "maintenance", "evidence", "failure-class", "votes", "input-lag", "role", "group", "master-quorum",
-                "zone", "storm", "cluster-state", "other-data-nodes", "floor", "in-flight", "at-once", "per-zone",
-                "per-hour", "foreign-operation", "membership", "voting-configuration", "instance", "capacity",
-                "last-copy", "allocation", "disk-headroom", "attempts", "act-after", "block-period", "approval",
-                "armed");
+        assertThat(world.last().gates()).extracting(GateAnswer::gate)
+                .containsExactly("rule-error", "brake", "hold", "maintenance", "evidence", "failure-class", "votes",
+                        "input-lag", "role", "group", "master-quorum", "zone", "storm", "cluster-state",
+                        "other-data-nodes", "floor", "in-flight", "at-once", "per-zone", "per-hour",
+                        "foreign-operation", "membership", "voting-configuration", "instance", "capacity", "last-copy",
+                        "allocation", "disk-headroom", "attempts", "act-after", "block-period", "approval", "armed");
         assertThat(world.last().gates()).allMatch(GateAnswer::isYes);
     }
 
     @Test
     void aFailoverAsksAllGatesInTheirOrder() {
         world.cluster(PRIMARY, ClusterState.FAILED);
-        assertThat(world.last().gates()).extracting(GateAnswer::gate).containsExactly("rule-error", "brake", "hold",
-                "maintenance", "evidence", "votes", "input-lag", "latch", "standby", "attempts",
-                "fail-over-after", "cool-down",
-                "approval", "armed");
+        assertThat(world.last().gates()).extracting(GateAnswer::gate)
+                .containsExactly("rule-error", "brake", "hold", "maintenance", "evidence", "votes", "input-lag",
+                        "latch", "standby", "attempts", "fail-over-after", "cool-down", "approval", "armed");
     }
 
     @Test
@@ -91,8 +91,8 @@ class GatesTest {
     void anOverloadedClusterFailsOverOnlyIfThePolicySaysSo() {
         world.cluster(PRIMARY, ClusterState.OVERLOADED).later(600);
         assertThat(world.last().decidedBy()).isEqualTo("evidence");
-        var willing = new DecisionWorld(DecisionWorld.POLICY.withArmed(true)
-                .with(new FailoverPolicy(Duration.ZERO, false, true)));
+        var willing = new DecisionWorld(
+                DecisionWorld.POLICY.withArmed(true).with(new FailoverPolicy(Duration.ZERO, false, true)));
         willing.evaluatedUpTo(willing.now).cluster(PRIMARY, ClusterState.OVERLOADED);
         assertThat(willing.requests).hasSize(1);
     }
@@ -175,7 +175,8 @@ class GatesTest {
     void aFailoverNeedsTheVotesOfAMajority() {
         world.apply(new DecisionInput.VantageChanged(new VantageTransition(PRIMARY, new Vantage("vb", "z2"),
                 VantageState.VOTING, VantageState.SILENT, world.now, 1, 0, "silent", "r1")))
-                .cluster(PRIMARY, ClusterState.FAILED).later(600);
+                .cluster(PRIMARY, ClusterState.FAILED)
+                .later(600);
         assertThat(world.requests).isEmpty();
         assertThat(world.last().decidedBy()).isEqualTo("votes");
     }
@@ -193,9 +194,9 @@ class GatesTest {
 
     @Test
     void aServiceThatWasFailedBackWaitsForItsCoolDown() {
-        world.state.put(new ServiceSituation(new ServiceStatus(DecisionWorld.SERVICE, PRIMARY,
-                FailoverTransition.State.ON_PRIMARY, world.now, 5), world.now, "",
-                ServiceSituation.Progress.NONE));
+        world.state.put(new ServiceSituation(
+                new ServiceStatus(DecisionWorld.SERVICE, PRIMARY, FailoverTransition.State.ON_PRIMARY, world.now, 5),
+                world.now, "", ServiceSituation.Progress.NONE));
         world.cluster(PRIMARY, ClusterState.FAILED).later(1_799);
         assertThat(world.requests).isEmpty();
         assertThat(world.last().decidedBy()).isEqualTo("cool-down");
@@ -215,12 +216,14 @@ class GatesTest {
     @Test
     void theVotesOfOneZoneAreNotEnough() {
         var down = DecisionWorld.transition("d1", NodeState.UP, NodeState.DOWN, world.now, 1_000);
-        var sameZone = VOTES.stream().map(vote -> vote.vantage().equals("vc")
-                ? vote
-                : new Vote(vote.vantage(), "z1", vote.state(), vote.streak())).toList();
-        world.apply(new DecisionInput.NodeChanged(new NodeTransition(down.target(), down.from(),
-                down.to(), down.at(), down.version(), down.previousVersion(), down.firstFailureAt(), down.cause(),
-                down.reason(), sameZone, down.evidence(), "r1"))).later(600);
+        var sameZone = VOTES.stream()
+                .map(vote -> vote.vantage().equals("vc")
+                        ? vote
+                        : new Vote(vote.vantage(), "z1", vote.state(), vote.streak()))
+                .toList();
+        world.apply(new DecisionInput.NodeChanged(new NodeTransition(down.target(), down.from(), down.to(), down.at(),
+                down.version(), down.previousVersion(), down.firstFailureAt(), down.cause(), down.reason(), sameZone,
+                down.evidence(), "r1"))).later(600);
         assertThat(world.requests).isEmpty();
         assertThat(world.last().reason()).contains("votes: 2 of 3", "from 1 zones, 2 needed");
     }
@@ -267,8 +270,8 @@ class GatesTest {
         inTwoPartitions.tables().copyFrom(world.state.tables());
         world.state = inTwoPartitions;
         world.later(60).cluster(PRIMARY, ClusterState.FAILED);
-        assertThat(world.last().reason()).isEqualTo(
-                "input-lag: the probe results of standby have not been evaluated yet");
+        assertThat(world.last().reason())
+                .isEqualTo("input-lag: the probe results of standby have not been evaluated yet");
         world.apply(new DecisionInput.HealthProgressed(new HealthProgress(1, world.now))).later(1);
         assertThat(world.requests).hasSize(1);
     }
@@ -313,7 +316,8 @@ class GatesTest {
         var resumed = with(safety().withBlockPeriod(Duration.ofMinutes(10)));
         replaceOne(resumed);
         resumed.order(OneTimeOrder.Kind.ACKNOWLEDGE, resumed.requests.getFirst().incident())
-                .node("d2", NodeState.DOWN).later(60);
+                .node("d2", NodeState.DOWN)
+                .later(60);
         assertThat(resumed.requests).as("an acknowledgement starts nothing").hasSize(1);
         assertThat(resumed.resume("primary").requests).hasSize(2);
     }

@@ -101,14 +101,17 @@ class OrdersInForceTest {
         var world = world(true).node("d1", NodeState.DOWN).later(60);
         var disarmed = order("ann", Kind.DISARM, "primary", world.now, Duration.ZERO);
         assertThat(Gates.beforeTheCall(world.requests.getFirst(), List.of(disarmed), world.now))
-                .filteredOn(answer -> !answer.isYes()).extracting(GateAnswer::gate).containsExactly("armed");
+                .filteredOn(answer -> !answer.isYes())
+                .extracting(GateAnswer::gate)
+                .containsExactly("armed");
     }
 
     @Test
     void eachBlockNamesTheCommandThatEndsIt() {
         var world = give(give(world(true), "ann", Kind.HOLD, "search"), "bob", Kind.HOLD, "*");
         world.cluster(PRIMARY, ClusterState.FAILED);
-        assertThat(world.last().gates()).filteredOn(gate -> gate.gate().equals("hold")).singleElement()
+        assertThat(world.last().gates()).filteredOn(gate -> gate.gate().equals("hold"))
+                .singleElement()
                 .satisfies(gate -> assertThat(gate.command()).contains("evenkeel release search --id ann",
                         "evenkeel release '*' --id bob"));
     }
@@ -129,9 +132,9 @@ class OrdersInForceTest {
     void theScopeSaysWhatAnOrderDoesNotStop() {
         var services = world(true).policy.services();
         var clusters = List.of(PRIMARY, DecisionWorld.STANDBY);
-        assertThat(OrderScope.of(order("ann", Kind.HOLD, "search", T0, Duration.ZERO), clusters, services)).isEqualTo(
-                new OrderScope(List.of("search does not fail over"), List.of("nodes of primary may still be replaced",
-                        "nodes of standby may still be replaced")));
+        assertThat(OrderScope.of(order("ann", Kind.HOLD, "search", T0, Duration.ZERO), clusters, services))
+                .isEqualTo(new OrderScope(List.of("search does not fail over"),
+                        List.of("nodes of primary may still be replaced", "nodes of standby may still be replaced")));
         assertThat(OrderScope.of(order("ann", Kind.MAINTENANCE, "primary/d1", T0, Duration.ZERO), clusters, services))
                 .isEqualTo(new OrderScope(List.of("primary/d1 is not replaced"),
                         List.of("other nodes of primary may still be replaced", "search may still fail over")));
@@ -140,8 +143,9 @@ class OrdersInForceTest {
                         List.of("nodes of standby may still be replaced", "search may still fail over")));
         assertThat(OrderScope.of(order("ann", Kind.HOLD, "*", T0, Duration.ZERO), clusters, services))
                 .isEqualTo(new OrderScope(List.of("no node is replaced", "no service fails over"), List.of()));
-        assertThat(OrderScope.of(order("ann", Kind.SILENCE, "primary", T0, Duration.ZERO), clusters, services)
-                .possible()).contains("nodes of primary may still be replaced", "search may still fail over");
+        assertThat(
+                OrderScope.of(order("ann", Kind.SILENCE, "primary", T0, Duration.ZERO), clusters, services).possible())
+                .contains("nodes of primary may still be replaced", "search may still fail over");
         assertThat(OrderScope.of(order("ann", Kind.SILENCE, "name=NodeDown", T0, Duration.ZERO), clusters, services)
                 .possible()).containsExactly("nodes may still be replaced", "services may still fail over");
     }

@@ -23,9 +23,9 @@ class OverloadThenDeathTest {
 
     private void moved(NodeState from, NodeState to, Cause cause) {
         var real = DecisionWorld.transition("d1", from, to, world.now, ++version);
-        world.apply(new DecisionInput.NodeChanged(new NodeTransition(real.target(), from, to, real.at(), real.version(),
-                real.previousVersion(), firstFailure, cause, real.reason(), real.votes(), real.evidence(),
-                real.policyRevision())));
+        world.apply(new DecisionInput.NodeChanged(
+                new NodeTransition(real.target(), from, to, real.at(), real.version(), real.previousVersion(),
+                        firstFailure, cause, real.reason(), real.votes(), real.evidence(), real.policyRevision())));
     }
 
     private void diesAndIsReplacedActAfterThat() {
@@ -54,7 +54,9 @@ class OverloadThenDeathTest {
         diesAndIsReplacedActAfterThat();
     }
 
-    /** The simulator found: an incident that closed and opened again reused its request id, so the request was skipped. */
+    /**
+     * The simulator found: an incident that closed and opened again reused its request id, so the request was skipped.
+     */
     @Test
     void aRequestHasTheVersionOfItsTransition() {
         moved(NodeState.SUSPECT, NodeState.DOWN, DEAD);

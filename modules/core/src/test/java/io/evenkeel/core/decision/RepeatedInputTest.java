@@ -16,8 +16,9 @@ class RepeatedInputTest {
     void anOlderTransitionOfANodeDoesNotUndoANewerOne() {
         var down = new DecisionInput.NodeChanged(
                 DecisionWorld.transition("d1", NodeState.UP, NodeState.DOWN, world.now, 1_000));
-        world.apply(down).apply(new DecisionInput.NodeChanged(
-                DecisionWorld.transition("d1", NodeState.DOWN, NodeState.UP, world.now, 1_001)));
+        world.apply(down)
+                .apply(new DecisionInput.NodeChanged(
+                        DecisionWorld.transition("d1", NodeState.DOWN, NodeState.UP, world.now, 1_001)));
         world.apply(down).later(600);
         assertThat(world.requests).isEmpty();
     }
@@ -26,8 +27,10 @@ class RepeatedInputTest {
     void anOlderTransitionOfAClusterDoesNotUndoANewerOne() {
         var failed = new DecisionInput.ClusterChanged(
                 DecisionWorld.transition(PRIMARY, ClusterState.HEALTHY, ClusterState.FAILED, world.now, 1_000));
-        world.hold("primary").apply(failed).apply(new DecisionInput.ClusterChanged(
-                DecisionWorld.transition(PRIMARY, ClusterState.FAILED, ClusterState.HEALTHY, world.now, 1_001)));
+        world.hold("primary")
+                .apply(failed)
+                .apply(new DecisionInput.ClusterChanged(DecisionWorld.transition(PRIMARY, ClusterState.FAILED,
+                        ClusterState.HEALTHY, world.now, 1_001)));
         world.apply(failed).apply(new DecisionInput.StandingOrderReleased("hold/primary")).later(600);
         assertThat(world.requests).isEmpty();
     }

@@ -33,7 +33,10 @@ class ResumedStormTest {
     void anAcknowledgementStartsNothingAndResolvesNothing() {
         storm("d1", "d2");
         int before = world.decisions.size();
-        world.decisions.stream().map(Decision::incident).distinct().toList()
+        world.decisions.stream()
+                .map(Decision::incident)
+                .distinct()
+                .toList()
                 .forEach(incident -> world.order(OneTimeOrder.Kind.ACKNOWLEDGE, incident));
         assertThat(world.later(3_600).requests).isEmpty();
         assertThat(world.decisions).hasSize(before);
@@ -69,9 +72,11 @@ class ResumedStormTest {
     void theDecisionNamesTheNodesThatDoNotCount() {
         storm("d1", "d2");
         resume();
-        assertThat(world.decisions).filteredOn(decision -> decision.verdict() == Verdict.ACT).last().satisfies(
-                act -> assertThat(act.gates()).filteredOn(gate -> gate.gate().equals("other-data-nodes"))
-                        .singleElement().satisfies(gate -> assertThat(gate.detail())
+        assertThat(world.decisions).filteredOn(decision -> decision.verdict() == Verdict.ACT)
+                .last()
+                .satisfies(act -> assertThat(act.gates()).filteredOn(gate -> gate.gate().equals("other-data-nodes"))
+                        .singleElement()
+                        .satisfies(gate -> assertThat(gate.detail())
                                 .isEqualTo("1 of 1 other data nodes UP, not counting the resumed storm: d2")));
     }
 
@@ -81,7 +86,8 @@ class ResumedStormTest {
         resume();
         world.later(600).node("d3", NodeState.DOWN).later(60);
         assertThat(requested()).containsExactly("d1");
-        assertThat(world.decisions).filteredOn(decision -> decision.subject().equals("primary/d3")).last()
+        assertThat(world.decisions).filteredOn(decision -> decision.subject().equals("primary/d3"))
+                .last()
                 .satisfies(waits -> assertThat(waits.decidedBy()).isEqualTo("other-data-nodes"));
         world.outcome(world.requests.getLast(), Status.FAILED).later(600);
         assertThat(requested()).as("d3 blocks d1 too").containsExactly("d1");
@@ -110,8 +116,10 @@ class ResumedStormTest {
     void aNodeThatReturnsIsNotTakenForTheReplacementOfAnother() {
         storm("d1", "d2");
         resume();
-        world.outcome(world.requests.getLast(), Status.SUCCEEDED).node("d1", NodeState.RETIRED)
-                .node("d2", NodeState.UP).later(60);
+        world.outcome(world.requests.getLast(), Status.SUCCEEDED)
+                .node("d1", NodeState.RETIRED)
+                .node("d2", NodeState.UP)
+                .later(60);
         assertThat(world.state.inFlight().values()).hasSize(1);
         world.node("d4", NodeState.UP);
         assertThat(world.state.inFlight().values()).isEmpty();

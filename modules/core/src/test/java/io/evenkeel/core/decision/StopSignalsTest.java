@@ -22,8 +22,8 @@ class StopSignalsTest {
 
     private static final Instant T0 = Instant.parse("2026-01-01T00:00:00Z");
     private static final ClusterId PRIMARY = new ClusterId("primary");
-    private static final ActionRequest REPLACE = request(
-            new ReplaceInstance(new NodeId(PRIMARY, "data-1"), "es-data", "i-0123456789abcdef0"));
+    private static final ActionRequest REPLACE =
+            request(new ReplaceInstance(new NodeId(PRIMARY, "data-1"), "es-data", "i-0123456789abcdef0"));
 
     private long nanos = Duration.ofHours(1).toNanos();
     private final StopSignals signals = new StopSignals(() -> nanos);

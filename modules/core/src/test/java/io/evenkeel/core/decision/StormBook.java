@@ -43,23 +43,23 @@ final class StormBook {
         var newest = newest(cluster);
         if (newest.verdict() == Verdict.ACT) {
             var bad = new HashMap<>(states);
-            bad.entrySet().removeIf(entry -> !entry.getKey().cluster().equals(cluster)
-                    || !BAD.contains(entry.getValue()));
+            bad.entrySet()
+                    .removeIf(entry -> !entry.getKey().cluster().equals(cluster) || !BAD.contains(entry.getValue()));
             resumed.put(cluster, new HashSet<>(bad.keySet()));
             world.resume(cluster.value());
         }
     }
 
     private Decision newest(ClusterId cluster) {
-        return world.decisions.stream().filter(decision -> decision.action() == Action.FREEZE
-                && decision.subject().equals(cluster + "/*")).reduce((_, next) -> next)
-                .orElseGet(() -> new Decision("", cluster + "/*", Action.FREEZE, Verdict.CLOSED, "", List.of(),
-                        "", world.now, world.now, 0, ""));
+        return world.decisions.stream()
+                .filter(decision -> decision.action() == Action.FREEZE && decision.subject().equals(cluster + "/*"))
+                .reduce((_, next) -> next)
+                .orElseGet(() -> new Decision("", cluster + "/*", Action.FREEZE, Verdict.CLOSED, "", List.of(), "",
+                        world.now, world.now, 0, ""));
     }
 
     void isAllowed(NodeId node) {
-        assertThat(newest(node.cluster()).verdict()).as("an open storm")
-                .isEqualTo(Verdict.CLOSED);
+        assertThat(newest(node.cluster()).verdict()).as("an open storm").isEqualTo(Verdict.CLOSED);
         var missing = new HashSet<NodeId>();
         states.forEach((other, state) -> {
             if (other.cluster().equals(node.cluster()) && !other.equals(node) && state != NodeState.UP) {
@@ -68,7 +68,8 @@ final class StormBook {
         });
         if (!missing.isEmpty()) {
             var allowedNodes = resumed.getOrDefault(node.cluster(), Set.of());
-            assertThat(allowedNodes).as("resumed nodes, with %s and %s", node, missing).contains(node)
+            assertThat(allowedNodes).as("resumed nodes, with %s and %s", node, missing)
+                    .contains(node)
                     .containsAll(missing);
             allowed++;
         }

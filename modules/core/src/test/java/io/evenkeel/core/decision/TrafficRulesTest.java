@@ -28,8 +28,9 @@ class TrafficRulesTest {
 
     /** @param name where the service's name leads to */
     private void check(String record, String name, boolean searchable) {
-        world.later(10).apply(new DecisionInput.TrafficChecked(new TrafficCheck(DecisionWorld.SERVICE,
-                Duration.ofSeconds(1), record, name, searchable, List.of(), List.of())));
+        world.later(10)
+                .apply(new DecisionInput.TrafficChecked(new TrafficCheck(DecisionWorld.SERVICE, Duration.ofSeconds(1),
+                        record, name, searchable, List.of(), List.of())));
     }
 
     private State state() {

@@ -35,7 +35,11 @@ class WaitAfterStopTest {
 
     @Test
     void aNodeWhoseFailureIsOnlyConfirmedAfterTheHoldGetsItsTime() {
-        world.hold("primary").later(600).release("primary").later(5).downSince("d1", world.now.minusSeconds(300))
+        world.hold("primary")
+                .later(600)
+                .release("primary")
+                .later(5)
+                .downSince("d1", world.now.minusSeconds(300))
                 .later(54);
         assertThat(world.requests).isEmpty();
         assertThat(world.later(1).requests).hasSize(1);
@@ -46,8 +50,10 @@ class WaitAfterStopTest {
         var policy = DecisionWorld.POLICY;
         var held = new DecisionWorld(new DecisionPolicy(policy.revision(), true, policy.actAfter(),
                 policy.standbyProof(), policy.coolDown(), policy.actWithin(), policy.replaceWithin(),
-                policy.retryAfter(), policy.maxAttempts(), FailoverPolicy.DEFAULT, policy.services(),
-                policy.safety())).hold("search").cluster(DecisionWorld.PRIMARY, ClusterState.FAILED).later(600);
+                policy.retryAfter(), policy.maxAttempts(), FailoverPolicy.DEFAULT, policy.services(), policy.safety()))
+                .hold("search")
+                .cluster(DecisionWorld.PRIMARY, ClusterState.FAILED)
+                .later(600);
         held.release("search").later(89);
         assertThat(held.requests).isEmpty();
         assertThat(held.last().reason()).contains("fail-over-after", "since the end of a hold");

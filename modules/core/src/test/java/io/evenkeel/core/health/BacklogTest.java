@@ -27,8 +27,8 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /**
- * The pipeline was down for ten minutes while agents went on: no ticks, then all at once. Records carry the times at which
- * the broker got them, and are judged by these.
+ * The pipeline was down for ten minutes while agents went on: no ticks, then all at once. Records carry the times at
+ * which the broker got them, and are judged by these.
  */
 class BacklogTest {
 
@@ -60,8 +60,7 @@ class BacklogTest {
     private void history(Predicate<Instant> published) {
         apply(T0, new HealthInput.ClusterExpected(HealthWorld.CLUSTER, HealthWorld.VANTAGES));
         for (String name : List.of("lives", "dies")) {
-            apply(T0, new NodeExpected(HealthWorld.target(name, "i-1", Set.of("data"),
-                    NodeTarget.Phase.EXPECTED)));
+            apply(T0, new NodeExpected(HealthWorld.target(name, "i-1", Set.of("data"), NodeTarget.Phase.EXPECTED)));
         }
         for (var second = T0.plusSeconds(1); second.isBefore(END); second = second.plusSeconds(1)) {
             if (published.test(second)) {
@@ -87,16 +86,18 @@ class BacklogTest {
     private void report(Instant at, int vantage, String node, boolean healthy) {
         var looking = HealthWorld.VANTAGES.get(vantage);
         Outcome outcome = healthy ? new Outcome.Success() : new Outcome.Failure(FailureReason.CONNECT_REFUSED, "");
-        apply(at, new Probed(new NodeProbed(new NodeId(new ClusterId("primary"), node), "i-1",
-                new ProbeSource(looking.name(), looking.zone(), "agent", "boot", at.getEpochSecond()),
-                Purpose.SCHEDULED, outcome, new Timing(Duration.ofMillis(3), Duration.ofMillis(1), INTERVAL))));
+        apply(at,
+                new Probed(new NodeProbed(new NodeId(new ClusterId("primary"), node), "i-1",
+                        new ProbeSource(looking.name(), looking.zone(), "agent", "boot", at.getEpochSecond()),
+                        Purpose.SCHEDULED, outcome, new Timing(Duration.ofMillis(3), Duration.ofMillis(1), INTERVAL))));
     }
 
     @Test
     void theBacklogIsProcessedByItsAppendTimes() {
         history(_ -> true);
-        assertThat(nodes).extracting(NodeTransition::to).as("no false UNKNOWN, no storm").containsExactly(
-                NodeState.UP, NodeState.UP, NodeState.SUSPECT, NodeState.DOWN);
+        assertThat(nodes).extracting(NodeTransition::to)
+                .as("no false UNKNOWN, no storm")
+                .containsExactly(NodeState.UP, NodeState.UP, NodeState.SUSPECT, NodeState.DOWN);
         var dead = nodes.getLast();
         assertThat(dead.node().name()).isEqualTo("dies");
         assertThat(dead.at()).as("three failures of two vantages after its death, minutes before ticks came back")
@@ -107,20 +108,22 @@ class BacklogTest {
     @Test
     void anOutageOfKafkaDoesNotCountAsSilence() {
         history(second -> second.isBefore(DOWN) || !second.isBefore(BACK));
-        assertThat(nodes).extracting(NodeTransition::to).containsExactly(NodeState.UP, NodeState.UP, NodeState.SUSPECT,
-                NodeState.DOWN);
-        assertThat(nodes.getLast().at()).as("found after results arrive again").isAfter(BACK)
+        assertThat(nodes).extracting(NodeTransition::to)
+                .containsExactly(NodeState.UP, NodeState.UP, NodeState.SUSPECT, NodeState.DOWN);
+        assertThat(nodes.getLast().at()).as("found after results arrive again")
+                .isAfter(BACK)
                 .isBefore(BACK.plus(INTERVAL.multipliedBy(3)));
     }
 
     @Test
     void agentsThatFellSilentInTheOutageAreFoundAfterIt() {
         history(second -> second.isBefore(DOWN));
-        assertThat(nodes).extracting(NodeTransition::to).containsExactly(NodeState.UP, NodeState.UP, NodeState.UNKNOWN,
-                NodeState.UNKNOWN);
+        assertThat(nodes).extracting(NodeTransition::to)
+                .containsExactly(NodeState.UP, NodeState.UP, NodeState.UNKNOWN, NodeState.UNKNOWN);
         assertThat(nodes.getLast().at()).isBetween(BACK.plus(policy.staleAfter()),
                 BACK.plus(policy.staleAfter()).plusSeconds(2));
         assertThat(others.stream().filter(HealthOutput.VantageChanged.class::isInstance).count())
-                .as("three vantages became VOTING, then SILENT").isEqualTo(6);
+                .as("three vantages became VOTING, then SILENT")
+                .isEqualTo(6);
     }
 }

@@ -64,7 +64,8 @@ class ClusterHealthTest {
         world.expect(data("d1")).rounds(2, "d1", true);
         for (int i = 0; i < 10; i++) {
             world.now = world.now.plusSeconds(30);
-            world.probed(VANTAGES.get(0), "d1", false).probed(VANTAGES.get(1), "d1", true)
+            world.probed(VANTAGES.get(0), "d1", false)
+                    .probed(VANTAGES.get(1), "d1", true)
                     .probed(VANTAGES.get(2), "d1", true);
         }
         assertThat(world.stateOf("d1")).isEqualTo(NodeState.SUSPECT);
@@ -153,7 +154,9 @@ class ClusterHealthTest {
 
     @Test
     void aRetiringNodeDoesNotCountAsFailed() {
-        world.expect(data("d1")).rounds(2, "d1", true).expect(target("d1", "i-1", Set.of("data"), Phase.RETIRING))
+        world.expect(data("d1"))
+                .rounds(2, "d1", true)
+                .expect(target("d1", "i-1", Set.of("data"), Phase.RETIRING))
                 .rounds(5, "d1", false);
         assertThat(world.nodes).extracting(NodeTransition::to).containsExactly(NodeState.UP, NodeState.DRAINING);
         world.expect(target("d1", "i-1", Set.of("data"), Phase.RETIRED));
@@ -188,8 +191,8 @@ class ClusterHealthTest {
     @Test
     void anUnusableClusterIsFailed() {
         world.clusterRounds(2, GREEN).clusterRounds(3, DEAD);
-        assertThat(world.clusters).extracting(ClusterTransition::to).containsExactly(ClusterState.HEALTHY,
-                ClusterState.FAILED);
+        assertThat(world.clusters).extracting(ClusterTransition::to)
+                .containsExactly(ClusterState.HEALTHY, ClusterState.FAILED);
     }
 
     /** Seed 11 of the simulator: a failover was requested in the minute in which the cluster became usable again. */
@@ -217,8 +220,9 @@ class ClusterHealthTest {
         for (int i = 0; i < 4; i++) {
             assertThat(states(other)).containsExactly(ClusterState.HEALTHY, ClusterState.FAILED);
             other.now = other.now.plusSeconds(30);
-            VANTAGES.stream().filter(vantage -> !vantage.equals(silent)).forEach(
-                    vantage -> other.clusterProbed(vantage, vantage.equals(cutOff) ? DEAD : GREEN));
+            VANTAGES.stream()
+                    .filter(vantage -> !vantage.equals(silent))
+                    .forEach(vantage -> other.clusterProbed(vantage, vantage.equals(cutOff) ? DEAD : GREEN));
         }
         assertThat(states(other)).containsExactly(ClusterState.HEALTHY, ClusterState.FAILED, ClusterState.UNKNOWN);
         assertThat(other.clusters.getLast().reason()).contains("disagree");
@@ -294,8 +298,8 @@ class ClusterHealthTest {
     @Test
     void aRedClusterWhoseCanaryWorksIsDegradedNeverFailed() {
         world.clusterRounds(2, GREEN).clusterRounds(20, RED);
-        assertThat(world.clusters).extracting(ClusterTransition::to).containsExactly(ClusterState.HEALTHY,
-                ClusterState.DEGRADED);
+        assertThat(world.clusters).extracting(ClusterTransition::to)
+                .containsExactly(ClusterState.HEALTHY, ClusterState.DEGRADED);
     }
 
     @Test
@@ -323,8 +327,8 @@ class ClusterHealthTest {
 
     @Test
     void anInconclusiveCanaryIsNeitherHealthyNorFailed() {
-        var unproven = new ClusterView(3, 3, Proof.ALIVE, ClusterView.Colour.GREEN,
-                ClusterView.Master.SEEN, "index_not_found");
+        var unproven = new ClusterView(3, 3, Proof.ALIVE, ClusterView.Colour.GREEN, ClusterView.Master.SEEN,
+                "index_not_found");
         world.clusterRounds(5, unproven);
         assertThat(world.clusters).extracting(ClusterTransition::to).containsExactly(ClusterState.DEGRADED);
     }

@@ -80,8 +80,10 @@ class DeadClusterTest {
             confirmed(1, view(proof), VANTAGES);
         }
         assertThat(counts()).isEqualTo(before);
-        assertThat(world.clusters).extracting(ClusterTransition::to).containsOnlyOnce(ClusterState.HEALTHY)
-                .last().isEqualTo(ClusterState.HEALTHY);
+        assertThat(world.clusters).extracting(ClusterTransition::to)
+                .containsOnlyOnce(ClusterState.HEALTHY)
+                .last()
+                .isEqualTo(ClusterState.HEALTHY);
     }
 
     @Test

@@ -66,8 +66,8 @@ class DetectionTest {
         round(Purpose.CONFIRMATION, REFUSED, Duration.ofMillis(250));
         assertThat(world.nodes.getLast()).satisfies(down -> {
             assertThat(down.to()).isEqualTo(NodeState.DOWN);
-            assertThat(down.cause()).isEqualTo(
-                    new Cause(List.of(FailureReason.CONNECT_REFUSED), true, Consequence.REPLACE));
+            assertThat(down.cause())
+                    .isEqualTo(new Cause(List.of(FailureReason.CONNECT_REFUSED), true, Consequence.REPLACE));
             assertThat(down.votes()).extracting(Vote::state).contains(Vote.State.CONFIRMED_DOWN);
         });
     }
@@ -141,8 +141,7 @@ class DetectionTest {
         for (var outcome : List.of(TIMED_OUT, new Outcome.Success(), TIMED_OUT, new Outcome.Success(), TIMED_OUT)) {
             assertThat(other.stateOf("d1")).isNotEqualTo(NodeState.DOWN);
             other.now = other.now.plusSeconds(30);
-            VANTAGES.forEach(
-                    vantage -> other.probed(vantage, "d1", Purpose.SCHEDULED, outcome, "", Duration.ZERO));
+            VANTAGES.forEach(vantage -> other.probed(vantage, "d1", Purpose.SCHEDULED, outcome, "", Duration.ZERO));
         }
         assertThat(other.stateOf("d1")).isEqualTo(NodeState.DOWN);
     }
@@ -235,7 +234,9 @@ class DetectionTest {
         assertThat(world.nodes.getLast().firstFailureAt()).isAfter(world.now.minusSeconds(1));
     }
 
-    /** Found by the simulator, seed 9: it stayed DOWN, and was about to be replaced, because of a vote that had changed. */
+    /**
+     * Found by the simulator, seed 9: it stayed DOWN, and was about to be replaced, because of a vote that had changed.
+     */
     @Test
     void aNodeIsNoLongerDownOnceOneOfTwoVantagesGetsResponses() {
         var two = VANTAGES.subList(0, 2);
@@ -269,9 +270,8 @@ class DetectionTest {
     }
 
     private void members(Set<String> names) {
-        world.clusterProbed(VANTAGES.getFirst(), new ClusterView(2, 2, Proof.SERVED,
-                ClusterView.Colour.GREEN, ClusterView.Master.SEEN,
-                new ClusterView.Members.Listed(new TreeSet<>(names)), ""));
+        world.clusterProbed(VANTAGES.getFirst(), new ClusterView(2, 2, Proof.SERVED, ClusterView.Colour.GREEN,
+                ClusterView.Master.SEEN, new ClusterView.Members.Listed(new TreeSet<>(names)), ""));
     }
 
     @Test
@@ -292,8 +292,7 @@ class DetectionTest {
         up();
         for (int i = 0; i < 5; i++) {
             round(VANTAGES, Purpose.SCHEDULED, TIMED_OUT, Duration.ofSeconds(30),
-                    "40 of 40 targets of other clusters fail",
-                    Duration.ZERO);
+                    "40 of 40 targets of other clusters fail", Duration.ZERO);
         }
         assertThat(world.nodes).extracting(NodeTransition::to).doesNotContain(NodeState.DOWN);
         assertThat(world.stateOf("d1")).isEqualTo(NodeState.UNKNOWN);
@@ -400,10 +399,18 @@ class DetectionTest {
         saved.save(world.state);
         var restored = saved.restored();
         Instant next = world.now.plusSeconds(30);
-        long transitions = VANTAGES.stream().flatMap(vantage -> restored.apply(world.policy,
-                new HealthInput.Probed(HealthWorld.result(vantage, "d1", "i-1", false, 99)),
-                new EvaluationTime(next, next)).outputs().stream()).filter(HealthOutput.NodeChanged.class::isInstance)
-                .count();
+        long transitions =
+                VANTAGES.stream()
+                        .flatMap(
+                                vantage -> restored
+                                        .apply(world.policy,
+                                                new HealthInput.Probed(
+                                                        HealthWorld.result(vantage, "d1", "i-1", false, 99)),
+                                                new EvaluationTime(next, next))
+                                        .outputs()
+                                        .stream())
+                        .filter(HealthOutput.NodeChanged.class::isInstance)
+                        .count();
         assertThat(transitions).isEqualTo(1);
         assertThat(restored.node("d1").orElseThrow().state()).isEqualTo(NodeState.DOWN);
     }

@@ -57,7 +57,8 @@ class HealthHistoryTest {
     private static void downNeedsAQuorumOfStreaks(NodeTransition down, Map<String, Integer> streaks) {
         assertThat(HealthWorld.VANTAGES)
                 .filteredOn(vantage -> streaks.getOrDefault(vantage.name() + down.node().name(), 0) >= 3)
-                .as("vantages with 3 failures in a row at %s", down.at()).hasSizeGreaterThanOrEqualTo(2);
+                .as("vantages with 3 failures in a row at %s", down.at())
+                .hasSizeGreaterThanOrEqualTo(2);
     }
 
     private static void chainIsUnbroken(HealthWorld world) {

@@ -34,8 +34,8 @@ final class HealthWorld {
 
     static final Instant T0 = Instant.parse("2026-11-22T10:00:00Z");
     static final ClusterId CLUSTER = new ClusterId("primary");
-    static final List<Vantage> VANTAGES = List.of(new Vantage("va", "z1"), new Vantage("vb", "z2"),
-            new Vantage("vc", "z3"));
+    static final List<Vantage> VANTAGES =
+            List.of(new Vantage("va", "z1"), new Vantage("vb", "z2"), new Vantage("vc", "z3"));
     static final ClusterView GREEN = new ClusterView(5, 5, Proof.SERVED, Colour.GREEN, Master.SEEN, "");
     static final ClusterView DEAD = new ClusterView(5, 0, Proof.FAILED, Colour.UNKNOWN, Master.UNKNOWN, "refused");
     static final ClusterView RED = new ClusterView(5, 5, Proof.SERVED, Colour.RED, Master.SEEN, "");
@@ -69,8 +69,8 @@ final class HealthWorld {
     }
 
     static NodeTarget target(String name, String incarnation, Set<String> roles, NodeTarget.Phase phase) {
-        return new NodeTarget(new NodeId(CLUSTER, name), incarnation, "http://127.0.0.1:9200", "z1",
-                List.copyOf(roles), "", VANTAGES, phase);
+        return new NodeTarget(new NodeId(CLUSTER, name), incarnation, "http://127.0.0.1:9200", "z1", List.copyOf(roles),
+                "", VANTAGES, phase);
     }
 
     static NodeTarget data(String name) {
@@ -115,14 +115,14 @@ final class HealthWorld {
             String doubt, Duration lateness) {
         return apply(new HealthInput.Probed(new ProbeResult.NodeProbed(new NodeId(CLUSTER, node), "i-1",
                 new ProbeSource(vantage.name(), vantage.zone(), "agent", "boot-1", nextCounter(vantage, node), doubt),
-                purpose, outcome, new ProbeResult.Timing(Duration.ofMillis(3), Duration.ofMillis(5),
-                        Duration.ofSeconds(30), lateness))));
+                purpose, outcome,
+                new ProbeResult.Timing(Duration.ofMillis(3), Duration.ofMillis(5), Duration.ofSeconds(30), lateness))));
     }
 
     HealthWorld clusterProbed(Vantage vantage, ClusterView view) {
-        return apply(new HealthInput.Probed(new ProbeResult.ClusterProbed(CLUSTER, new ProbeSource(vantage.name(),
-                vantage.zone(), "agent", "boot-1", nextCounter(vantage, "_cluster")), view,
-                new ProbeResult.Timing(Duration.ofMillis(3), Duration.ofMillis(5), Duration.ofSeconds(30)))));
+        return apply(new HealthInput.Probed(new ProbeResult.ClusterProbed(CLUSTER,
+                new ProbeSource(vantage.name(), vantage.zone(), "agent", "boot-1", nextCounter(vantage, "_cluster")),
+                view, new ProbeResult.Timing(Duration.ofMillis(3), Duration.ofMillis(5), Duration.ofSeconds(30)))));
     }
 
     /** All vantages probe once, 30 s later. */

@@ -88,10 +88,10 @@ final class NaiveNode {
         boolean failure = result.outcome() instanceof Outcome.Failure;
         boolean doubted = failure && (!result.source().doubt().isEmpty()
                 || result.timing().lateness().compareTo(policy.maxLateness()) > 0);
-        boolean twice = failure && !all.isEmpty()
-                && !all.getLast().result().source().bootId().equals(result.source().bootId())
-                && observed.isBefore(all.getLast().observed().plus(result.timing().interval().dividedBy(2)))
-                && failingRun(all);
+        boolean twice =
+                failure && !all.isEmpty() && !all.getLast().result().source().bootId().equals(result.source().bootId())
+                        && observed.isBefore(all.getLast().observed().plus(result.timing().interval().dividedBy(2)))
+                        && failingRun(all);
         all.add(new Seen(result, observed, doubted, result.purpose() == Purpose.SCHEDULED && !doubted && !twice));
     }
 
@@ -201,8 +201,9 @@ final class NaiveNode {
                 return NodeState.JOINING;
             }
         }
-        long live = stands.stream().filter(
-                vote -> vote.state() != Vote.State.SILENT && vote.state() != Vote.State.UNRELIABLE).count();
+        long live = stands.stream()
+                .filter(vote -> vote.state() != Vote.State.SILENT && vote.state() != Vote.State.UNRELIABLE)
+                .count();
         if (live < 2) {
             return live == 1 && (state == NodeState.UP || state == NodeState.SUSPECT)
                     ? NodeState.SUSPECT
@@ -215,12 +216,12 @@ final class NaiveNode {
                     ? NodeState.FLAPPING
                     : NodeState.DOWN;
         }
-        boolean healthyForLong = stands.stream().filter(vote -> vote.state() == Vote.State.UP)
+        boolean healthyForLong = stands.stream()
+                .filter(vote -> vote.state() == Vote.State.UP)
                 .noneMatch(vote -> now.isBefore(goodSince(vote.vantage()).plus(numbers.minimumHealthy())));
         return switch (state) {
-            case FLAPPING -> score(now) < numbers.flapping().low() && up && healthyForLong
-                    ? NodeState.UP
-                    : NodeState.FLAPPING;
+            case FLAPPING ->
+                score(now) < numbers.flapping().low() && up && healthyForLong ? NodeState.UP : NodeState.FLAPPING;
             case DOWN, RECOVERING -> {
                 if (flapping && quorum(stands, Vote.State.UP, Vote.State.RECOVERING)) {
                     yield NodeState.FLAPPING;
@@ -228,25 +229,28 @@ final class NaiveNode {
                 if (up) {
                     yield healthyForLong ? NodeState.UP : NodeState.RECOVERING;
                 }
-                yield stands.stream().anyMatch(vote -> vote.state() == Vote.State.UP
-                        || vote.state() == Vote.State.RECOVERING) ? NodeState.RECOVERING : state;
+                yield stands.stream()
+                        .anyMatch(vote -> vote.state() == Vote.State.UP || vote.state() == Vote.State.RECOVERING)
+                                ? NodeState.RECOVERING
+                                : state;
             }
             case JOINING, UNKNOWN -> up ? NodeState.UP : state;
             default -> {
                 if (flapping) {
                     yield NodeState.FLAPPING;
                 }
-                yield stands.stream().anyMatch(vote -> vote.state() == Vote.State.FAILING
-                        || vote.state() == Vote.State.DOWN || vote.state() == Vote.State.CONFIRMED_DOWN)
-                                ? NodeState.SUSPECT
-                                : NodeState.UP;
+                yield stands.stream()
+                        .anyMatch(vote -> vote.state() == Vote.State.FAILING || vote.state() == Vote.State.DOWN
+                                || vote.state() == Vote.State.CONFIRMED_DOWN) ? NodeState.SUSPECT : NodeState.UP;
             }
         };
     }
 
     private double score(Instant now) {
-        return flaps.stream().mapToDouble(flap -> Math.pow(0.5, (double) Duration.between(flap, now).toMillis()
-                / numbers.flapping().halfLife().toMillis())).sum();
+        return flaps.stream()
+                .mapToDouble(flap -> Math.pow(0.5,
+                        (double) Duration.between(flap, now).toMillis() / numbers.flapping().halfLife().toMillis()))
+                .sum();
     }
 
     /** Three vantages in three zones: two, and so two zones. */
@@ -310,14 +314,18 @@ final class NaiveNode {
 
     /** The most that a class allows whose threshold is met. */
     private Consequence met(String vantage) {
-        var counted = results.getOrDefault(vantage, List.of()).stream()
-                .filter(seen -> seen.counted() || (seen.success() && seen.scheduled())).toList().reversed();
+        var counted = results.getOrDefault(vantage, List.of())
+                .stream()
+                .filter(seen -> seen.counted() || (seen.success() && seen.scheduled()))
+                .toList()
+                .reversed();
         var window = counted.subList(0, Math.min(16, counted.size()));
         var most = Consequence.NOTHING;
         for (var failed : window) {
             if (!failed.success()) {
                 var wanted = numbers.of(failed.reason());
-                long count = window.stream().limit(wanted.threshold().of())
+                long count = window.stream()
+                        .limit(wanted.threshold().of())
                         .filter(seen -> !seen.success()
                                 && numbers.of(seen.reason()).mayFollow().compareTo(wanted.mayFollow()) >= 0)
                         .count();
@@ -331,7 +339,10 @@ final class NaiveNode {
     /** When the first of the newest successes in a row was observed. */
     private Instant goodSince(String vantage) {
         var since = Instant.MIN;
-        for (var seen : results.getOrDefault(vantage, List.of()).stream().filter(seen -> !seen.doubted()).toList()
+        for (var seen : results.getOrDefault(vantage, List.of())
+                .stream()
+                .filter(seen -> !seen.doubted())
+                .toList()
                 .reversed()) {
             if (!seen.success()) {
                 return since;

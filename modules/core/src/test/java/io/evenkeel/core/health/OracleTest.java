@@ -51,10 +51,12 @@ class OracleTest {
         private List<NaiveNode.Change> apply(HealthInput input, EvaluationTime moment) {
             var step = cluster.apply(POLICY, input, moment);
             store.save(cluster);
-            return step.outputs().stream().filter(HealthOutput.NodeChanged.class::isInstance)
+            return step.outputs()
+                    .stream()
+                    .filter(HealthOutput.NodeChanged.class::isInstance)
                     .map(output -> ((HealthOutput.NodeChanged) output).transition())
-                    .map(moved -> new NaiveNode.Change(moved.to(), moved.cause().mayFollow(),
-                            moved.cause().confirmed(), moved.at()))
+                    .map(moved -> new NaiveNode.Change(moved.to(), moved.cause().mayFollow(), moved.cause().confirmed(),
+                            moved.at()))
                     .toList();
         }
 
@@ -105,9 +107,11 @@ class OracleTest {
                 actual = machine.apply(new HealthInput.Probed(result), moment);
                 expected = naive.hear(result, moment);
             }
-            assertThat(actual).as("step %d of seed %d, at %s, after %s; votes %s, naive %s", i, seed, now,
-                    changes.subList(Math.max(0, changes.size() - 5), changes.size()), machine.votes(moment),
-                    naive.stands(moment)).isEqualTo(expected);
+            assertThat(actual)
+                    .as("step %d of seed %d, at %s, after %s; votes %s, naive %s", i, seed, now,
+                            changes.subList(Math.max(0, changes.size() - 5), changes.size()), machine.votes(moment),
+                            naive.stands(moment))
+                    .isEqualTo(expected);
             changes.addAll(actual);
         }
         assertThat(changes).as("a history in which something happens").hasSizeGreaterThan(20);
@@ -118,9 +122,8 @@ class OracleTest {
         boolean fails = random.nextInt(100) < (ill ? 90 : 6);
         var reasons = List.of(FailureReason.CONNECT_REFUSED, FailureReason.CONNECT_REFUSED, FailureReason.READ_TIMEOUT,
                 FailureReason.RESET, FailureReason.OVERLOADED, FailureReason.DISK);
-        Outcome outcome = fails
-                ? new Outcome.Failure(reasons.get(random.nextInt(reasons.size())), "")
-                : new Outcome.Success();
+        Outcome outcome =
+                fails ? new Outcome.Failure(reasons.get(random.nextInt(reasons.size())), "") : new Outcome.Success();
         long age = mayBeLate && random.nextInt(20) == 0 ? random.nextInt(12_000) : random.nextInt(200);
         var late = Duration.ofMillis(random.nextInt(30) == 0 ? 2_500 : 10);
         String boot = random.nextInt(20) == 0 ? "boot-2" : "boot-1";

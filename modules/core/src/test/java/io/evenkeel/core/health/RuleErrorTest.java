@@ -48,8 +48,7 @@ class RuleErrorTest {
         var node = world.state.node("d1").orElseThrow();
         var clusterLevel = world.state.clusterLevel();
         world.now = world.now.plusSeconds(200);
-        assertThatThrownBy(
-                () -> world.state.apply(broken(), new HealthInput.Ticked(), EvaluationTime.of(world.now)))
+        assertThatThrownBy(() -> world.state.apply(broken(), new HealthInput.Ticked(), EvaluationTime.of(world.now)))
                 .isInstanceOfAny(DateTimeException.class, ArithmeticException.class);
         assertThat(world.state.node("d1")).contains(node);
         assertThat(world.state.clusterLevel()).isEqualTo(clusterLevel);

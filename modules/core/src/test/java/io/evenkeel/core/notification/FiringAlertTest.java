@@ -29,24 +29,25 @@ class FiringAlertTest {
 
     @Test
     void theMostUrgentAlertIsListedFirst() {
-        var firing = FiringAlert.of(NotificationPolicy.oneRoute(), List.of(
-                alert(AlertName.NODE_DOWN, "a/1", Status.FIRING, Severity.WARN, 1),
-                alert(AlertName.NODE_DOWN, "b/1", Status.RESOLVED, Severity.PAGE, 1),
-                alert(AlertName.CLUSTER_QUORUM_LOST, "c", Status.FIRING, Severity.PAGE, 3),
-                alert(AlertName.CLUSTER_QUORUM_LOST, "d", Status.FIRING, Severity.PAGE, 2)), List.of(), T0);
+        var firing = FiringAlert.of(NotificationPolicy.oneRoute(),
+                List.of(alert(AlertName.NODE_DOWN, "a/1", Status.FIRING, Severity.WARN, 1),
+                        alert(AlertName.NODE_DOWN, "b/1", Status.RESOLVED, Severity.PAGE, 1),
+                        alert(AlertName.CLUSTER_QUORUM_LOST, "c", Status.FIRING, Severity.PAGE, 3),
+                        alert(AlertName.CLUSTER_QUORUM_LOST, "d", Status.FIRING, Severity.PAGE, 2)),
+                List.of(), T0);
         assertThat(firing).extracting(each -> each.alert().subject()).containsExactly("d", "c", "a/1");
         assertThat(firing).extracting(FiringAlert::suppressed).containsOnly("");
     }
 
     @Test
     void suppressedAlertsAreListedLastAndWithTheReason() {
-        var firing = FiringAlert.of(NotificationPolicy.oneRoute(), List.of(
-                alert(AlertName.NODE_DOWN, "a/1", Status.FIRING, Severity.WARN, 1),
-                alert(AlertName.CLUSTER_FAILED, "b", Status.FIRING, Severity.PAGE, 2),
-                alert(AlertName.NODE_DOWN, "b/1", Status.FIRING, Severity.WARN, 3),
-                alert(AlertName.NODE_DOWN, "c/1", Status.FIRING, Severity.WARN, 4)),
+        var firing = FiringAlert.of(NotificationPolicy.oneRoute(),
+                List.of(alert(AlertName.NODE_DOWN, "a/1", Status.FIRING, Severity.WARN, 1),
+                        alert(AlertName.CLUSTER_FAILED, "b", Status.FIRING, Severity.PAGE, 2),
+                        alert(AlertName.NODE_DOWN, "b/1", Status.FIRING, Severity.WARN, 3),
+                        alert(AlertName.NODE_DOWN, "c/1", Status.FIRING, Severity.WARN, 4)),
                 List.of(silence("a", T0.plusSeconds(60)), silence("c", T0)), T0);
-        assertThat(firing).extracting(FiringAlert::suppressed).containsExactly("", "", "silenced by ann: known disk",
-                "explained by b CLUSTER_FAILED");
+        assertThat(firing).extracting(FiringAlert::suppressed)
+                .containsExactly("", "", "silenced by ann: known disk", "explained by b CLUSTER_FAILED");
     }
 }

@@ -45,8 +45,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Three masters and two data nodes of {@code primary}, its {@code standby}, and a person on call. What HEALTH reports goes
- * through the rules of decisions, alerts and notifications, tick by tick. Requests stay open until the test ends them.
+ * Three masters and two data nodes of {@code primary}, its {@code standby}, and a person on call. What HEALTH reports
+ * goes through the rules of decisions, alerts and notifications, tick by tick. Requests stay open until the test ends
+ * them.
  */
 final class NightWorld {
 
@@ -73,8 +74,10 @@ final class NightWorld {
 
     NightWorld() {
         var services = List.of(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY));
-        policy = DecisionPolicy.defaults("r1", services).withArmed(true).with(SafetyPolicy.defaults()
-                .with(new SafetyPolicy.Facts(SafetyPolicy.Facts.Use.OFF, Duration.ofMinutes(1))));
+        policy = DecisionPolicy.defaults("r1", services)
+                .withArmed(true)
+                .with(SafetyPolicy.defaults()
+                        .with(new SafetyPolicy.Facts(SafetyPolicy.Facts.Use.OFF, Duration.ofMinutes(1))));
         notificationPolicy = NotificationPolicy.oneRoute("pager").with(services);
         alertPolicy = notificationPolicy.forAlerts();
         for (var cluster : List.of(PRIMARY, STANDBY)) {
@@ -132,8 +135,10 @@ final class NightWorld {
         var from = nodes.getOrDefault(id.toString(), NodeState.JOINING);
         nodes.put(id.toString(), to);
         boolean master = name.startsWith("m");
-        int up = (int) nodes.entrySet().stream()
-                .filter(node -> node.getKey().startsWith(cluster + "/m") && node.getValue() == NodeState.UP).count();
+        int up = (int) nodes.entrySet()
+                .stream()
+                .filter(node -> node.getKey().startsWith(cluster + "/m") && node.getValue() == NodeState.UP)
+                .count();
         var target = new NodeTarget(id, "i-" + cluster + "-" + name, "http://10.0.0.1:9200", "z" + name.charAt(1),
                 master ? List.of("master") : List.of("data"), master ? "" : "data-group", List.of(),
                 NodeTarget.Phase.EXPECTED);
@@ -154,16 +159,19 @@ final class NightWorld {
     NightWorld cluster(ClusterId cluster, ClusterState to) {
         var from = clusters.getOrDefault(cluster, ClusterState.UNKNOWN);
         clusters.put(cluster, to);
-        int up = (int) nodes.entrySet().stream()
-                .filter(node -> node.getKey().startsWith(cluster + "/m") && node.getValue() == NodeState.UP).count();
-        read(new DecisionInput.ClusterChanged(new ClusterTransition(cluster, from, to, now, ++version, version - 1,
-                now, "3 of 3 vantages cannot use it", Voters.of(3, up), votes(), List.of(), "r1")));
+        int up = (int) nodes.entrySet()
+                .stream()
+                .filter(node -> node.getKey().startsWith(cluster + "/m") && node.getValue() == NodeState.UP)
+                .count();
+        read(new DecisionInput.ClusterChanged(new ClusterTransition(cluster, from, to, now, ++version, version - 1, now,
+                "3 of 3 vantages cannot use it", Voters.of(3, up), votes(), List.of(), "r1")));
         return this;
     }
 
     private static List<Vote> votes() {
         return VANTAGES.stream()
-                .map(vantage -> new Vote(vantage, "z" + vantage.charAt(1), Vote.State.CONFIRMED_DOWN, 3)).toList();
+                .map(vantage -> new Vote(vantage, "z" + vantage.charAt(1), Vote.State.CONFIRMED_DOWN, 3))
+                .toList();
     }
 
     NightWorld vantage(ClusterId cluster, String name, VantageState to) {
@@ -196,8 +204,8 @@ final class NightWorld {
 
     /** The name of the service leads there, and a search works. */
     NightWorld clientsReach(ClusterId cluster) {
-        read(new DecisionInput.TrafficChecked(new TrafficCheck(new ServiceId("search"), Duration.ZERO,
-                cluster.value(), cluster.value(), true, List.of(), List.of())));
+        read(new DecisionInput.TrafficChecked(new TrafficCheck(new ServiceId("search"), Duration.ZERO, cluster.value(),
+                cluster.value(), true, List.of(), List.of())));
         return this;
     }
 }

@@ -29,16 +29,23 @@ class NightsTest {
         /** The part of the file about a night. */
         static String wanted(int night) throws IOException {
             try (var file = Objects.requireNonNull(NightsTest.class.getResourceAsStream("/nights.txt"))) {
-                return List.of(new String(file.readAllBytes(), UTF_8).split("(?m)^== ")).stream()
-                        .filter(part -> part.startsWith(night + ". ")).findFirst().orElseThrow()
-                        .lines().skip(1).collect(Collectors.joining("\n")).strip();
+                return List.of(new String(file.readAllBytes(), UTF_8).split("(?m)^== "))
+                        .stream()
+                        .filter(part -> part.startsWith(night + ". "))
+                        .findFirst()
+                        .orElseThrow()
+                        .lines()
+                        .skip(1)
+                        .collect(Collectors.joining("\n"))
+                        .strip();
             }
         }
 
         static String sent(List<Notification> notifications) {
             return notifications.stream()
                     .filter(sent -> sent.kind() != Kind.REMINDER && sent.kind() != Kind.ACKNOWLEDGED)
-                    .map(Messages::text).collect(Collectors.joining("\n\n"));
+                    .map(Messages::text)
+                    .collect(Collectors.joining("\n\n"));
         }
 
         private static String text(Notification sent) {
@@ -125,26 +132,46 @@ class NightsTest {
 
     @Test
     void theQuorumIsLost() throws IOException {
-        world.node("m2", NodeState.DOWN).node("m3", NodeState.DOWN).at("20:01:00")
-                .cluster(NightWorld.PRIMARY, ClusterState.QUORUM_LOST).at("20:18:00")
-                .node("m2", NodeState.RECOVERING).cluster(NightWorld.PRIMARY, ClusterState.DEGRADED)
-                .at("20:19:00").node("m2", NodeState.UP).node("m3", NodeState.UP)
-                .cluster(NightWorld.PRIMARY, ClusterState.HEALTHY).at("20:20:00");
+        world.node("m2", NodeState.DOWN)
+                .node("m3", NodeState.DOWN)
+                .at("20:01:00")
+                .cluster(NightWorld.PRIMARY, ClusterState.QUORUM_LOST)
+                .at("20:18:00")
+                .node("m2", NodeState.RECOVERING)
+                .cluster(NightWorld.PRIMARY, ClusterState.DEGRADED)
+                .at("20:19:00")
+                .node("m2", NodeState.UP)
+                .node("m3", NodeState.UP)
+                .cluster(NightWorld.PRIMARY, ClusterState.HEALTHY)
+                .at("20:20:00");
         isAsWanted(5);
     }
 
     /** The master lists a node again before the agents have probed it. */
     private void restarts(String node, String downAt, String listedAt, String backAt, String upAt) {
-        world.at(downAt).node(node, NodeState.DOWN).at(listedAt).node(node, NodeState.UNREACHABLE).at(backAt)
-                .node(node, NodeState.RECOVERING).at(upAt).node(node, NodeState.UP);
+        world.at(downAt)
+                .node(node, NodeState.DOWN)
+                .at(listedAt)
+                .node(node, NodeState.UNREACHABLE)
+                .at(backAt)
+                .node(node, NodeState.RECOVERING)
+                .at(upAt)
+                .node(node, NodeState.UP);
     }
 
     @Test
     void aPlannedRestartIsQuiet() throws IOException {
         world.order(StandingOrder.Kind.MAINTENANCE, "primary", "22:00", "new kernel");
-        world.node("d1", NodeState.DOWN).node("m1", NodeState.DOWN).at("20:10:00")
-                .release(StandingOrder.Kind.MAINTENANCE, "primary").at("20:10:30").node("d1", NodeState.RECOVERING)
-                .node("m1", NodeState.RECOVERING).at("20:11:30").node("d1", NodeState.UP).node("m1", NodeState.UP)
+        world.node("d1", NodeState.DOWN)
+                .node("m1", NodeState.DOWN)
+                .at("20:10:00")
+                .release(StandingOrder.Kind.MAINTENANCE, "primary")
+                .at("20:10:30")
+                .node("d1", NodeState.RECOVERING)
+                .node("m1", NodeState.RECOVERING)
+                .at("20:11:30")
+                .node("d1", NodeState.UP)
+                .node("m1", NodeState.UP)
                 .at("20:30:00");
         isAsWanted(6);
     }
@@ -171,15 +198,20 @@ class NightsTest {
     @Test
     void aVantageDies() throws IOException {
         world.vantage(NightWorld.PRIMARY, "vb", VantageState.SILENT)
-                .vantage(NightWorld.STANDBY, "vb", VantageState.SILENT).at("21:00:00")
+                .vantage(NightWorld.STANDBY, "vb", VantageState.SILENT)
+                .at("21:00:00")
                 .vantage(NightWorld.PRIMARY, "vb", VantageState.VOTING)
-                .vantage(NightWorld.STANDBY, "vb", VantageState.VOTING).at("21:10:00");
+                .vantage(NightWorld.STANDBY, "vb", VantageState.VOTING)
+                .at("21:10:00");
         isAsWanted(8);
     }
 
     @Test
     void aMasterDies() throws IOException {
-        world.node("m2", NodeState.DOWN).at("20:29:00").node("m2", NodeState.RECOVERING).at("20:30:00")
+        world.node("m2", NodeState.DOWN)
+                .at("20:29:00")
+                .node("m2", NodeState.RECOVERING)
+                .at("20:30:00")
                 .node("m2", NodeState.UP);
         world.at("20:40:00");
         isAsWanted(9);
@@ -187,7 +219,11 @@ class NightsTest {
 
     @Test
     void aDataNodeIsReplaced() throws IOException {
-        world.node("d1", NodeState.DOWN).at("20:06:00").succeeds().at("20:09:00").node("d1", NodeState.UP)
+        world.node("d1", NodeState.DOWN)
+                .at("20:06:00")
+                .succeeds()
+                .at("20:09:00")
+                .node("d1", NodeState.UP)
                 .at("20:20:00");
         isAsWanted(10);
     }

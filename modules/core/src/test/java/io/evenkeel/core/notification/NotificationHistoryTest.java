@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Invariants of random histories: the sequences of an incident have no gap and end with RESOLVED, suppressed alerts are not
- * sent, everything else is sent, and the state is empty at the end.
+ * Invariants of random histories: the sequences of an incident have no gap and end with RESOLVED, suppressed alerts are
+ * not sent, everything else is sent, and the state is empty at the end.
  */
 class NotificationHistoryTest {
 
@@ -60,8 +60,8 @@ class NotificationHistoryTest {
             case 2 -> world.acknowledge(subject + "@" + (1 + random.nextInt(50)));
             case 3, 4, 5 -> world.pass(Duration.ofSeconds(random.nextInt(20)));
             case 6, 7, 8 -> world.ends(subject);
-            default -> world.fires(name(subject, random), subject,
-                    random.nextBoolean() ? Severity.PAGE : Severity.WARN);
+            default ->
+                world.fires(name(subject, random), subject, random.nextBoolean() ? Severity.PAGE : Severity.WARN);
         }
     }
 
@@ -82,17 +82,15 @@ class NotificationHistoryTest {
     private void assertNothingSuppressedIsSent(int before) {
         // A step may take longer than a silence, so only the last notification can be checked.
         if (world.sent.size() > before && world.sent.getLast().at().equals(world.now)) {
-            var suppression = new Suppression(policy(), world.state.alerts().values(),
-                    world.state.silences().values(),
+            var suppression = new Suppression(policy(), world.state.alerts().values(), world.state.silences().values(),
                     world.now);
             assertThat(world.sent.getLast().alerts()).filteredOn(Alert::fires).noneMatch(suppression::suppresses);
         }
     }
 
     private void assertEverythingElseIsSent() {
-        var suppression = new Suppression(policy(), world.state.alerts().values(),
-                world.state.silences().values(),
-                world.now);
+        var suppression =
+                new Suppression(policy(), world.state.alerts().values(), world.state.silences().values(), world.now);
         assertThat(world.state.alerts().values()).filteredOn(alert -> !suppression.suppresses(alert))
                 .allSatisfy(alert -> assertThat(world.state.groups().values())
                         .anyMatch(group -> group.hasSent(alert.key())));

@@ -27,11 +27,13 @@ class NotificationRulesTest {
     private NotificationWorld world = NotificationWorld.withOneRoute();
 
     private void withEscalation() {
-        world = new NotificationWorld(NotificationWorld.policy(new Route("route", List.of(), Optional.empty(),
-                List.of("chat"), List.of("cluster"), NotificationWorld.PACE,
-                List.of(new Route.Step(Duration.ofMinutes(5), List.of("pager")),
-                        new Route.Step(Duration.ofMinutes(15), List.of("boss", "pager"))),
-                false, List.of())));
+        world = new NotificationWorld(
+                NotificationWorld
+                        .policy(new Route("route", List.of(), Optional.empty(), List.of("chat"), List.of("cluster"),
+                                NotificationWorld.PACE,
+                                List.of(new Route.Step(Duration.ofMinutes(5), List.of("pager")),
+                                        new Route.Step(Duration.ofMinutes(15), List.of("boss", "pager"))),
+                                false, List.of())));
     }
 
     @Test
@@ -54,8 +56,8 @@ class NotificationRulesTest {
         world.pass(Duration.ofSeconds(10));
         assertThat(world.lines()).containsExactly("10 FIRING primary/d1 NodeDown, and 1 more alert",
                 "14 FIRING standby/d1 NodeDown");
-        assertThat(world.sent.getFirst().alerts()).extracting(alert -> alert.subject()).containsExactly("primary/d1",
-                "primary/d2");
+        assertThat(world.sent.getFirst().alerts()).extracting(alert -> alert.subject())
+                .containsExactly("primary/d1", "primary/d2");
     }
 
     @Test
@@ -184,8 +186,8 @@ class NotificationRulesTest {
         world.ends("primary/d1");
         world.pass(Duration.ofMinutes(2));
         assertThat(world.sent).extracting(Notification::kind).containsExactly(Kind.FIRING, Kind.RESOLVED, Kind.FIRING);
-        assertThat(world.sent).extracting(Notification::incident).containsExactly("primary/d1@1", "primary/d1@1",
-                "primary/d2@2");
+        assertThat(world.sent).extracting(Notification::incident)
+                .containsExactly("primary/d1@1", "primary/d1@1", "primary/d2@2");
     }
 
     @Test
@@ -205,8 +207,8 @@ class NotificationRulesTest {
         world.pass(Duration.ofMinutes(16));
         assertThat(world.lines()).containsExactly("0 FIRING primary ClusterFailed",
                 "300 ESCALATED primary ClusterFailed", "900 ESCALATED primary ClusterFailed");
-        assertThat(world.sent).extracting(Notification::channels).containsExactly(List.of("chat"),
-                List.of("chat", "pager"), List.of("chat", "pager", "boss"));
+        assertThat(world.sent).extracting(Notification::channels)
+                .containsExactly(List.of("chat"), List.of("chat", "pager"), List.of("chat", "pager", "boss"));
     }
 
     @Test
@@ -217,11 +219,11 @@ class NotificationRulesTest {
         world.acknowledge("primary@1");
         world.acknowledge("primary@1");
         world.pass(Duration.ofHours(3));
-        assertThat(world.sent).extracting(Notification::kind).containsExactly(Kind.FIRING, Kind.ESCALATED,
-                Kind.ACKNOWLEDGED);
+        assertThat(world.sent).extracting(Notification::kind)
+                .containsExactly(Kind.FIRING, Kind.ESCALATED, Kind.ACKNOWLEDGED);
         assertThat(world.sent.getLast().acknowledgedBy()).isEqualTo("ann");
-        assertThat(world.sent.getLast().channels()).as("all channels that were notified").containsExactly("chat",
-                "pager");
+        assertThat(world.sent.getLast().channels()).as("all channels that were notified")
+                .containsExactly("chat", "pager");
     }
 
     @Test
@@ -234,8 +236,7 @@ class NotificationRulesTest {
         world.fires(AlertName.NODE_UNREACHABLE, "primary/d2", Severity.PAGE);
         world.pass(Duration.ofMinutes(6));
         assertThat(world.lines()).containsExactly("1 FIRING primary/d1 NodeUnreachable",
-                "10 ACKNOWLEDGED primary/d1 NodeUnreachable",
-                "71 UPDATED primary/d1 NodeUnreachable, and 1 more alert",
+                "10 ACKNOWLEDGED primary/d1 NodeUnreachable", "71 UPDATED primary/d1 NodeUnreachable, and 1 more alert",
                 "371 ESCALATED primary/d1 NodeUnreachable, and 1 more alert");
         assertThat(world.sent.getLast().acknowledgedBy()).isEmpty();
     }
@@ -245,9 +246,13 @@ class NotificationRulesTest {
         world.fires(AlertName.CLUSTER_FAILED, "primary", Severity.PAGE);
         world.fires(AlertName.CLUSTER_DEGRADED, "standby", Severity.WARN);
         world.pass(Duration.ofHours(5));
-        assertThat(world.sent.stream().filter(sent -> sent.kind() == Kind.REMINDER).map(Notification::title)
+        assertThat(world.sent.stream()
+                .filter(sent -> sent.kind() == Kind.REMINDER)
+                .map(Notification::title)
                 .filter("primary ClusterFailed"::equals)).hasSize(10);
-        assertThat(world.sent.stream().filter(sent -> sent.kind() == Kind.REMINDER).map(Notification::title)
+        assertThat(world.sent.stream()
+                .filter(sent -> sent.kind() == Kind.REMINDER)
+                .map(Notification::title)
                 .filter("standby ClusterDegraded"::equals)).hasSize(1);
     }
 
@@ -256,8 +261,8 @@ class NotificationRulesTest {
         var pages = NotificationWorld.route("route.routes[0]", List.of("pager"), List.of(), "severity=page");
         var all = new Route("route.routes[1]", List.of(Matcher.parse("cluster=primary")), Optional.empty(),
                 List.of("team"), List.of("cluster"), NotificationWorld.PACE, List.of(), false, List.of());
-        world = new NotificationWorld(NotificationWorld.policy(
-                NotificationWorld.route("route", List.of("chat"), List.of(pages, all))));
+        world = new NotificationWorld(
+                NotificationWorld.policy(NotificationWorld.route("route", List.of("chat"), List.of(pages, all))));
         world.fires(AlertName.CLUSTER_FAILED, "primary", Severity.PAGE);
         world.fires(AlertName.CLUSTER_DEGRADED, "standby", Severity.WARN);
         world.pass(Duration.ofSeconds(10));
@@ -297,8 +302,9 @@ class NotificationRulesTest {
 
     @Test
     void alertsOfAClusterAreLabelledWithItsServices() {
-        world = new NotificationWorld(new NotificationPolicy(new Route("route", List.of(), Optional.empty(),
-                List.of("chat"), List.of("service"), NotificationWorld.PACE, List.of(), false, List.of()),
+        world = new NotificationWorld(new NotificationPolicy(
+                new Route("route", List.of(), Optional.empty(), List.of("chat"), List.of("service"),
+                        NotificationWorld.PACE, List.of(), false, List.of()),
                 Inhibition.DEFAULTS, Optional.empty(), Optional.empty(), List.of(), List.of(),
                 List.of(new DecisionPolicy.Service(new ServiceId("search"), new ClusterId("primary"),
                         new ClusterId("standby")))));
@@ -311,13 +317,13 @@ class NotificationRulesTest {
 
     @Test
     void heartbeatsStopWhileHealthChecksAreStalled() {
-        world = new NotificationWorld(new NotificationPolicy(
-                NotificationWorld.route("route", List.of("chat"), List.of()), List.of(),
-                Optional.of(new NotificationPolicy.Heartbeat(List.of("deadman"), Duration.ofMinutes(1))),
-                Optional.empty(), List.of(), List.of(), List.of()));
+        world = new NotificationWorld(
+                new NotificationPolicy(NotificationWorld.route("route", List.of("chat"), List.of()), List.of(),
+                        Optional.of(new NotificationPolicy.Heartbeat(List.of("deadman"), Duration.ofMinutes(1))),
+                        Optional.empty(), List.of(), List.of(), List.of()));
         world.pass(Duration.ofMinutes(3));
-        assertThat(world.sent).extracting(Notification::id).containsExactly("heartbeat#1", "heartbeat#2",
-                "heartbeat#3");
+        assertThat(world.sent).extracting(Notification::id)
+                .containsExactly("heartbeat#1", "heartbeat#2", "heartbeat#3");
         world.fires(AlertName.HEALTH_STALLED, "*/health", Severity.PAGE);
         world.pass(Duration.ofMinutes(3));
         assertThat(world.sent).extracting(Notification::kind).filteredOn(Kind.HEARTBEAT::equals).hasSize(3);
@@ -326,8 +332,8 @@ class NotificationRulesTest {
     @Test
     void eventChannelsGetEveryChangeOfAnAlertAlsoASilencedOneAndTheEndOfEveryAction() {
         world = new NotificationWorld(
-                new NotificationPolicy(NotificationWorld.route("route", List.of("chat"), List.of()),
-                        List.of(), Optional.empty(), Optional.empty(), List.of("bus"), List.of(), List.of()));
+                new NotificationPolicy(NotificationWorld.route("route", List.of("chat"), List.of()), List.of(),
+                        Optional.empty(), Optional.empty(), List.of("bus"), List.of(), List.of()));
         world.silence("primary", Duration.ofHours(1));
         world.fires(AlertName.NODE_DOWN, "primary/d1", Severity.WARN);
         world.reports(Status.STARTED);
@@ -397,8 +403,8 @@ class NotificationRulesTest {
         assertThat(sentAt("2026-11-23T09:59:59")).containsExactly("2026-11-23T08:59:59Z test/2026-11-23#1");
         assertThat(sentAt("2026-11-24T08:59:59")).isEmpty();
         assertThat(sentAt("2026-11-24T10:00:00")).as("too late, and not made up for").isEmpty();
-        assertThat(sentAt("2026-11-28T09:30:00")).as("of the days in between none").containsExactly(
-                "2026-11-28T08:30:00Z test/2026-11-28#1");
+        assertThat(sentAt("2026-11-28T09:30:00")).as("of the days in between none")
+                .containsExactly("2026-11-28T08:30:00Z test/2026-11-28#1");
     }
 
     @Test

@@ -23,8 +23,8 @@ import java.util.TreeMap;
 /** Alerts by name, a clock that a test sets, and what people were sent. */
 final class NotificationWorld {
 
-    static final Route.Pace PACE = new Route.Pace(Duration.ofSeconds(10), Duration.ofSeconds(30),
-            Duration.ofMinutes(30), Duration.ofHours(4));
+    static final Route.Pace PACE =
+            new Route.Pace(Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofMinutes(30), Duration.ofHours(4));
     static final Instant T0 = Instant.parse("2026-11-23T10:00:00Z");
 
     final List<Notification> sent = new ArrayList<>();
@@ -51,8 +51,8 @@ final class NotificationWorld {
     }
 
     static Route route(String path, List<String> channels, List<Route> children, String... matchers) {
-        return new Route(path, List.of(matchers).stream().map(Matcher::parse).toList(), Optional.empty(),
-                channels, List.of("cluster"), PACE, List.of(), false, children);
+        return new Route(path, List.of(matchers).stream().map(Matcher::parse).toList(), Optional.empty(), channels,
+                List.of("cluster"), PACE, List.of(), false, children);
     }
 
     private void apply(NotificationInput input) {
@@ -73,9 +73,9 @@ final class NotificationWorld {
     void ends(String subject) {
         var last = newest.get(subject);
         if (last != null) {
-            apply(new NotificationInput.Alerted(new Alert(last.key(), last.sequence() + 1, Alert.Status.RESOLVED,
-                    last.severity(), subject, last.labels(), last.title(), List.of("it works again"), "", last.since(),
-                    now)));
+            apply(new NotificationInput.Alerted(
+                    new Alert(last.key(), last.sequence() + 1, Alert.Status.RESOLVED, last.severity(), subject,
+                            last.labels(), last.title(), List.of("it works again"), "", last.since(), now)));
             newest.remove(subject);
         }
     }
@@ -117,9 +117,8 @@ final class NotificationWorld {
     }
 
     void acknowledge(String incident) {
-        apply(new DecisionInput.OneTimeOrderGiven(
-                new OneTimeOrder("o" + sent.size(), OneTimeOrder.Kind.ACKNOWLEDGE, incident, "", "ann", "I look",
-                        now, now.plusSeconds(60), 0)));
+        apply(new DecisionInput.OneTimeOrderGiven(new OneTimeOrder("o" + sent.size(), OneTimeOrder.Kind.ACKNOWLEDGE,
+                incident, "", "ann", "I look", now, now.plusSeconds(60), 0)));
     }
 
     void tick() {
@@ -144,7 +143,8 @@ final class NotificationWorld {
 
     /** Kind and title, and when, in seconds since T0. */
     List<String> lines() {
-        return sent.stream().map(each -> Duration.between(T0, each.at()).toSeconds() + " " + each.kind() + " "
-                + each.title()).toList();
+        return sent.stream()
+                .map(each -> Duration.between(T0, each.at()).toSeconds() + " " + each.kind() + " " + each.title())
+                .toList();
     }
 }

@@ -22,19 +22,20 @@ class SilencesTest {
             "i-1", "http://10.0.0.1:9200", "z1", List.of("data"), "", List.of(), NodeTarget.Phase.EXPECTED));
 
     @ParameterizedTest
-    @ValueSource(strings = {"primary", "primary/data-1", "*", "cluster=primary",
-            "name=NodeDown,cluster=~prod-.*", "severity!=page", "node=~d{1,2},cluster=primary"})
+    @ValueSource(strings = {"primary", "primary/data-1", "*", "cluster=primary", "name=NodeDown,cluster=~prod-.*",
+            "severity!=page", "node=~d{1,2},cluster=primary"})
     void clustersNodesAndLabelsCanBeSilenced(String subject) {
         assertThatCode(() -> Silences.check(subject, CLUSTERS, () -> NODES)).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"primry | There are: primary, standby, *", "primary2 | there is no cluster",
-            "search | there is no cluster", "primary/data-2 | There are: data-1",
-            "primary/vantage/va | there is no node", "color=red | no alert has a label color",
-            "cluster=~( | is not a valid regular expression",
-            "cluster!=primry | must be one of primary, standby", "name=NodeDwn | must be one of NodeDown",
-            "severity!=paeg | must be one of page", "cluster=a,b | 'b' must be LABEL=VALUE"})
+    @CsvSource(delimiter = '|',
+            value = {"primry | There are: primary, standby, *", "primary2 | there is no cluster",
+                    "search | there is no cluster", "primary/data-2 | There are: data-1",
+                    "primary/vantage/va | there is no node", "color=red | no alert has a label color",
+                    "cluster=~( | is not a valid regular expression",
+                    "cluster!=primry | must be one of primary, standby", "name=NodeDwn | must be one of NodeDown",
+                    "severity!=paeg | must be one of page", "cluster=a,b | 'b' must be LABEL=VALUE"})
     void aMisspeltNameIsRejectedWithTheKnownNames(String subject, String said) {
         assertThatThrownBy(() -> Silences.check(subject, CLUSTERS, () -> NODES))
                 .isInstanceOf(IllegalArgumentException.class)

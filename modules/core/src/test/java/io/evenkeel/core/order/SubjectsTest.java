@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class SubjectsTest {
 
-    private static final Subjects SUBJECTS = new Subjects(List.of(new ClusterId("primary")),
-            List.of(new ServiceId("search")), List::of);
+    private static final Subjects SUBJECTS =
+            new Subjects(List.of(new ClusterId("primary")), List.of(new ServiceId("search")), List::of);
 
     @Test
     void anInstanceWithoutItsClusterIsRefusedWithWhatIsAccepted() {

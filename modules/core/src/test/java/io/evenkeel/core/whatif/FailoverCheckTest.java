@@ -25,10 +25,11 @@ class FailoverCheckTest {
         assertThat(check().isYes()).isTrue();
         assertThat(check().active()).isEqualTo(PRIMARY);
         assertThat(check().activeState()).as("the real state").isEqualTo(ClusterState.HEALTHY);
-        assertThat(check().decision().gates()).allMatch(GateAnswer::isYes).extracting(GateAnswer::gate)
+        assertThat(check().decision().gates()).allMatch(GateAnswer::isYes)
+                .extracting(GateAnswer::gate)
                 .contains("evidence", "votes", "standby", "armed");
-        assertThat(check().decision().gates()).anyMatch(gate -> gate.detail()
-                .equals("assumed: FAILED, and all 3 vantages see it; it is HEALTHY now"));
+        assertThat(check().decision().gates()).anyMatch(
+                gate -> gate.detail().equals("assumed: FAILED, and all 3 vantages see it; it is HEALTHY now"));
     }
 
     @Test
@@ -69,8 +70,7 @@ class FailoverCheckTest {
     @Test
     void vantagesThatAreSilentNowHaveNoVote() {
         fleet.vantage(PRIMARY, "va", VantageState.SILENT).vantage(PRIMARY, "vb", VantageState.UNRELIABLE);
-        assertThat(check().decision().reason())
-                .startsWith("votes: 1 of 3 vantages see it DOWN, 2 needed")
+        assertThat(check().decision().reason()).startsWith("votes: 1 of 3 vantages see it DOWN, 2 needed")
                 .endsWith("not counted, silent or unreliable: va, vb");
     }
 

@@ -47,7 +47,8 @@ final class Fleet {
     static final Duration INTERVAL = Duration.ofSeconds(30);
 
     private final List<Vantage> vantages;
-    private DecisionPolicy policy = DecisionPolicy.defaults("r1", List.of(SEARCH)).withArmed(true)
+    private DecisionPolicy policy = DecisionPolicy.defaults("r1", List.of(SEARCH))
+            .withArmed(true)
             .with(SafetyPolicy.defaults().with(new SafetyPolicy.Facts(Use.OPTIONAL, Duration.ofSeconds(60))));
     private final DecisionState state = new DecisionState(_ -> 0);
     private Instant now = Instant.parse("2026-11-22T10:00:00Z");
@@ -60,7 +61,9 @@ final class Fleet {
     /** Three zones, each with a vantage and with a master and a data node of each cluster. */
     static Fleet inThreeZones() {
         var fleet = new Fleet(new Vantage("va", "za"), new Vantage("vb", "zb"), new Vantage("vc", "zc"));
-        return fleet.cluster(PRIMARY, "za", "zb", "zc").cluster(STANDBY, "za", "zb", "zc").later(600)
+        return fleet.cluster(PRIMARY, "za", "zb", "zc")
+                .cluster(STANDBY, "za", "zb", "zc")
+                .later(600)
                 .trafficChecked(List.of());
     }
 
@@ -74,8 +77,8 @@ final class Fleet {
     }
 
     Fleet trafficChecked(List<String> problems) {
-        return apply(new DecisionInput.TrafficChecked(new TrafficCheck(SEARCH.id(), Duration.ZERO, "primary", "primary",
-                true, problems, List.of())));
+        return apply(new DecisionInput.TrafficChecked(
+                new TrafficCheck(SEARCH.id(), Duration.ZERO, "primary", "primary", true, problems, List.of())));
     }
 
     Fleet dryRun() {
@@ -91,9 +94,7 @@ final class Fleet {
     Fleet node(ClusterId cluster, String name, String zone, NodeState to) {
         boolean master = name.startsWith("m");
         var target = new NodeTarget(new NodeId(cluster, name), "i-" + cluster + "-" + name, "http://127.0.0.1:9200",
-                zone,
-                List.of(master ? "master" : "data"), master ? "" : "group", vantages,
-                NodeTarget.Phase.EXPECTED);
+                zone, List.of(master ? "master" : "data"), master ? "" : "group", vantages, NodeTarget.Phase.EXPECTED);
         var cause = to == NodeState.DOWN
                 ? new Cause(List.of(FailureReason.CONNECT_REFUSED), true, Consequence.REPLACE)
                 : Cause.NONE;
@@ -102,22 +103,23 @@ final class Fleet {
     }
 
     Fleet is(ClusterId cluster, ClusterState to) {
-        var votes = vantages.stream().map(vantage -> new Vote(vantage.name(), vantage.zone(),
-                to == ClusterState.FAILED ? Vote.State.DOWN : Vote.State.UP, 3)).toList();
+        var votes = vantages.stream()
+                .map(vantage -> new Vote(vantage.name(), vantage.zone(),
+                        to == ClusterState.FAILED ? Vote.State.DOWN : Vote.State.UP, 3))
+                .toList();
         return apply(new DecisionInput.ClusterChanged(new ClusterTransition(cluster, ClusterState.UNKNOWN, to, now,
                 version++, 0, now, "told", Voters.of(3, 3), votes, List.of(), "r1")));
     }
 
     Fleet vantage(ClusterId cluster, String name, VantageState to) {
         var known = vantages.stream().filter(vantage -> vantage.name().equals(name)).findFirst().orElseThrow();
-        return apply(new DecisionInput.VantageChanged(new VantageTransition(cluster, known, VantageState.JOINING, to,
-                now, version++, 0, "told", "r1")));
+        return apply(new DecisionInput.VantageChanged(
+                new VantageTransition(cluster, known, VantageState.JOINING, to, now, version++, 0, "told", "r1")));
     }
 
     Fleet hold(String subject) {
-        return apply(new DecisionInput.StandingOrderSet(
-                new StandingOrder(StandingOrder.Kind.HOLD, subject, "alex", "upgrade", now,
-                        now.plus(Duration.ofHours(4)))));
+        return apply(new DecisionInput.StandingOrderSet(new StandingOrder(StandingOrder.Kind.HOLD, subject, "alex",
+                "upgrade", now, now.plus(Duration.ofHours(4)))));
     }
 
     /** The members that the elected master of the primary lists. */
@@ -125,9 +127,10 @@ final class Fleet {
         var ages = new TreeMap<FactGroup, Duration>();
         ages.put(FactGroup.MEMBERSHIP, Duration.ZERO);
         var none = ClusterFacts.none(PRIMARY);
-        return apply(new DecisionInput.FactsRead(new ClusterFacts(PRIMARY, "agent", ages,
-                new Membership(new TreeSet<>(List.of(names)), new TreeSet<>()), none.copies(), none.allocation(),
-                none.shutdowns(), none.disks(), none.scalingGroups()), now));
+        return apply(new DecisionInput.FactsRead(
+                new ClusterFacts(PRIMARY, "agent", ages, new Membership(new TreeSet<>(List.of(names)), new TreeSet<>()),
+                        none.copies(), none.allocation(), none.shutdowns(), none.disks(), none.scalingGroups()),
+                now));
     }
 
     /** The disks of the primary's data nodes. */

@@ -24,14 +24,22 @@ import org.junit.jupiter.api.Test;
 class WhatIfTest {
 
     private static List<Decided> decided(Timeline timeline, String subject) {
-        return timeline.events().stream().filter(Decided.class::isInstance).map(Decided.class::cast)
-                .filter(event -> event.decision().subject().equals(subject)).toList();
+        return timeline.events()
+                .stream()
+                .filter(Decided.class::isInstance)
+                .map(Decided.class::cast)
+                .filter(event -> event.decision().subject().equals(subject))
+                .toList();
     }
 
     private static List<String> moves(Timeline timeline, String subject) {
-        return timeline.events().stream().filter(Moved.class::isInstance).map(Moved.class::cast)
+        return timeline.events()
+                .stream()
+                .filter(Moved.class::isInstance)
+                .map(Moved.class::cast)
                 .filter(event -> event.subject().equals(subject))
-                .map(event -> event.after().toSeconds() + " " + event.to()).toList();
+                .map(event -> event.after().toSeconds() + " " + event.to())
+                .toList();
     }
 
     private static Outlook outlook(Timeline timeline, String subject) {
@@ -39,9 +47,13 @@ class WhatIfTest {
     }
 
     private static List<Decision> acts(Timeline timeline, Action action) {
-        return timeline.events().stream().filter(Decided.class::isInstance).map(Decided.class::cast)
+        return timeline.events()
+                .stream()
+                .filter(Decided.class::isInstance)
+                .map(Decided.class::cast)
                 .map(Decided::decision)
-                .filter(decision -> decision.action() == action && decision.verdict() == Verdict.ACT).toList();
+                .filter(decision -> decision.action() == action && decision.verdict() == Verdict.ACT)
+                .toList();
     }
 
     @Test
@@ -51,8 +63,8 @@ class WhatIfTest {
         assertThat(decided(timeline, "primary/d1")).extracting(event -> event.after().toSeconds() + " "
                 + event.decision().verdict() + " " + event.decision().decidedBy())
                 .containsExactly("1 WAIT act-after", "300 ACT ");
-        assertThat(outlook(timeline, "primary/d1")).isEqualTo(
-                new Outlook("primary/d1", "replace", "ACT", Duration.ofMinutes(5), ""));
+        assertThat(outlook(timeline, "primary/d1"))
+                .isEqualTo(new Outlook("primary/d1", "replace", "ACT", Duration.ofMinutes(5), ""));
         assertThat(outlook(timeline, "primary").would()).isEqualTo("stay HEALTHY");
         assertThat(outlook(timeline, "search")).extracting(Outlook::would, Outlook::stoppedBy)
                 .containsExactly("nothing", "the active cluster primary is HEALTHY");
@@ -77,12 +89,11 @@ class WhatIfTest {
 
     @Test
     void unarmedItWouldBeADryRun() {
-        assertThat(outlook(Fleet.inThreeZones().dryRun().without("primary/d1"), "primary/d1"))
-                .satisfies(line -> {
-                    assertThat(line.verdict()).isEqualTo("DRY_RUN");
-                    assertThat(line.after()).isEqualTo(Duration.ofMinutes(5));
-                    assertThat(line.stoppedBy()).startsWith("armed: dry run");
-                });
+        assertThat(outlook(Fleet.inThreeZones().dryRun().without("primary/d1"), "primary/d1")).satisfies(line -> {
+            assertThat(line.verdict()).isEqualTo("DRY_RUN");
+            assertThat(line.after()).isEqualTo(Duration.ofMinutes(5));
+            assertThat(line.stoppedBy()).startsWith("armed: dry run");
+        });
     }
 
     @Test
@@ -111,7 +122,9 @@ class WhatIfTest {
     @Test
     void aLostMasterQuorumCausesNoFailoverByDefault() {
         var fleet = new Fleet(new Vantage("va", "za"), new Vantage("vb", "zb"), new Vantage("vc", "zc"))
-                .cluster(STANDBY, "za", "zb", "zc").cluster(PRIMARY, "zx", "zx", "zc").later(600);
+                .cluster(STANDBY, "za", "zb", "zc")
+                .cluster(PRIMARY, "zx", "zx", "zc")
+                .later(600);
         var timeline = fleet.without("zone:zx");
         assertThat(moves(timeline, "primary")).last().isEqualTo("60 QUORUM_LOST");
         assertThat(outlook(timeline, "search")).satisfies(line -> {
@@ -127,10 +140,13 @@ class WhatIfTest {
                 .satisfies(event -> assertThat(event.decision().action()).isEqualTo(Action.ZONAL_SHIFT));
         assertThat(acts(timeline, Action.REPLACE_INSTANCE)).isEmpty();
         assertThat(outlook(timeline, "primary/d1").stoppedBy()).startsWith("zone: zone impaired:");
-        assertThat(moves(timeline, "primary/vantage/va")).as("the lost vantage").singleElement().asString()
+        assertThat(moves(timeline, "primary/vantage/va")).as("the lost vantage")
+                .singleElement()
+                .asString()
                 .endsWith("SILENT");
         assertThat(decided(timeline, "primary/d1").getFirst().decision().gates())
-                .filteredOn(gate -> gate.gate().equals("votes")).first()
+                .filteredOn(gate -> gate.gate().equals("votes"))
+                .first()
                 .satisfies(votes -> assertThat(votes.detail()).startsWith("2 of 3 vantages see it DOWN, 2 needed"));
     }
 
@@ -138,15 +154,16 @@ class WhatIfTest {
     private static Fleet inRegions(String standbyZone) {
         return new Fleet(new Vantage("va", "us-east-1a"), new Vantage("vb", "us-west-2a"),
                 new Vantage("vc", "eu-west-1a")).cluster(PRIMARY, "us-east-1a", "us-east-1b", "us-east-1c")
-                .cluster(STANDBY, standbyZone, standbyZone, standbyZone).later(600);
+                .cluster(STANDBY, standbyZone, standbyZone, standbyZone)
+                .later(600);
     }
 
     @Test
     void aServiceFailsOverWhenItsPrimarysRegionIsLost() {
         var timeline = inRegions("us-west-2a").without("region:us-east-1");
         assertThat(moves(timeline, "primary")).as("three probes, 30 s apart").containsExactly("60 FAILED");
-        assertThat(outlook(timeline, "search")).isEqualTo(
-                new Outlook("search", "failover", "ACT", Duration.ofSeconds(90), ""));
+        assertThat(outlook(timeline, "search"))
+                .isEqualTo(new Outlook("search", "failover", "ACT", Duration.ofSeconds(90), ""));
     }
 
     @Test
@@ -175,14 +192,15 @@ class WhatIfTest {
     void aRegionDoesNotMatchLongerNames() {
         var fleet = inRegions("us-east-10a");
         assertThat(AssumedLoss.of("region:us-east-1", fleet.state()).zones()).containsExactly("us-east-1a",
-                "us-east-1b",
-                "us-east-1c");
+                "us-east-1b", "us-east-1c");
     }
 
     @Test
     void nothingIsDoneWhenMostVantagesAreLost() {
         var fleet = new Fleet(new Vantage("va", "za"), new Vantage("vb", "za"), new Vantage("vc", "zb"))
-                .cluster(PRIMARY, "za", "zb", "zc").cluster(STANDBY, "zc", "zc", "zc").later(600);
+                .cluster(PRIMARY, "za", "zb", "zc")
+                .cluster(STANDBY, "zc", "zc", "zc")
+                .later(600);
         var timeline = fleet.without("zone:za");
         assertThat(timeline.events()).noneMatch(Decided.class::isInstance);
         assertThat(moves(timeline, "primary")).last().asString().endsWith("UNKNOWN");
@@ -192,7 +210,8 @@ class WhatIfTest {
 
     @Test
     void aSilentVantageHasNoVote() {
-        var fleet = Fleet.inThreeZones().vantage(PRIMARY, "vc", VantageState.SILENT)
+        var fleet = Fleet.inThreeZones()
+                .vantage(PRIMARY, "vc", VantageState.SILENT)
                 .vantage(PRIMARY, "vb", VantageState.SILENT);
         assertThat(fleet.without("primary/d1").events()).noneMatch(Decided.class::isInstance);
     }
@@ -202,7 +221,8 @@ class WhatIfTest {
         var fleet = Fleet.inThreeZones().members("m1", "m2", "m3", "d1", "d2", "d3");
         assertThat(outlook(fleet.without("primary/d1"), "primary/d1").verdict()).isEqualTo("ACT");
         assertThat(decided(fleet.without("primary/d1"), "primary/d1").getLast().decision().gates())
-                .filteredOn(gate -> gate.gate().equals("membership")).singleElement()
+                .filteredOn(gate -> gate.gate().equals("membership"))
+                .singleElement()
                 .satisfies(answer -> assertThat(answer.detail()).isEqualTo("not a member"));
     }
 

@@ -20,8 +20,8 @@ public final class ApiServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
 
     /** A client that never finishes a request, or opens too many connections, must not block others. */
-    private static final Map<String, String> LIMITS = Map.of("sun.net.httpserver.maxReqTime", "20",
-            "jdk.httpserver.maxConnections", "256");
+    private static final Map<String, String> LIMITS =
+            Map.of("sun.net.httpserver.maxReqTime", "20", "jdk.httpserver.maxConnections", "256");
     private static final int END_WITHIN_SECONDS = 1;
 
     private final ApiSettings settings;

@@ -56,14 +56,13 @@ final class Endpoints {
 
     Endpoints(ApiPorts ports) {
         this.ports = ports;
-        paths = Map.of(
-                "/api/v1/alerts", new TreeMap<>(Map.of("GET", new Endpoint(Permission.READ, false, this::alerts))),
-                "/api/v1/silences", new TreeMap<>(Map.of(
-                        "GET", new Endpoint(Permission.READ, false, this::silences),
-                        "POST", new Endpoint(Permission.OPERATE, true, this::silence),
-                        "DELETE", new Endpoint(Permission.OPERATE, false, this::endSilence))),
-                "/api/v1/incidents/acknowledge", new TreeMap<>(Map.of(
-                        "POST", new Endpoint(Permission.OPERATE, true, this::acknowledge))));
+        paths = Map.of("/api/v1/alerts",
+                new TreeMap<>(Map.of("GET", new Endpoint(Permission.READ, false, this::alerts))), "/api/v1/silences",
+                new TreeMap<>(Map.of("GET", new Endpoint(Permission.READ, false, this::silences), "POST",
+                        new Endpoint(Permission.OPERATE, true, this::silence), "DELETE",
+                        new Endpoint(Permission.OPERATE, false, this::endSilence))),
+                "/api/v1/incidents/acknowledge",
+                new TreeMap<>(Map.of("POST", new Endpoint(Permission.OPERATE, true, this::acknowledge))));
     }
 
     /** The methods of a path; empty if there is no such path. */
@@ -78,7 +77,9 @@ final class Endpoints {
     ApiResponse ready() throws InterruptedException {
         var problems = ports.problems().get();
         return problems.isEmpty()
-                ? ports.alerts().now().map(_ -> ApiResponse.of(200, Map.of("status", "ready")))
+                ? ports.alerts()
+                        .now()
+                        .map(_ -> ApiResponse.of(200, Map.of("status", "ready")))
                         .orElseGet(Endpoints::unavailable)
                 : ApiResponse.error(503, String.join("; ", problems));
     }
@@ -97,24 +98,34 @@ final class Endpoints {
         } catch (IllegalArgumentException refused) {
             return ApiResponse.error(400, "match: " + refused.getMessage());
         }
-        return ports.alerts().now().map(seen -> ApiResponse.of(200, FiringAlert
-                .of(ports.policy(), seen.firing(), seen.silences(), ports.clock().instant()).stream()
-                .filter(firing -> matchers.stream().allMatch(matcher -> matcher.matches(firing.alert()))).toList()))
+        return ports.alerts()
+                .now()
+                .map(seen -> ApiResponse.of(200, FiringAlert
+                        .of(ports.policy(), seen.firing(), seen.silences(), ports.clock().instant())
+                        .stream()
+                        .filter(firing -> matchers.stream().allMatch(matcher -> matcher.matches(firing.alert())))
+                        .toList()))
                 .orElseGet(Endpoints::unavailable);
     }
 
     private ApiResponse silences(ApiRequest call) throws InterruptedException {
         return switch (RequestInput.ofQuery(call.query(), NONE)) {
             case Wrong wrong -> badRequest(wrong);
-            case Given _ -> ports.alerts().now().map(seen -> ApiResponse.of(200, activeSilences(seen)))
+            case Given _ -> ports.alerts()
+                    .now()
+                    .map(seen -> ApiResponse.of(200, activeSilences(seen)))
                     .orElseGet(Endpoints::unavailable);
         };
     }
 
     private List<Silence> activeSilences(Snapshot seen) {
         var now = ports.clock().instant();
-        return seen.silences().stream().filter(silence -> silence.activeAt(now)).map(Silence::of)
-                .sorted(Silence.SOONEST_END_FIRST).toList();
+        return seen.silences()
+                .stream()
+                .filter(silence -> silence.activeAt(now))
+                .map(Silence::of)
+                .sorted(Silence.SOONEST_END_FIRST)
+                .toList();
     }
 
     private ApiResponse silence(ApiRequest call) throws InterruptedException {
@@ -149,9 +160,13 @@ final class Endpoints {
         var order = ports.orders()
                 .set(new StandingOrder(name, StandingOrder.Kind.SILENCE, subject, name, given.text("reason"), now,
                         now.plus(duration)));
-        LOG.atInfo().addKeyValue("by", order.by()).addKeyValue("remote", call.remote())
-                .addKeyValue("subject", subject).addKeyValue("until", order.expiresAt())
-                .addKeyValue("reason", order.reason()).log("silence set");
+        LOG.atInfo()
+                .addKeyValue("by", order.by())
+                .addKeyValue("remote", call.remote())
+                .addKeyValue("subject", subject)
+                .addKeyValue("until", order.expiresAt())
+                .addKeyValue("reason", order.reason())
+                .log("silence set");
         return ApiResponse.of(201, Silence.of(order));
     }
 
@@ -170,8 +185,11 @@ final class Endpoints {
         String subject = given.text("subject");
         String by = given.text("by", call.caller().name());
         var now = ports.clock().instant();
-        var found = seen.silences().stream().filter(silence -> silence.activeAt(now)
-                && silence.subject().equals(subject) && silence.by().equals(by)).toList();
+        var found = seen.silences()
+                .stream()
+                .filter(silence -> silence.activeAt(now) && silence.subject().equals(subject)
+                        && silence.by().equals(by))
+                .toList();
         if (found.isEmpty()) {
             return ApiResponse.error(404, "there is no silence of '" + subject + "' by " + by,
                     "GET /api/v1/silences lists them. To end the silence of somebody else, add by=NAME");
@@ -179,8 +197,12 @@ final class Endpoints {
         for (var silence : found) {
             ports.orders().release(silence.key());
         }
-        LOG.atInfo().addKeyValue("by", call.caller().name()).addKeyValue("remote", call.remote())
-                .addKeyValue("subject", subject).addKeyValue("setBy", by).log("silence ended");
+        LOG.atInfo()
+                .addKeyValue("by", call.caller().name())
+                .addKeyValue("remote", call.remote())
+                .addKeyValue("subject", subject)
+                .addKeyValue("setBy", by)
+                .log("silence ended");
         return ApiResponse.of(200, Silence.of(found.getFirst()));
     }
 
@@ -191,16 +213,16 @@ final class Endpoints {
                 case IncidentLookup.Found.Known(var title) -> acknowledge(call, given, title);
                 case IncidentLookup.Found.Unknown(var error) ->
                     ApiResponse.error(404, error, "use alert.key of an alert in GET /api/v1/alerts");
-                case IncidentLookup.Found.Unavailable(var error) ->
-                    ApiResponse.error(503, "the incident is NOT acknowledged, because it cannot be looked up: " + error,
-                            "try again");
+                case IncidentLookup.Found.Unavailable(var error) -> ApiResponse.error(503,
+                        "the incident is NOT acknowledged, because it cannot be looked up: " + error, "try again");
             };
         };
     }
 
     /** Alerts that fire are in memory. The rest needs a lookup. */
     private IncidentLookup.Found find(String incident) throws InterruptedException {
-        var firing = ports.alerts().now()
+        var firing = ports.alerts()
+                .now()
                 .flatMap(seen -> seen.firing().stream().filter(alert -> alert.key().equals(incident)).findFirst());
         return firing.isPresent()
                 ? new IncidentLookup.Found.Known(firing.get().title())
@@ -209,11 +231,13 @@ final class Endpoints {
 
     private ApiResponse acknowledge(ApiRequest call, Given given, String title) throws InterruptedException {
         var order = OneTimeOrder.acknowledgement(UUID.randomUUID().toString(), given.text("incident"),
-                call.caller().name(),
-                given.text("reason"), now());
+                call.caller().name(), given.text("reason"), now());
         ports.orders().give(order);
-        LOG.atInfo().addKeyValue("by", order.by()).addKeyValue("remote", call.remote())
-                .addKeyValue("incident", order.incident()).addKeyValue("reason", order.reason())
+        LOG.atInfo()
+                .addKeyValue("by", order.by())
+                .addKeyValue("remote", call.remote())
+                .addKeyValue("incident", order.incident())
+                .addKeyValue("reason", order.reason())
                 .log("incident acknowledged");
         return ApiResponse.of(200, new Acknowledged(order.incident(), title, order.by()));
     }

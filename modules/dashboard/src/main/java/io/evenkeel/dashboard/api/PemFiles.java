@@ -26,8 +26,8 @@ import javax.net.ssl.SSLContext;
 /** Reads certificates and a key from PEM files. Error messages name the file and never show its content. */
 final class PemFiles {
 
-    private static final Pattern KEY = Pattern
-            .compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----");
+    private static final Pattern KEY =
+            Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----");
     private static final List<String> ALGORITHMS = List.of("RSA", "EC", "EdDSA");
 
     private PemFiles() {}
@@ -64,8 +64,7 @@ final class PemFiles {
             return chain;
         } catch (CertificateException malformed) {
             throw new IllegalStateException(
-                    "api.tls.certificateChain: " + file + " contains no certificate in PEM format",
-                    malformed);
+                    "api.tls.certificateChain: " + file + " contains no certificate in PEM format", malformed);
         }
     }
 
@@ -94,8 +93,9 @@ final class PemFiles {
         try {
             return Files.readAllBytes(file);
         } catch (IOException unreadable) {
-            throw new IllegalStateException("api.tls." + key + ": " + file + " cannot be read: "
-                    + unreadable.getClass().getSimpleName(), unreadable);
+            throw new IllegalStateException(
+                    "api.tls." + key + ": " + file + " cannot be read: " + unreadable.getClass().getSimpleName(),
+                    unreadable);
         }
     }
 

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks token, path, method, permission and body of a request, in this order, and passes it to its endpoint. Load balancers
- * ask for {@code /ready} without a token.
+ * Checks token, path, method, permission and body of a request, in this order, and passes it to its endpoint. Load
+ * balancers ask for {@code /ready} without a token.
  */
 final class RequestHandler {
 
@@ -44,7 +44,9 @@ final class RequestHandler {
             var caller = bearer(exchange).flatMap(tokens::owner);
             return caller.isEmpty() ? unauthorized() : handle(exchange, caller.get());
         } catch (NotAcknowledgedException refused) {
-            LOG.atWarn().addKeyValue("remote", remote(exchange)).addKeyValue("error", refused.getMessage())
+            LOG.atWarn()
+                    .addKeyValue("remote", remote(exchange))
+                    .addKeyValue("error", refused.getMessage())
                     .log("request not stored");
             return ApiResponse.error(503, String.valueOf(refused.getMessage()), "try again");
         } catch (InterruptedException stopped) {
@@ -52,8 +54,11 @@ final class RequestHandler {
             return ApiResponse.error(503, "evenkeel serve is shutting down, and may not have stored the request",
                     "check, and try again");
         } catch (RuntimeException bug) {
-            LOG.atError().setCause(bug).addKeyValue("method", exchange.getRequestMethod())
-                    .addKeyValue("path", exchange.getRequestURI().getPath()).log("request failed");
+            LOG.atError()
+                    .setCause(bug)
+                    .addKeyValue("method", exchange.getRequestMethod())
+                    .addKeyValue("path", exchange.getRequestURI().getPath())
+                    .log("request failed");
             return ApiResponse.error(500, "internal error", "see the log of 'evenkeel serve'");
         }
     }
@@ -67,14 +72,12 @@ final class RequestHandler {
         String method = exchange.getRequestMethod();
         var methods = endpoints.of(String.valueOf(exchange.getRequestURI().getPath()));
         if (methods.isEmpty()) {
-            return ApiResponse.error(404, "no such path",
-                    "paths: " + String.join(", ", endpoints.paths()));
+            return ApiResponse.error(404, "no such path", "paths: " + String.join(", ", endpoints.paths()));
         }
         var endpoint = methods.get(method);
         if (endpoint == null) {
             String allowed = String.join(", ", methods.keySet());
-            return ApiResponse.error(405, "method not allowed", "allowed: " + allowed).with("Allow",
-                    allowed);
+            return ApiResponse.error(405, "method not allowed", "allowed: " + allowed).with("Allow", allowed);
         }
         if (endpoint.access() == Permission.OPERATE && caller.access() != Permission.OPERATE) {
             return ApiResponse.error(403, "this token is read-only", "use a token with access: operate");

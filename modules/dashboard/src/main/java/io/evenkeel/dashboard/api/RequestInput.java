@@ -52,9 +52,8 @@ sealed interface RequestInput {
             for (var entry : texts.entrySet()) {
                 String key = entry.getKey();
                 if (!required.contains(key) && !optional.contains(key)) {
-                    return new Wrong("'" + shown(key) + "' is an unknown key", all().isEmpty()
-                            ? "no keys are allowed"
-                            : "allowed: " + all());
+                    return new Wrong("'" + shown(key) + "' is an unknown key",
+                            all().isEmpty() ? "no keys are allowed" : "allowed: " + all());
                 }
                 if (entry.getValue().length() > MAX_LENGTH
                         || entry.getValue().chars().anyMatch(Character::isISOControl)) {
@@ -74,8 +73,10 @@ sealed interface RequestInput {
     /** Characters of a value, because it is shown in messages and logs. */
     int MAX_LENGTH = 1_000;
 
-    ObjectMapper JSON = JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+    ObjectMapper JSON = JsonMapper.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
 
     static RequestInput ofJson(String body, Keys keys) {
         JsonNode node;
@@ -83,9 +84,8 @@ sealed interface RequestInput {
             node = JSON.readTree(body);
         } catch (JsonProcessingException malformed) {
             var place = malformed.getLocation();
-            return new Wrong("the body is not valid JSON" + (place == null
-                    ? ""
-                    : ", at line " + place.getLineNr() + ", column " + place.getColumnNr()),
+            return new Wrong("the body is not valid JSON"
+                    + (place == null ? "" : ", at line " + place.getLineNr() + ", column " + place.getColumnNr()),
                     "send an object with " + keys.all());
         }
         if (!node.isObject()) {

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The text of one token. It is read at each use, so that a new one counts at once. If it is unreadable or too short, the token
- * is rejected and not read again for {@link #RETRY_AFTER}.
+ * The text of one token. It is read at each use, so that a new one counts at once. If it is unreadable or too short,
+ * the token is rejected and not read again for {@link #RETRY_AFTER}.
  */
 final class TokenText {
 
@@ -76,15 +76,20 @@ final class TokenText {
     private synchronized void refuse(String why) {
         if (!refused) {
             refused = true;
-            LOG.atWarn().addKeyValue("token", token.name()).addKeyValue("source", token.source())
-                    .addKeyValue("error", why).log("token rejected");
+            LOG.atWarn()
+                    .addKeyValue("token", token.name())
+                    .addKeyValue("source", token.source())
+                    .addKeyValue("error", why)
+                    .log("token rejected");
         }
     }
 
     private synchronized void accept() {
         if (refused) {
             refused = false;
-            LOG.atInfo().addKeyValue("token", token.name()).addKeyValue("source", token.source())
+            LOG.atInfo()
+                    .addKeyValue("token", token.name())
+                    .addKeyValue("source", token.source())
                     .log("token accepted again");
         }
     }

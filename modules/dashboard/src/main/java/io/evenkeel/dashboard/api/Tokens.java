@@ -27,8 +27,8 @@ public final class Tokens {
     }
 
     /**
-     * Finds tokens that are too short or equal to another one. The API must not start with them. A token that cannot be read
-     * is not among them, because that may change.
+     * Finds tokens that are too short or equal to another one. The API must not start with them. A token that cannot be
+     * read is not among them, because that may change.
      */
     public List<String> faults() {
         var faults = new ArrayList<String>();
@@ -39,7 +39,8 @@ public final class Tokens {
             if (text.isTooShort()) {
                 faults.add(name + " must have at least " + TokenText.MIN_LENGTH + " characters");
             } else {
-                text.digest().map(digest -> names.put(HexFormat.of().formatHex(digest), token.name()))
+                text.digest()
+                        .map(digest -> names.put(HexFormat.of().formatHex(digest), token.name()))
                         .ifPresent(other -> faults.add(name + " must differ from that of " + other));
             }
         }
@@ -56,8 +57,7 @@ public final class Tokens {
             }
         }
         if (owners.size() > 1) {
-            LOG.atWarn().addKeyValue("tokens", owners.stream().map(Token::name).toList())
-                    .log("equal tokens rejected");
+            LOG.atWarn().addKeyValue("tokens", owners.stream().map(Token::name).toList()).log("equal tokens rejected");
         }
         return owners.size() == 1 ? Optional.of(owners.getFirst()) : Optional.empty();
     }

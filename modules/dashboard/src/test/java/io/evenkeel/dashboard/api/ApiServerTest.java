@@ -54,7 +54,8 @@ class ApiServerTest {
 
     private static void assertError(Client.ApiResponse answer, int status, String... parts) {
         assertThat(answer.status()).as(answer.body().toString()).isEqualTo(status);
-        assertThat(answer.body().properties()).extracting(Map.Entry::getKey).isSubsetOf("error", "hint")
+        assertThat(answer.body().properties()).extracting(Map.Entry::getKey)
+                .isSubsetOf("error", "hint")
                 .contains("error");
         String said = answer.body().path("error").asText() + " " + answer.body().path("hint").asText();
         assertThat(said).isNotBlank()
@@ -105,15 +106,13 @@ class ApiServerTest {
 
     @Test
     void aSilenceHasTheNameOfTheToken() throws Exception {
-        var set = client.post(SILENCES,
-                "{\"subject\": \"primary/d1\", \"reason\": \" new disk \", \"for\": \"90m\"}");
+        var set = client.post(SILENCES, "{\"subject\": \"primary/d1\", \"reason\": \" new disk \", \"for\": \"90m\"}");
         assertThat(set.status()).isEqualTo(201);
         assertThat(set.body().toString()).isEqualTo("""
                 {"subject":"primary/d1","by":"ann","reason":"new disk","setAt":"2026-11-22T10:00:00.250Z",\
                 "until":"2026-11-22T11:30:00.250Z"}""");
-        assertThat(world.silences.values())
-                .containsExactly(new StandingOrder("ann", StandingOrder.Kind.SILENCE, "primary/d1", "ann",
-                        "new disk", World.NOW, World.NOW.plus(Duration.ofMinutes(90))));
+        assertThat(world.silences.values()).containsExactly(new StandingOrder("ann", StandingOrder.Kind.SILENCE,
+                "primary/d1", "ann", "new disk", World.NOW, World.NOW.plus(Duration.ofMinutes(90))));
         assertThat(client.get(SILENCES).body().get(0)).isEqualTo(set.body());
         var ended = client.delete(SILENCES + "?subject=primary/d1");
         assertThat(ended.status()).isEqualTo(200);
@@ -151,8 +150,9 @@ class ApiServerTest {
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.body().toString())
                 .isEqualTo("{\"incident\":\"primary/d1@1\",\"title\":\"primary/d1: NodeDown\",\"by\":\"ann\"}");
-        assertThat(world.given).singleElement().satisfies(order -> assertThat(order).isEqualTo(
-                OneTimeOrder.acknowledgement(order.id(), "primary/d1@1", "ann", "I look", World.NOW)));
+        assertThat(world.given).singleElement()
+                .satisfies(order -> assertThat(order).isEqualTo(
+                        OneTimeOrder.acknowledgement(order.id(), "primary/d1@1", "ann", "I look", World.NOW)));
     }
 
     @Test
@@ -190,8 +190,7 @@ class ApiServerTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-            "{\"reason\": \"r\"} | 'subject' is missing",
+    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {"{\"reason\": \"r\"} | 'subject' is missing",
             "{\"subject\": \"primary\"} | 'reason' is missing",
             "{\"subject\": \"primary\", \"reason\": \" \"} | 'reason' is missing",
             "{\"subject\": \"primary\", \"reason\": \"r\", \"by\": \"bob\"} | 'by' is an unknown key",
@@ -215,13 +214,17 @@ class ApiServerTest {
         String large = "{\"subject\": \"primary\", \"reason\": \"" + "r".repeat(RequestHandler.MAX_BODY_BYTES) + "\"}";
         assertError(client.post(SILENCES, large), 413, "at most 65536 bytes");
         assertError(client.post(SILENCES, large.replaceAll("r{60000}", "")), 400, "at most 1000 characters");
-        assertError(client.send(client.request(SILENCES).header("Content-Type", "text/plain")
-                .POST(BodyPublishers.ofString("{}"))), 415);
+        assertError(client.send(
+                client.request(SILENCES).header("Content-Type", "text/plain").POST(BodyPublishers.ofString("{}"))),
+                415);
         assertError(client.send(client.request(SILENCES).POST(BodyPublishers.ofString("{}"))), 415);
-        assertError(client.send(client.request(SILENCES).header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString("{\"subject\": \"*\", \"reason\": \"\u00e4\"}", ISO_8859_1))), 400,
-                "UTF-8");
-        assertThat(client.send(client.request(SILENCES).header("Content-Type", "Application/JSON; charset=UTF-8")
+        assertError(
+                client.send(client.request(SILENCES)
+                        .header("Content-Type", "application/json")
+                        .POST(BodyPublishers.ofString("{\"subject\": \"*\", \"reason\": \"\u00e4\"}", ISO_8859_1))),
+                400, "UTF-8");
+        assertThat(client.send(client.request(SILENCES)
+                .header("Content-Type", "Application/JSON; charset=UTF-8")
                 .POST(BodyPublishers.ofString("{\"subject\": \"*\", \"reason\": \"ä\"}"))).status()).isEqualTo(201);
     }
 

@@ -34,13 +34,13 @@ class TlsTest {
         var tool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
         var process = new ProcessBuilder(tool, "-genkeypair", "-alias", "api", "-keyalg", algorithm, "-dname",
                 "CN=127.0.0.1", "-ext", "san=ip:127.0.0.1", "-validity", "2", "-keystore", file.toString(),
-                "-storepass", PASSWORD).redirectErrorStream(true).redirectOutput(folder.resolve("keytool.log").toFile())
+                "-storepass", PASSWORD).redirectErrorStream(true)
+                .redirectOutput(folder.resolve("keytool.log").toFile())
                 .start();
         assertThat(process.waitFor()).as(folder.resolve("keytool.log").toString()).isZero();
         var keys = KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
-        return new Tls(pem(name + ".crt", "CERTIFICATE", keys.getCertificate("api").getEncoded()),
-                pem(name + ".key", "PRIVATE KEY", Objects.requireNonNull(
-                        keys.getKey("api", PASSWORD.toCharArray()).getEncoded())));
+        return new Tls(pem(name + ".crt", "CERTIFICATE", keys.getCertificate("api").getEncoded()), pem(name + ".key",
+                "PRIVATE KEY", Objects.requireNonNull(keys.getKey("api", PASSWORD.toCharArray()).getEncoded())));
     }
 
     private Path pem(String name, String what, byte[] encoded) throws IOException {
@@ -61,8 +61,9 @@ class TlsTest {
     }
 
     private static ApiServer start(Tls tls) {
-        return ApiServer.start(new ApiSettings("127.0.0.1", 0, Optional.of(tls)), new Tokens(
-                List.of(new Token("ann", "a test", Permission.OPERATE, () -> Client.TOKEN))), new World().ports());
+        return ApiServer.start(new ApiSettings("127.0.0.1", 0, Optional.of(tls)),
+                new Tokens(List.of(new Token("ann", "a test", Permission.OPERATE, () -> Client.TOKEN))),
+                new World().ports());
     }
 
     @ParameterizedTest
@@ -96,7 +97,9 @@ class TlsTest {
         var broken = Files.writeString(folder.resolve("broken.key"),
                 "-----BEGIN PRIVATE KEY-----\nc2VjcmV0\n-----END PRIVATE KEY-----\n");
         assertThatThrownBy(() -> start(new Tls(own.certificateChain(), broken)).close())
-                .hasMessageContaining("broken.key must contain").hasMessageNotContaining("c2VjcmV0").hasNoCause();
+                .hasMessageContaining("broken.key must contain")
+                .hasMessageNotContaining("c2VjcmV0")
+                .hasNoCause();
     }
 
     private static void refuses(Tls tls, String... parts) {

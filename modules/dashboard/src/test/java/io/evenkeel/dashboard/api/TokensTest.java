@@ -57,8 +57,9 @@ class TokensTest {
     }
 
     private List<String> logged() {
-        return log.list.stream().map(event -> event.getLevel() + " " + event.getFormattedMessage() + " "
-                + event.getKeyValuePairs()).toList();
+        return log.list.stream()
+                .map(event -> event.getLevel() + " " + event.getFormattedMessage() + " " + event.getKeyValuePairs())
+                .toList();
     }
 
     @Test
@@ -89,7 +90,9 @@ class TokensTest {
             assertThat(owner(tokens, LONG_ENOUGH)).contains("bob");
         }
         assertThat(reads).hasValue(1);
-        assertThat(logged()).singleElement().asString().startsWith("WARN token rejected")
+        assertThat(logged()).singleElement()
+                .asString()
+                .startsWith("WARN token rejected")
                 .contains("ann", "file ann.token", "file can't be read");
         nanos.addAndGet(TokenText.RETRY_AFTER.toNanos());
         assertThat(owner(tokens, "the-token-of-ann-0")).isEmpty();
@@ -113,8 +116,7 @@ class TokensTest {
     void equalTokensAreRejected() {
         var tokens = tokens(token("ann", () -> LONG_ENOUGH), token("bob", () -> LONG_ENOUGH));
         assertThat(owner(tokens, LONG_ENOUGH)).isEmpty();
-        assertThat(tokens.faults())
-                .containsExactly("the token of bob (file bob.token) must differ from that of ann");
+        assertThat(tokens.faults()).containsExactly("the token of bob (file bob.token) must differ from that of ann");
         assertThat(logged()).singleElement().asString().contains("ann", "bob").doesNotContain(LONG_ENOUGH);
     }
 

@@ -48,8 +48,8 @@ final class World implements AlertsView, OperatorLog {
     }
 
     void silenced(String subject, Instant until) {
-        var silence = new StandingOrder(StandingOrder.Kind.SILENCE, subject, "bob", "known disk", NOW.minusSeconds(1),
-                until);
+        var silence =
+                new StandingOrder(StandingOrder.Kind.SILENCE, subject, "bob", "known disk", NOW.minusSeconds(1), until);
         silences.put(silence.key(), silence);
     }
 

@@ -12,22 +12,27 @@ import io.evenkeel.events.avro.OutcomeStatus;
 import io.evenkeel.events.avro.ReplaceInstance;
 import org.jspecify.annotations.Nullable;
 
-/** Requests and outcomes. Each command has a field of its own, because a new type in a union would break older readers. */
+/**
+ * Requests and outcomes. Each command has a field of its own, because a new type in a union would break older readers.
+ */
 final class ActionCodec {
 
     private ActionCodec() {}
 
     static io.evenkeel.events.avro.ActionRequest encode(ActionRequest request) {
-        var avro = io.evenkeel.events.avro.ActionRequest.newBuilder().setId(request.id())
-                .setIncident(request.incident()).setIssuedAtMicros(AvroValues.micros(request.issuedAt()))
+        var avro = io.evenkeel.events.avro.ActionRequest.newBuilder()
+                .setId(request.id())
+                .setIncident(request.incident())
+                .setIssuedAtMicros(AvroValues.micros(request.issuedAt()))
                 .setExpiresAtMicros(AvroValues.micros(request.expiresAt()))
-                .setTransitionVersion(request.transitionVersion()).setPolicyRevision(request.policyRevision())
+                .setTransitionVersion(request.transitionVersion())
+                .setPolicyRevision(request.policyRevision())
                 .setReason(request.reason());
         switch (request.command()) {
-            case Command.ReplaceInstance(var node, var group, var instance, var overridden) -> avro
-                    .setCommand(CommandKind.REPLACE_INSTANCE)
-                    .setReplaceInstance(new ReplaceInstance(node.cluster().value(), node.name(), group, instance,
-                            overridden));
+            case Command.ReplaceInstance(var node, var group, var instance, var overridden) ->
+                avro.setCommand(CommandKind.REPLACE_INSTANCE)
+                        .setReplaceInstance(
+                                new ReplaceInstance(node.cluster().value(), node.name(), group, instance, overridden));
             case Command.FailOver(var service, var from, var to, var epoch) -> avro.setCommand(CommandKind.FAIL_OVER)
                     .setFailOver(new FailOver(service.value(), from.value(), to.value(), epoch));
         }
@@ -41,18 +46,22 @@ final class ActionCodec {
     }
 
     static io.evenkeel.events.avro.ActionOutcome encode(ActionOutcome outcome) {
-        return io.evenkeel.events.avro.ActionOutcome.newBuilder().setRequest(encode(outcome.request()))
-                .setStatus(AvroValues.same(OutcomeStatus.class, outcome.status())).setOwner(outcome.owner())
-                .setAttempt(outcome.attempt()).setLeaseExpiresAtMicros(AvroValues.micros(outcome.leaseExpiresAt()))
-                .setAtMicros(AvroValues.micros(outcome.at())).setDetail(outcome.detail()).build();
+        return io.evenkeel.events.avro.ActionOutcome.newBuilder()
+                .setRequest(encode(outcome.request()))
+                .setStatus(AvroValues.same(OutcomeStatus.class, outcome.status()))
+                .setOwner(outcome.owner())
+                .setAttempt(outcome.attempt())
+                .setLeaseExpiresAtMicros(AvroValues.micros(outcome.leaseExpiresAt()))
+                .setAtMicros(AvroValues.micros(outcome.at()))
+                .setDetail(outcome.detail())
+                .build();
     }
 
     static ActionOutcome decode(io.evenkeel.events.avro.ActionOutcome avro) {
         return new ActionOutcome(decode(avro.getRequest()),
                 AvroValues.sameOr(ActionOutcome.Status.UNKNOWN_EFFECT, avro.getStatus()), avro.getOwner(),
                 avro.getAttempt(), AvroValues.instant(avro.getLeaseExpiresAtMicros()),
-                AvroValues.instant(avro.getAtMicros()),
-                avro.getDetail());
+                AvroValues.instant(avro.getAtMicros()), avro.getDetail());
     }
 
     private static Command command(io.evenkeel.events.avro.ActionRequest avro) {

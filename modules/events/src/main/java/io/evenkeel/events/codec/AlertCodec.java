@@ -11,20 +11,25 @@ final class AlertCodec {
     private AlertCodec() {}
 
     static io.evenkeel.events.avro.Alert encode(Alert alert) {
-        return io.evenkeel.events.avro.Alert.newBuilder().setKey(alert.key()).setSequence(alert.sequence())
+        return io.evenkeel.events.avro.Alert.newBuilder()
+                .setKey(alert.key())
+                .setSequence(alert.sequence())
                 .setStatus(AvroValues.same(AlertStatus.class, alert.status()))
-                .setSeverity(AvroValues.same(Severity.class, alert.severity())).setSubject(alert.subject())
-                .setLabels(alert.labels()).setTitle(alert.title()).setLines(alert.lines())
+                .setSeverity(AvroValues.same(Severity.class, alert.severity()))
+                .setSubject(alert.subject())
+                .setLabels(alert.labels())
+                .setTitle(alert.title())
+                .setLines(alert.lines())
                 .setCommand(alert.command())
                 .setSinceMicros(AvroValues.micros(alert.since()))
-                .setAtMicros(AvroValues.micros(alert.at())).build();
+                .setAtMicros(AvroValues.micros(alert.at()))
+                .build();
     }
 
     static Alert decode(io.evenkeel.events.avro.Alert avro) {
         return new Alert(avro.getKey(), avro.getSequence(), AvroValues.sameOr(Alert.Status.FIRING, avro.getStatus()),
                 AvroValues.sameOr(Alert.Severity.PAGE, avro.getSeverity()), avro.getSubject(),
-                new TreeMap<>(avro.getLabels()), avro.getTitle(),
-                avro.getLines(), avro.getCommand(), AvroValues.instant(avro.getSinceMicros()),
-                AvroValues.instant(avro.getAtMicros()));
+                new TreeMap<>(avro.getLabels()), avro.getTitle(), avro.getLines(), avro.getCommand(),
+                AvroValues.instant(avro.getSinceMicros()), AvroValues.instant(avro.getAtMicros()));
     }
 }

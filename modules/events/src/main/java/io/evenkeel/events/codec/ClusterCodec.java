@@ -12,36 +12,42 @@ final class ClusterCodec {
     private ClusterCodec() {}
 
     static io.evenkeel.events.avro.ClusterTransition encode(ClusterTransition transition) {
-        return io.evenkeel.events.avro.ClusterTransition.newBuilder().setCluster(transition.cluster().value())
+        return io.evenkeel.events.avro.ClusterTransition.newBuilder()
+                .setCluster(transition.cluster().value())
                 .setFrom(AvroValues.same(io.evenkeel.events.avro.ClusterState.class, transition.from()))
                 .setTo(AvroValues.same(io.evenkeel.events.avro.ClusterState.class, transition.to()))
                 .setCause(AvroValues.same(io.evenkeel.events.avro.ClusterCause.class, transition.cause()))
                 .setAtMicros(AvroValues.micros(transition.at()))
-                .setVersion(transition.version()).setPreviousVersion(transition.previousVersion())
-                .setFirstFailureAtMicros(AvroValues.micros(transition.firstFailureAt())).setReason(transition.reason())
+                .setVersion(transition.version())
+                .setPreviousVersion(transition.previousVersion())
+                .setFirstFailureAtMicros(AvroValues.micros(transition.firstFailureAt()))
+                .setReason(transition.reason())
                 .setVoters(TransitionParts.voters(transition.voters()))
                 .setVotes(TransitionParts.encodeVotes(transition.votes()))
                 .setEvidence(TransitionParts.encodeEvidence(transition.evidence()))
-                .setPolicyRevision(transition.policyRevision()).setRuleError(transition.ruleError()).build();
+                .setPolicyRevision(transition.policyRevision())
+                .setRuleError(transition.ruleError())
+                .build();
     }
 
     static ClusterTransition decode(io.evenkeel.events.avro.ClusterTransition avro) {
         return new ClusterTransition(new ClusterId(avro.getCluster()),
-                AvroValues.same(ClusterState.class, avro.getFrom()),
-                AvroValues.same(ClusterState.class, avro.getTo()),
-                AvroValues.sameOr(ClusterCause.NONE, avro.getCause()),
-                AvroValues.instant(avro.getAtMicros()), avro.getVersion(),
-                avro.getPreviousVersion(), AvroValues.instant(avro.getFirstFailureAtMicros()), avro.getReason(),
-                TransitionParts.voters(avro.getVoters()), TransitionParts.votes(avro.getVotes()),
+                AvroValues.same(ClusterState.class, avro.getFrom()), AvroValues.same(ClusterState.class, avro.getTo()),
+                AvroValues.sameOr(ClusterCause.NONE, avro.getCause()), AvroValues.instant(avro.getAtMicros()),
+                avro.getVersion(), avro.getPreviousVersion(), AvroValues.instant(avro.getFirstFailureAtMicros()),
+                avro.getReason(), TransitionParts.voters(avro.getVoters()), TransitionParts.votes(avro.getVotes()),
                 TransitionParts.evidence(avro.getEvidence()), avro.getPolicyRevision(), avro.getRuleError());
     }
 
     static io.evenkeel.events.avro.ClusterStatus encode(ClusterStatus status) {
-        return io.evenkeel.events.avro.ClusterStatus.newBuilder().setCluster(status.cluster().value())
+        return io.evenkeel.events.avro.ClusterStatus.newBuilder()
+                .setCluster(status.cluster().value())
                 .setState(AvroValues.same(io.evenkeel.events.avro.ClusterState.class, status.state()))
                 .setSinceMicros(AvroValues.micros(status.since()))
-                .setVersion(status.version()).setReason(status.reason())
-                .setVoters(TransitionParts.voters(status.voters())).build();
+                .setVersion(status.version())
+                .setReason(status.reason())
+                .setVoters(TransitionParts.voters(status.voters()))
+                .build();
     }
 
     static ClusterStatus decode(io.evenkeel.events.avro.ClusterStatus avro) {

@@ -13,15 +13,22 @@ final class DecisionCodec {
     private DecisionCodec() {}
 
     static io.evenkeel.events.avro.Decision encode(Decision decision) {
-        return io.evenkeel.events.avro.Decision.newBuilder().setIncident(decision.incident())
-                .setSubject(decision.subject()).setAction(AvroValues.same(DecisionAction.class, decision.action()))
-                .setVerdict(AvroValues.same(Verdict.class, decision.verdict())).setReason(decision.reason())
+        return io.evenkeel.events.avro.Decision.newBuilder()
+                .setIncident(decision.incident())
+                .setSubject(decision.subject())
+                .setAction(AvroValues.same(DecisionAction.class, decision.action()))
+                .setVerdict(AvroValues.same(Verdict.class, decision.verdict()))
+                .setReason(decision.reason())
                 .setGates(decision.gates().stream().map(DecisionCodec::gate).toList())
-                .setRequestId(decision.requestId()).setAtMicros(AvroValues.micros(decision.at()))
+                .setRequestId(decision.requestId())
+                .setAtMicros(AvroValues.micros(decision.at()))
                 .setNextCheckAtMicros(AvroValues.micros(decision.nextCheckAt()))
-                .setTransitionVersion(decision.transitionVersion()).setPolicyRevision(decision.policyRevision())
-                .setFactAges(decision.factAges().stream()
-                        .map(fact -> new FactAge(fact.group(), AvroValues.micros(fact.age()))).toList())
+                .setTransitionVersion(decision.transitionVersion())
+                .setPolicyRevision(decision.policyRevision())
+                .setFactAges(decision.factAges()
+                        .stream()
+                        .map(fact -> new FactAge(fact.group(), AvroValues.micros(fact.age())))
+                        .toList())
                 .build();
     }
 
@@ -31,15 +38,17 @@ final class DecisionCodec {
                 AvroValues.same(Decision.Verdict.class, avro.getVerdict()), avro.getReason(),
                 avro.getGates().stream().map(DecisionCodec::gate).toList(), avro.getRequestId(),
                 AvroValues.instant(avro.getAtMicros()), AvroValues.instant(avro.getNextCheckAtMicros()),
-                avro.getTransitionVersion(), avro.getPolicyRevision(), avro.getFactAges().stream()
+                avro.getTransitionVersion(), avro.getPolicyRevision(),
+                avro.getFactAges()
+                        .stream()
                         .map(fact -> new Decision.FactAge(fact.getGroup(), AvroValues.duration(fact.getAgeMicros())))
                         .toList());
     }
 
     private static io.evenkeel.events.avro.GateAnswer gate(GateAnswer answer) {
         return new io.evenkeel.events.avro.GateAnswer(answer.gate(),
-                AvroValues.same(GateVerdict.class, answer.answer()),
-                answer.detail(), AvroValues.micros(answer.nextCheckAt()), answer.command());
+                AvroValues.same(GateVerdict.class, answer.answer()), answer.detail(),
+                AvroValues.micros(answer.nextCheckAt()), answer.command());
     }
 
     private static GateAnswer gate(io.evenkeel.events.avro.GateAnswer avro) {

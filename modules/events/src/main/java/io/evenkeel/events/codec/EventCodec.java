@@ -35,8 +35,8 @@ public final class EventCodec {
     public static SpecificRecord encode(Object event) {
         return switch (event) {
             case ProbeResult result -> ProbeCodec.encode(result);
-            case Tick tick -> new io.evenkeel.events.avro.Tick(tick.writer(), tick.sequence(),
-                    tick.policy().revision(), tick.policy().offset());
+            case Tick tick -> new io.evenkeel.events.avro.Tick(tick.writer(), tick.sequence(), tick.policy().revision(),
+                    tick.policy().offset());
             case NodeTarget target -> TargetCodec.encode(target);
             case ClusterExpected expected -> TargetCodec.encode(expected);
             case NodeTransition transition -> NodeCodec.encode(transition);
@@ -58,8 +58,7 @@ public final class EventCodec {
             case TrafficCheck check -> FailoverCodec.encode(check);
             case ClusterFacts facts -> FactsCodec.encode(facts);
             case PolicyRecord policy -> new io.evenkeel.events.avro.Policy(policy.revision(), policy.part(),
-                    policy.parts(), policy.content(),
-                    policy.publishedBy());
+                    policy.parts(), policy.content(), policy.publishedBy());
             default -> throw new IllegalArgumentException("not an event: " + event.getClass().getName());
         };
     }
@@ -86,8 +85,8 @@ public final class EventCodec {
             case io.evenkeel.events.avro.VantageStatus state -> VantageCodec.decode(state);
             case io.evenkeel.events.avro.ClusterTransition transition -> ClusterCodec.decode(transition);
             case io.evenkeel.events.avro.ClusterStatus state -> ClusterCodec.decode(state);
-            case io.evenkeel.events.avro.HealthProgress progress -> new HealthProgress(progress.getPartition(),
-                    AvroValues.instant(progress.getEvaluatedUpToMicros()));
+            case io.evenkeel.events.avro.HealthProgress progress ->
+                new HealthProgress(progress.getPartition(), AvroValues.instant(progress.getEvaluatedUpToMicros()));
             case io.evenkeel.events.avro.FailoverTransition transition -> FailoverCodec.decode(transition);
             case io.evenkeel.events.avro.ServiceStatus state -> FailoverCodec.decode(state);
             case io.evenkeel.events.avro.Decision decision -> DecisionCodec.decode(decision);
@@ -99,8 +98,7 @@ public final class EventCodec {
             case io.evenkeel.events.avro.TrafficCheck check -> FailoverCodec.decode(check);
             case io.evenkeel.events.avro.ClusterFacts facts -> FactsCodec.decode(facts);
             case io.evenkeel.events.avro.Policy policy -> new PolicyRecord(policy.getRevision(), policy.getPart(),
-                    policy.getParts(), policy.getContent(),
-                    policy.getPublishedBy());
+                    policy.getParts(), policy.getContent(), policy.getPublishedBy());
             default -> throw new UndecodableEventException(Reason.UNKNOWN_TYPE,
                     "not an event of Evenkeel: " + avro.getSchema().getFullName());
         };

@@ -38,7 +38,8 @@ final class FactsCodec {
     private FactsCodec() {}
 
     static io.evenkeel.events.avro.ClusterFacts encode(ClusterFacts facts) {
-        var avro = io.evenkeel.events.avro.ClusterFacts.newBuilder().setCluster(facts.cluster().value())
+        var avro = io.evenkeel.events.avro.ClusterFacts.newBuilder()
+                .setCluster(facts.cluster().value())
                 .setAgent(facts.agent());
         facts.ages().forEach((group, age) -> {
             long micros = AvroValues.micros(age);
@@ -46,8 +47,9 @@ final class FactsCodec {
                 case MEMBERSHIP -> avro.setMembership(new MembershipFacts(micros,
                         List.copyOf(facts.membership().members()), List.copyOf(facts.membership().voters()),
                         listed(facts.membership().machines(), MemberMachine::new)));
-                case COPIES -> avro.setCopies(new CopyFacts(micros, listed(facts.copies().lastOn(),
-                        (node, last) -> new LastCopies(node, last.shards(), last.examples())),
+                case COPIES -> avro.setCopies(new CopyFacts(micros,
+                        listed(facts.copies().lastOn(),
+                                (node, last) -> new LastCopies(node, last.shards(), last.examples())),
                         List.copyOf(facts.copies().leaving())));
                 case ALLOCATION -> {
                     var shards = facts.allocation();
@@ -56,30 +58,34 @@ final class FactsCodec {
                 }
                 case SHUTDOWNS -> avro.setShutdowns(new ShutdownFacts(micros, listed(facts.shutdowns(),
                         (node, shutdown) -> new NodeShutdown(node, shutdown.type(), shutdown.reason()))));
-                case DISKS -> avro.setDisks(new DiskFacts(micros,
-                        listed(facts.disks(), (node, disk) -> new io.evenkeel.events.avro.NodeDisk(node,
-                                disk.usedBytes(), disk.availableBytes()))));
+                case DISKS -> avro.setDisks(new DiskFacts(micros, listed(facts.disks(), (node,
+                        disk) -> new io.evenkeel.events.avro.NodeDisk(node, disk.usedBytes(), disk.availableBytes()))));
                 case SCALING ->
                     avro.setScaling(new ScalingFacts(micros, listed(facts.scalingGroups(), FactsCodec::encode)));
             }
         });
-        return avro.setProblems(facts.problems().entrySet().stream()
-                .map(problem -> new FactProblem(problem.getKey().name(), problem.getValue())).toList()).build();
+        return avro.setProblems(facts.problems()
+                .entrySet()
+                .stream()
+                .map(problem -> new FactProblem(problem.getKey().name(), problem.getValue()))
+                .toList()).build();
     }
 
     private static ScalingGroupFacts encode(String name, ScalingGroup group) {
         return new ScalingGroupFacts(name, group.suspended(), group.instanceRefresh(), group.desired(),
                 group.launchFailure(),
-                listed(group.instances(), (id, instance) -> new ScalingInstanceFacts(id, instance.zone(),
-                        instance.lifecycleState(), instance.healthy(), instance.weight(),
-                        MachineState.valueOf(instance.machine().name()), instance.address())));
+                listed(group.instances(),
+                        (id, instance) -> new ScalingInstanceFacts(id, instance.zone(), instance.lifecycleState(),
+                                instance.healthy(), instance.weight(), MachineState.valueOf(instance.machine().name()),
+                                instance.address())));
     }
 
     private static ScalingGroup decode(ScalingGroupFacts group) {
-        return new ScalingGroup(group.getDesired(), mapped(group.getInstances(), ScalingInstanceFacts::getId,
-                instance -> new ScalingInstance(instance.getZone(), instance.getLifecycleState(),
-                        instance.getHealthy(), instance.getWeight(),
-                        ScalingInstance.Machine.valueOf(instance.getMachine().name()), instance.getAddress())),
+        return new ScalingGroup(group.getDesired(),
+                mapped(group.getInstances(), ScalingInstanceFacts::getId,
+                        instance -> new ScalingInstance(instance.getZone(), instance.getLifecycleState(),
+                                instance.getHealthy(), instance.getWeight(),
+                                ScalingInstance.Machine.valueOf(instance.getMachine().name()), instance.getAddress())),
                 group.getSuspended(), group.getInstanceRefresh(), group.getLaunchFailure());
     }
 
@@ -87,14 +93,15 @@ final class FactsCodec {
     private static SortedMap<FactGroup, String> problems(List<FactProblem> problems) {
         var known = new TreeMap<FactGroup, String>();
         for (var group : FactGroup.values()) {
-            problems.stream().filter(problem -> problem.getGroup().equals(group.name())).findFirst()
+            problems.stream()
+                    .filter(problem -> problem.getGroup().equals(group.name()))
+                    .findFirst()
                     .ifPresent(problem -> known.put(group, problem.getText()));
         }
         return known;
     }
 
-    private static <V, A> List<A> listed(SortedMap<String, V> map,
-            BiFunction<String, V, A> encode) {
+    private static <V, A> List<A> listed(SortedMap<String, V> map, BiFunction<String, V, A> encode) {
         return map.entrySet().stream().map(entry -> encode.apply(entry.getKey(), entry.getValue())).toList();
     }
 
@@ -110,13 +117,14 @@ final class FactsCodec {
         if (avro.getMembership() != null) {
             ages.put(FactGroup.MEMBERSHIP, AvroValues.duration(avro.getMembership().getAgeAtSendMicros()));
             membership = new Membership(new TreeSet<>(avro.getMembership().getMembers()),
-                    new TreeSet<>(avro.getMembership().getVoters()), mapped(avro.getMembership().getMachines(),
-                            MemberMachine::getNode, MemberMachine::getInstanceId));
+                    new TreeSet<>(avro.getMembership().getVoters()),
+                    mapped(avro.getMembership().getMachines(), MemberMachine::getNode, MemberMachine::getInstanceId));
         }
         if (avro.getCopies() != null) {
             ages.put(FactGroup.COPIES, AvroValues.duration(avro.getCopies().getAgeAtSendMicros()));
-            copies = new Copies(mapped(avro.getCopies().getLastCopies(), LastCopies::getNode,
-                    last -> new ClusterFacts.LastCopies(last.getShards(), last.getExamples())),
+            copies = new Copies(
+                    mapped(avro.getCopies().getLastCopies(), LastCopies::getNode,
+                            last -> new ClusterFacts.LastCopies(last.getShards(), last.getExamples())),
                     new TreeSet<>(avro.getCopies().getLeaving()));
         }
         if (avro.getAllocation() != null) {

@@ -13,32 +13,39 @@ final class FailoverCodec {
     private FailoverCodec() {}
 
     static io.evenkeel.events.avro.FailoverTransition encode(FailoverTransition transition) {
-        return io.evenkeel.events.avro.FailoverTransition.newBuilder().setService(transition.service().value())
+        return io.evenkeel.events.avro.FailoverTransition.newBuilder()
+                .setService(transition.service().value())
                 .setActive(transition.active().value())
                 .setState(AvroValues.same(FailoverState.class, transition.state()))
-                .setAtMicros(AvroValues.micros(transition.at())).setVersion(transition.version())
-                .setPreviousVersion(transition.previousVersion()).setIncident(transition.incident())
-                .setReason(transition.reason()).build();
+                .setAtMicros(AvroValues.micros(transition.at()))
+                .setVersion(transition.version())
+                .setPreviousVersion(transition.previousVersion())
+                .setIncident(transition.incident())
+                .setReason(transition.reason())
+                .build();
     }
 
     static FailoverTransition decode(io.evenkeel.events.avro.FailoverTransition avro) {
         return new FailoverTransition(new ServiceId(avro.getService()), new ClusterId(avro.getActive()),
                 AvroValues.same(FailoverTransition.State.class, avro.getState()),
-                AvroValues.instant(avro.getAtMicros()),
-                avro.getVersion(), avro.getPreviousVersion(), avro.getIncident(), avro.getReason());
+                AvroValues.instant(avro.getAtMicros()), avro.getVersion(), avro.getPreviousVersion(),
+                avro.getIncident(), avro.getReason());
     }
 
     static io.evenkeel.events.avro.ServiceStatus encode(ServiceStatus status) {
-        return io.evenkeel.events.avro.ServiceStatus.newBuilder().setService(status.service().value())
-                .setActive(status.active().value()).setState(AvroValues.same(FailoverState.class, status.state()))
-                .setSinceMicros(AvroValues.micros(status.since())).setVersion(status.version()).build();
+        return io.evenkeel.events.avro.ServiceStatus.newBuilder()
+                .setService(status.service().value())
+                .setActive(status.active().value())
+                .setState(AvroValues.same(FailoverState.class, status.state()))
+                .setSinceMicros(AvroValues.micros(status.since()))
+                .setVersion(status.version())
+                .build();
     }
 
     static ServiceStatus decode(io.evenkeel.events.avro.ServiceStatus avro) {
         return new ServiceStatus(new ServiceId(avro.getService()), new ClusterId(avro.getActive()),
                 AvroValues.same(FailoverTransition.State.class, avro.getState()),
-                AvroValues.instant(avro.getSinceMicros()),
-                avro.getVersion());
+                AvroValues.instant(avro.getSinceMicros()), avro.getVersion());
     }
 
     static io.evenkeel.events.avro.TrafficCheck encode(TrafficCheck check) {

@@ -15,18 +15,22 @@ final class NotificationCodec {
     private NotificationCodec() {}
 
     static io.evenkeel.events.avro.Notification encode(Notification notification) {
-        return io.evenkeel.events.avro.Notification.newBuilder().setIncident(notification.incident())
+        return io.evenkeel.events.avro.Notification.newBuilder()
+                .setIncident(notification.incident())
                 .setSequence(notification.sequence())
                 .setKind(AvroValues.same(NotificationKind.class, notification.kind()))
                 .setSeverity(AvroValues.same(Severity.class, notification.severity()))
                 .setChannels(notification.channels())
-                .setLabels(notification.labels()).setTitle(notification.title())
+                .setLabels(notification.labels())
+                .setTitle(notification.title())
                 .setAlerts(notification.alerts().stream().map(AlertCodec::encode).toList())
-                .setFiring(notification.firing()).setResolved(notification.resolved())
+                .setFiring(notification.firing())
+                .setResolved(notification.resolved())
                 .setAcknowledgedBy(notification.acknowledgedBy())
                 .setLinks(notification.links().stream().map(NotificationCodec::encode).toList())
                 .setSinceMicros(AvroValues.micros(notification.since()))
-                .setAtMicros(AvroValues.micros(notification.at())).build();
+                .setAtMicros(AvroValues.micros(notification.at()))
+                .build();
     }
 
     private static io.evenkeel.events.avro.Link encode(Link link) {
@@ -45,10 +49,15 @@ final class NotificationCodec {
     }
 
     static io.evenkeel.events.avro.Delivery encode(Delivery delivery) {
-        return io.evenkeel.events.avro.Delivery.newBuilder().setIncident(delivery.incident())
-                .setSequence(delivery.sequence()).setChannel(delivery.channel()).setVia(delivery.via())
-                .setOutcome(AvroValues.same(DeliveryOutcome.class, delivery.outcome())).setAttempt(delivery.attempt())
-                .setReceipt(delivery.receipt()).setDetail(delivery.detail())
+        return io.evenkeel.events.avro.Delivery.newBuilder()
+                .setIncident(delivery.incident())
+                .setSequence(delivery.sequence())
+                .setChannel(delivery.channel())
+                .setVia(delivery.via())
+                .setOutcome(AvroValues.same(DeliveryOutcome.class, delivery.outcome()))
+                .setAttempt(delivery.attempt())
+                .setReceipt(delivery.receipt())
+                .setDetail(delivery.detail())
                 .setAtMicros(AvroValues.micros(delivery.at()))
                 .build();
     }

@@ -15,8 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Orders of operators as JSON. All other events are Avro, which needs a schema registry: an order must work as long as Kafka
- * does (docs/decisions/0045). Readers ignore fields that they do not know.
+ * Orders of operators as JSON. All other events are Avro, which needs a schema registry: an order must work as long as
+ * Kafka does (docs/decisions/0045). Readers ignore fields that they do not know.
  */
 public final class OrderJson {
 
@@ -90,8 +90,8 @@ public final class OrderJson {
     private static StandingOrder standing(JsonNode json) {
         var sent = Instant.parse(text(json, "sentAt"));
         return new StandingOrder(text(json, "id"), StandingOrder.Kind.valueOf(text(json, "kind")),
-                text(json, "subject"),
-                text(json, "by"), text(json, "reason"), sent, json.path(RELEASED).asBoolean()
+                text(json, "subject"), text(json, "by"), text(json, "reason"), sent,
+                json.path(RELEASED).asBoolean()
                         ? Instant.EPOCH
                         : json.has(LASTS) ? sent.plus(Duration.parse(text(json, LASTS))) : Instant.MAX);
     }
@@ -99,10 +99,8 @@ public final class OrderJson {
     private static OneTimeOrder oneTime(JsonNode json) {
         var sent = Instant.parse(text(json, "sentAt"));
         return new OneTimeOrder(text(json, "id"), OneTimeOrder.Kind.valueOf(text(json, "order")),
-                text(json, "incident"),
-                text(json, "subject"), text(json, "by"), text(json, "reason"), sent,
-                sent.plus(Duration.parse(text(json, LASTS))),
-                json.path("version").asLong());
+                text(json, "incident"), text(json, "subject"), text(json, "by"), text(json, "reason"), sent,
+                sent.plus(Duration.parse(text(json, LASTS))), json.path("version").asLong());
     }
 
     private static String text(JsonNode json, String field) {

@@ -28,25 +28,32 @@ final class ProbeCodec {
     private ProbeCodec() {}
 
     static io.evenkeel.events.avro.ProbeResult encode(ProbeResult result) {
-        var avro = io.evenkeel.events.avro.ProbeResult.newBuilder().setCluster(result.cluster().value())
-                .setSource(source(result.source())).setLatencyMicros(AvroValues.micros(result.timing().latency()))
+        var avro = io.evenkeel.events.avro.ProbeResult.newBuilder()
+                .setCluster(result.cluster().value())
+                .setSource(source(result.source()))
+                .setLatencyMicros(AvroValues.micros(result.timing().latency()))
                 .setAgeAtSendMicros(AvroValues.micros(result.timing().ageAtSend()))
                 .setIntervalMillis(result.timing().interval().toMillis())
                 .setStartDelayMicros(AvroValues.micros(result.timing().lateness()));
         switch (result) {
             case NodeProbed node -> {
-                avro.setSubject(ProbeSubject.NODE).setNode(node.node().name()).setIncarnation(node.incarnation())
+                avro.setSubject(ProbeSubject.NODE)
+                        .setNode(node.node().name())
+                        .setIncarnation(node.incarnation())
                         .setPurpose(AvroValues.same(ProbePurpose.class, node.purpose()));
                 setOutcome(avro, node.outcome());
             }
             case NodeReported report -> {
-                avro.setSubject(ProbeSubject.NODE_REPORT).setNode(report.node().name())
-                        .setIncarnation(report.incarnation()).setPurpose(ProbePurpose.SCHEDULED);
+                avro.setSubject(ProbeSubject.NODE_REPORT)
+                        .setNode(report.node().name())
+                        .setIncarnation(report.incarnation())
+                        .setPurpose(ProbePurpose.SCHEDULED);
                 setOutcome(avro, report.outcome());
             }
             case ClusterProbed cluster -> avro.setSubject(ProbeSubject.CLUSTER)
                     .setPurpose(AvroValues.same(ProbePurpose.class, cluster.purpose()))
-                    .setReason(ProbeReason.NONE).setClusterView(view(cluster.view()));
+                    .setReason(ProbeReason.NONE)
+                    .setClusterView(view(cluster.view()));
         }
         return avro.build();
     }
@@ -62,9 +69,9 @@ final class ProbeCodec {
     static ProbeResult decode(io.evenkeel.events.avro.ProbeResult avro) {
         var cluster = new ClusterId(avro.getCluster());
         var source = source(avro.getSource());
-        var timing = new Timing(AvroValues.duration(avro.getLatencyMicros()),
-                AvroValues.duration(avro.getAgeAtSendMicros()),
-                Duration.ofMillis(avro.getIntervalMillis()), AvroValues.duration(avro.getStartDelayMicros()));
+        var timing =
+                new Timing(AvroValues.duration(avro.getLatencyMicros()), AvroValues.duration(avro.getAgeAtSendMicros()),
+                        Duration.ofMillis(avro.getIntervalMillis()), AvroValues.duration(avro.getStartDelayMicros()));
         return switch (avro.getSubject()) {
             case NODE -> new NodeProbed(new NodeId(cluster, avro.getNode()), avro.getIncarnation(), source,
                     AvroValues.same(ProbeResult.Purpose.class, avro.getPurpose()), outcome(avro), timing);
@@ -75,22 +82,27 @@ final class ProbeCodec {
                 if (view == null) {
                     throw new IllegalArgumentException("the result of a cluster probe must have a clusterView");
                 }
-                yield new ClusterProbed(cluster, source,
-                        AvroValues.same(ProbeResult.Purpose.class, avro.getPurpose()), view(view), timing);
+                yield new ClusterProbed(cluster, source, AvroValues.same(ProbeResult.Purpose.class, avro.getPurpose()),
+                        view(view), timing);
             }
             case UNKNOWN -> throw new IllegalArgumentException("subject must be NODE, NODE_REPORT or CLUSTER");
         };
     }
 
     static io.evenkeel.events.avro.ProbeSource source(ProbeSource source) {
-        return io.evenkeel.events.avro.ProbeSource.newBuilder().setVantage(source.vantage()).setZone(source.zone())
-                .setAgent(source.agent()).setBootId(source.bootId()).setCounter(source.counter())
-                .setUnreliableReason(source.doubt()).build();
+        return io.evenkeel.events.avro.ProbeSource.newBuilder()
+                .setVantage(source.vantage())
+                .setZone(source.zone())
+                .setAgent(source.agent())
+                .setBootId(source.bootId())
+                .setCounter(source.counter())
+                .setUnreliableReason(source.doubt())
+                .build();
     }
 
     static ProbeSource source(io.evenkeel.events.avro.ProbeSource avro) {
-        return new ProbeSource(avro.getVantage(), avro.getZone(), avro.getAgent(), avro.getBootId(),
-                avro.getCounter(), avro.getUnreliableReason());
+        return new ProbeSource(avro.getVantage(), avro.getZone(), avro.getAgent(), avro.getBootId(), avro.getCounter(),
+                avro.getUnreliableReason());
     }
 
     private static Outcome outcome(io.evenkeel.events.avro.ProbeResult avro) {
@@ -100,12 +112,15 @@ final class ProbeCodec {
     }
 
     private static io.evenkeel.events.avro.ClusterView view(ClusterView view) {
-        return io.evenkeel.events.avro.ClusterView.newBuilder().setNodesTried(view.nodesTried())
+        return io.evenkeel.events.avro.ClusterView.newBuilder()
+                .setNodesTried(view.nodesTried())
                 .setNodesAnswered(view.nodesAnswered())
                 .setCanary(AvroValues.same(io.evenkeel.events.avro.Proof.class, view.canary()))
                 .setColour(AvroValues.same(Colour.class, view.colour()))
                 .setMaster(AvroValues.same(Master.class, view.master()))
-                .setMembers(members(view.members())).setDetail(view.detail()).build();
+                .setMembers(members(view.members()))
+                .setDetail(view.detail())
+                .build();
     }
 
     private static @Nullable List<String> members(ClusterView.Members members) {
@@ -116,9 +131,7 @@ final class ProbeCodec {
     }
 
     private static ClusterView.Members members(@Nullable List<String> nodes) {
-        return nodes == null
-                ? new ClusterView.Members.Unknown()
-                : new ClusterView.Members.Listed(new TreeSet<>(nodes));
+        return nodes == null ? new ClusterView.Members.Unknown() : new ClusterView.Members.Listed(new TreeSet<>(nodes));
     }
 
     private static ClusterView view(io.evenkeel.events.avro.ClusterView avro) {

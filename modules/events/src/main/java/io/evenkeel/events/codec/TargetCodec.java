@@ -18,19 +18,32 @@ final class TargetCodec {
     private TargetCodec() {}
 
     static Target encode(NodeTarget target) {
-        return Target.newBuilder().setKind(TargetKind.NODE).setCluster(target.node().cluster().value())
-                .setNode(target.node().name()).setNodeId(target.member().id())
-                .setNodeName(target.member().name()).setProblem(target.member().problem())
-                .setIncarnation(target.incarnation()).setUrl(target.url())
-                .setZone(target.zone()).setRoles(target.roles())
-                .setAutoScalingGroup(target.autoScalingGroup()).setVantages(vantages(target.vantages()))
-                .setPhase(AvroValues.same(TargetPhase.class, target.phase())).build();
+        return Target.newBuilder()
+                .setKind(TargetKind.NODE)
+                .setCluster(target.node().cluster().value())
+                .setNode(target.node().name())
+                .setNodeId(target.member().id())
+                .setNodeName(target.member().name())
+                .setProblem(target.member().problem())
+                .setIncarnation(target.incarnation())
+                .setUrl(target.url())
+                .setZone(target.zone())
+                .setRoles(target.roles())
+                .setAutoScalingGroup(target.autoScalingGroup())
+                .setVantages(vantages(target.vantages()))
+                .setPhase(AvroValues.same(TargetPhase.class, target.phase()))
+                .build();
     }
 
     static Target encode(ClusterExpected expected) {
-        return Target.newBuilder().setKind(TargetKind.CLUSTER).setCluster(expected.cluster().value())
-                .setClusterUuid(expected.uuids().accepted()).setFoundClusterUuid(expected.uuids().found())
-                .setVantages(vantages(expected.vantages())).setPhase(TargetPhase.EXPECTED).build();
+        return Target.newBuilder()
+                .setKind(TargetKind.CLUSTER)
+                .setCluster(expected.cluster().value())
+                .setClusterUuid(expected.uuids().accepted())
+                .setFoundClusterUuid(expected.uuids().found())
+                .setVantages(vantages(expected.vantages()))
+                .setPhase(TargetPhase.EXPECTED)
+                .build();
     }
 
     /** A {@link NodeTarget} or a {@link ClusterExpected}. */
@@ -49,8 +62,8 @@ final class TargetCodec {
         }
         return new NodeTarget(new NodeId(new ClusterId(avro.getCluster()), avro.getNode()),
                 new Member(avro.getNodeId(), avro.getNodeName(), avro.getProblem()), avro.getIncarnation(),
-                avro.getUrl(), avro.getZone(), avro.getRoles(), avro.getAutoScalingGroup(),
-                expectedBy(avro), AvroValues.same(NodeTarget.Phase.class, avro.getPhase()));
+                avro.getUrl(), avro.getZone(), avro.getRoles(), avro.getAutoScalingGroup(), expectedBy(avro),
+                AvroValues.same(NodeTarget.Phase.class, avro.getPhase()));
     }
 
     private static List<io.evenkeel.events.avro.Vantage> vantages(List<Vantage> vantages) {

@@ -19,21 +19,24 @@ final class TransitionParts {
     private TransitionParts() {}
 
     static List<io.evenkeel.events.avro.Vote> encodeVotes(List<Vote> votes) {
-        return votes.stream().map(vote -> new io.evenkeel.events.avro.Vote(vote.vantage(), vote.zone(),
-                AvroValues.same(VoteState.class, vote.state()), vote.streak())).toList();
+        return votes.stream()
+                .map(vote -> new io.evenkeel.events.avro.Vote(vote.vantage(), vote.zone(),
+                        AvroValues.same(VoteState.class, vote.state()), vote.streak()))
+                .toList();
     }
 
     static List<Vote> votes(List<io.evenkeel.events.avro.Vote> votes) {
-        return votes.stream().map(vote -> new Vote(vote.getVantage(), vote.getZone(),
-                AvroValues.sameOr(Vote.State.SILENT, vote.getState()), vote.getStreak())).toList();
+        return votes.stream()
+                .map(vote -> new Vote(vote.getVantage(), vote.getZone(),
+                        AvroValues.sameOr(Vote.State.SILENT, vote.getState()), vote.getStreak()))
+                .toList();
     }
 
     static List<io.evenkeel.events.avro.Evidence> encodeEvidence(List<Evidence> evidence) {
         return evidence.stream()
                 .map(item -> new io.evenkeel.events.avro.Evidence(ProbeCodec.source(item.source()),
                         AvroValues.micros(item.observedAt()), AvroValues.same(ProbePurpose.class, item.purpose()),
-                        item.healthy(),
-                        item.summary()))
+                        item.healthy(), item.summary()))
                 .toList();
     }
 

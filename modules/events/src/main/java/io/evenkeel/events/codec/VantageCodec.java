@@ -12,13 +12,17 @@ final class VantageCodec {
     private VantageCodec() {}
 
     static io.evenkeel.events.avro.VantageTransition encode(VantageTransition transition) {
-        return io.evenkeel.events.avro.VantageTransition.newBuilder().setCluster(transition.cluster().value())
+        return io.evenkeel.events.avro.VantageTransition.newBuilder()
+                .setCluster(transition.cluster().value())
                 .setVantage(vantage(transition.vantage()))
                 .setFrom(AvroValues.same(io.evenkeel.events.avro.VantageState.class, transition.from()))
                 .setTo(AvroValues.same(io.evenkeel.events.avro.VantageState.class, transition.to()))
                 .setAtMicros(AvroValues.micros(transition.at()))
-                .setVersion(transition.version()).setPreviousVersion(transition.previousVersion())
-                .setReason(transition.reason()).setPolicyRevision(transition.policyRevision()).build();
+                .setVersion(transition.version())
+                .setPreviousVersion(transition.previousVersion())
+                .setReason(transition.reason())
+                .setPolicyRevision(transition.policyRevision())
+                .build();
     }
 
     static VantageTransition decode(io.evenkeel.events.avro.VantageTransition avro) {
@@ -29,18 +33,20 @@ final class VantageCodec {
     }
 
     static io.evenkeel.events.avro.VantageStatus encode(VantageStatus status) {
-        return io.evenkeel.events.avro.VantageStatus.newBuilder().setCluster(status.cluster().value())
+        return io.evenkeel.events.avro.VantageStatus.newBuilder()
+                .setCluster(status.cluster().value())
                 .setVantage(vantage(status.vantage()))
                 .setState(AvroValues.same(io.evenkeel.events.avro.VantageState.class, status.state()))
-                .setSinceMicros(AvroValues.micros(status.since())).setVersion(status.version())
-                .setReason(status.reason()).build();
+                .setSinceMicros(AvroValues.micros(status.since()))
+                .setVersion(status.version())
+                .setReason(status.reason())
+                .build();
     }
 
     static VantageStatus decode(io.evenkeel.events.avro.VantageStatus avro) {
         return new VantageStatus(new ClusterId(avro.getCluster()), vantage(avro.getVantage()),
                 AvroValues.same(VantageState.class, avro.getState()), AvroValues.instant(avro.getSinceMicros()),
-                avro.getVersion(),
-                avro.getReason());
+                avro.getVersion(), avro.getReason());
     }
 
     private static io.evenkeel.events.avro.Vantage vantage(Vantage vantage) {

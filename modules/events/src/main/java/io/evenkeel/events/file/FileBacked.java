@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A value that is made from files, such as trusted certificates. It is made again after a file has changed. If that fails,
- * the old value stays in use, because the file may be half written. Thread-safe.
+ * A value that is made from files, such as trusted certificates. It is made again after a file has changed. If that
+ * fails, the old value stays in use, because the file may be half written. Thread-safe.
  */
 public final class FileBacked<T> implements Supplier<T> {
 
@@ -49,7 +49,9 @@ public final class FileBacked<T> implements Supplier<T> {
             } catch (RuntimeException e) {
                 if (!now.equals(refused)) {
                     refused = now;
-                    LOG.atWarn().addKeyValue("files", files).addKeyValue("error", e.toString())
+                    LOG.atWarn()
+                            .addKeyValue("files", files)
+                            .addKeyValue("error", e.toString())
                             .log("changed files can't be used, the old content stays in use");
                 }
             }

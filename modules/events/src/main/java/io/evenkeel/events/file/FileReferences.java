@@ -13,7 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigException;
 
-/** Settings of Kafka's kind that contain <code>${file:PATH}</code>, which stands for the content of a file: a password that may change. */
+/**
+ * Settings of Kafka's kind that contain <code>${file:PATH}</code>, which stands for the content of a file: a password
+ * that may change.
+ */
 public final class FileReferences {
 
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{file:([^}]+)}");
@@ -60,8 +63,8 @@ public final class FileReferences {
     }
 
     private static String replaced(String text, UnaryOperator<String> written) {
-        return REFERENCE.matcher(text).replaceAll(
-                found -> Matcher.quoteReplacement(written.apply(content(Path.of(found.group(1).strip())))));
+        return REFERENCE.matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(written.apply(content(Path.of(found.group(1).strip())))));
     }
 
     private static String content(Path file) {

@@ -13,8 +13,8 @@ import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 /** Trust and key files in Kafka's settings {@code ssl.*}, which may change while the process runs. */
 public final class TlsFiles {
 
-    private static final List<String> LOCATIONS = List.of(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG,
-            SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG);
+    private static final List<String> LOCATIONS =
+            List.of(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG, SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG);
     private static final List<String> PASSWORDS = List.of(SslConfigs.SSL_TRUSTSTORE_PASSWORD_CONFIG,
             SslConfigs.SSL_KEYSTORE_PASSWORD_CONFIG, SslConfigs.SSL_KEY_PASSWORD_CONFIG);
 

@@ -15,8 +15,8 @@ import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
 import org.apache.kafka.common.security.scram.ScramExtensionsCallback;
 
 /**
- * Logs in with the present content of the files that {@code sasl.jaas.config} refers to, for PLAIN and SCRAM. Kafka's clients
- * otherwise keep the password that they started with. Kafka creates it by its class name.
+ * Logs in with the present content of the files that {@code sasl.jaas.config} refers to, for PLAIN and SCRAM. Kafka's
+ * clients otherwise keep the password that they started with. Kafka creates it by its class name.
  */
 public final class CurrentPassword implements AuthenticateCallbackHandler {
 
@@ -30,14 +30,15 @@ public final class CurrentPassword implements AuthenticateCallbackHandler {
     @Override
     public void handle(Callback[] callbacks) throws UnsupportedCallbackException {
         var login = JaasContext
-                .loadClientContext(
-                        Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(FileReferences.quoted(jaas))))
-                .configurationEntries().getFirst().getOptions();
+                .loadClientContext(Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(FileReferences.quoted(jaas))))
+                .configurationEntries()
+                .getFirst()
+                .getOptions();
         for (var callback : callbacks) {
             switch (callback) {
                 case NameCallback name -> name.setName(String.valueOf(login.get("username")));
-                case PasswordCallback password -> password
-                        .setPassword(String.valueOf(login.get("password")).toCharArray());
+                case PasswordCallback password ->
+                    password.setPassword(String.valueOf(login.get("password")).toCharArray());
                 case ScramExtensionsCallback _ -> {
                     // For delegation tokens, which don't come from files.
                 }

@@ -12,8 +12,9 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Where partitions end, open transactions included. {@code Consumer.endOffsets} does not tell a read_committed consumer:
- * it returns the start of the first open transaction, and a record that was committed behind that would be missed.
+ * Where partitions end, open transactions included. {@code Consumer.endOffsets} does not tell a read_committed
+ * consumer: it returns the start of the first open transaction, and a record that was committed behind that would be
+ * missed.
  */
 @FunctionalInterface
 interface EndOffsets extends AutoCloseable {
@@ -32,8 +33,11 @@ interface EndOffsets extends AutoCloseable {
                 var latest = partitions.stream().collect(Collectors.toMap(each -> each, _ -> OffsetSpec.latest()));
                 var options = new ListOffsetsOptions(IsolationLevel.READ_UNCOMMITTED)
                         .timeoutMs(Math.toIntExact(timeout.toMillis()));
-                return admin.listOffsets(latest, options).all().toCompletionStage()
-                        .thenApply(ends -> ends.entrySet().stream()
+                return admin.listOffsets(latest, options)
+                        .all()
+                        .toCompletionStage()
+                        .thenApply(ends -> ends.entrySet()
+                                .stream()
                                 .collect(Collectors.toMap(Map.Entry::getKey, end -> end.getValue().offset())));
             }
 

@@ -96,8 +96,8 @@ public final class EventPublisher implements AutoCloseable {
     }
 
     /**
-     * After a refused login a producer may refuse or lose all later records, also when logins work again. So a new one takes
-     * its place, at most once a second.
+     * After a refused login a producer may refuse or lose all later records, also when logins work again. So a new one
+     * takes its place, at most once a second.
      */
     private Producer<String, Object> working() {
         if (!broken) {
@@ -133,8 +133,12 @@ public final class EventPublisher implements AutoCloseable {
     private void failed(TopicSpec topic, String key, Exception failure, CompletableFuture<RecordMetadata> delivered) {
         if (delivered.completeExceptionally(failure)) {
             failures.incrementAndGet();
-            LOG.atError().setMessage("event was not published").addKeyValue("topic", topic.name())
-                    .addKeyValue("key", key).addKeyValue("error", failure.toString()).log();
+            LOG.atError()
+                    .setMessage("event was not published")
+                    .addKeyValue("topic", topic.name())
+                    .addKeyValue("key", key)
+                    .addKeyValue("error", failure.toString())
+                    .log();
         }
     }
 }

@@ -19,9 +19,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 public record KafkaClients(KafkaSettings settings, String clientId) {
 
     /**
-     * How long a broker may hold a fetch of a topic that is rarely written. Keep it short: after a change of the leader, the
-     * consumer validates its offset, and this request waits behind the fetch. If the login expires in the meantime, the broker
-     * disconnects, and the consumer starts over.
+     * How long a broker may hold a fetch of a topic that is rarely written. Keep it short: after a change of the
+     * leader, the consumer validates its offset, and this request waits behind the fetch. If the login expires in the
+     * meantime, the broker disconnects, and the consumer starts over.
      */
     public static final Duration IDLE_FETCH_WAIT = Duration.ofSeconds(1);
 
@@ -32,8 +32,8 @@ public record KafkaClients(KafkaSettings settings, String clientId) {
     /**
      * A member of a consumer group.
      *
-     * @param fetchWait how long the broker may hold a fetch while there are no new records. A partition that is added or
-     *     resumed in the meantime may wait as long
+     * @param fetchWait how long the broker may hold a fetch while there are no new records. A partition that is added
+     *     or resumed in the meantime may wait as long
      */
     public KafkaConsumer<byte[], byte[]> member(String group, int maxPollRecords, Duration maxPollInterval,
             Duration fetchWait) {
@@ -45,7 +45,10 @@ public record KafkaClients(KafkaSettings settings, String clientId) {
         return new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
-    /** Leaves the group and closes the consumer. Without a limit, it would also wait until the broker ends its last fetch. */
+    /**
+     * Leaves the group and closes the consumer. Without a limit, it would also wait until the broker ends its last
+     * fetch.
+     */
     public static void leave(Consumer<?, ?> member) {
         member.close(CloseOptions.timeout(LEAVE_WITHIN));
     }

@@ -46,17 +46,16 @@ public final class KafkaFailures {
     /** Whether a producer that failed like this may fail for ever. */
     static boolean mayBreakProducer(Throwable failure) {
         // Kafka throws KafkaException itself for a producer "in an error state".
-        return failure.getClass() == KafkaException.class || failure instanceof TimeoutException
-                || find(failure, cause -> cause instanceof AuthenticationException
-                        || cause instanceof ClusterAuthorizationException).isPresent();
+        return failure.getClass() == KafkaException.class || failure instanceof TimeoutException || find(failure,
+                cause -> cause instanceof AuthenticationException || cause instanceof ClusterAuthorizationException)
+                .isPresent();
     }
 
     /** One sentence without the details of the client, for people. */
     public static String text(Throwable failure) {
         return refusal(failure).map(KafkaFailures::refused).orElseGet(() -> {
-            var cause = failure.getCause() != null && !(failure instanceof KafkaException)
-                    ? failure.getCause()
-                    : failure;
+            var cause =
+                    failure.getCause() != null && !(failure instanceof KafkaException) ? failure.getCause() : failure;
             String message = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
             if (cause.getClass() == KafkaException.class && cause.getCause() != null) {
                 // "Failed to construct kafka producer" alone helps nobody.
@@ -87,8 +86,8 @@ public final class KafkaFailures {
         return switch (refusal) {
             case SslAuthenticationException tls -> "The TLS handshake with Kafka failed: " + innermost(tls)
                     + ". Check ssl.truststore.location and the certificates of the brokers";
-            case AuthenticationException login -> "Kafka refuses the login: " + login.getMessage()
-                    + ". Check user and password in kafka.properties";
+            case AuthenticationException login ->
+                "Kafka refuses the login: " + login.getMessage() + ". Check user and password in kafka.properties";
             // The admin client does not say which topics.
             case TopicAuthorizationException topics when !topics.unauthorizedTopics().isEmpty() ->
                 "Kafka refuses access to topics " + String.join(", ", topics.unauthorizedTopics()) + RIGHTS;
@@ -99,7 +98,8 @@ public final class KafkaFailures {
         };
     }
 
-    private static final String RIGHTS = ". 'evenkeel rights --role ROLE' prints what run, agent, serve or operator needs";
+    private static final String RIGHTS =
+            ". 'evenkeel rights --role ROLE' prints what run, agent, serve or operator needs";
 
     private static String innermost(Throwable failure) {
         var cause = failure;

@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Properties of Kafka clients. Settings without a prefix replace our defaults for all clients. Settings for one kind, such as
- * {@code producer.linger.ms}, {@code consumer.fetch.max.bytes} or {@code admin.request.timeout.ms}, replace both.
+ * Properties of Kafka clients. Settings without a prefix replace our defaults for all clients. Settings for one kind,
+ * such as {@code producer.linger.ms}, {@code consumer.fetch.max.bytes} or {@code admin.request.timeout.ms}, replace
+ * both.
  *
- * <p>Values may contain <code>${file:PATH}</code>. A running client notices changes of these files, and of trust and key files.
+ * <p>
+ * Values may contain <code>${file:PATH}</code>. A running client notices changes of these files, and of trust and key
+ * files.
  *
  * @param common at least {@code bootstrap.servers}
  */
@@ -38,7 +41,9 @@ public record KafkaSettings(Map<String, String> common) {
         return common.getOrDefault("bootstrap.servers", "");
     }
 
-    /** An idempotent producer that waits for all replicas, sends at once, and reports success or failure within 30 s. */
+    /**
+     * An idempotent producer that waits for all replicas, sends at once, and reports success or failure within 30 s.
+     */
     public Map<String, Object> producer(String clientId) {
         var properties = defaults(clientId);
         properties.put("acks", "all");
@@ -84,7 +89,8 @@ public record KafkaSettings(Map<String, String> common) {
         var properties = defaults(clientId);
         properties.put("request.timeout.ms", "5000");
         properties.put("default.api.timeout.ms", "10000");
-        // An admin client that was refused once fails every call until it reads the metadata again, by default after 5 minutes.
+        // An admin client that was refused once fails every call until it reads the metadata again, by default after 5
+        // minutes.
         properties.put("metadata.max.age.ms", "5000");
         return overridden(properties, "admin.");
     }

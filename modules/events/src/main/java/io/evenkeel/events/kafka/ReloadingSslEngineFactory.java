@@ -11,8 +11,8 @@ import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kafka's own TLS, but changed trust and key files count from the next connection on. Kafka's clients read them only once, so
- * a new CA on the brokers would cut off every running process. Kafka creates it by its class name.
+ * Kafka's own TLS, but changed trust and key files count from the next connection on. Kafka's clients read them only
+ * once, so a new CA on the brokers would cut off every running process. Kafka creates it by its class name.
  */
 public final class ReloadingSslEngineFactory implements SslEngineFactory {
 

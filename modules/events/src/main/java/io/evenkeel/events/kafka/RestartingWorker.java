@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A thread that repeats a task until it is closed. A task that throws is closed and replaced by a new one after 1 s, so a
- * process that was fenced or cut off from Kafka rejoins with fresh clients and without old state.
+ * A thread that repeats a task until it is closed. A task that throws is closed and replaced by a new one after 1 s, so
+ * a process that was fenced or cut off from Kafka rejoins with fresh clients and without old state.
  */
 public final class RestartingWorker implements AutoCloseable {
 
@@ -86,7 +86,9 @@ public final class RestartingWorker implements AutoCloseable {
         if (!error.toString().equals(lastError) || System.nanoTime() - warnedNanos > REPEAT_WARNING_NANOS) {
             lastError = error.toString();
             warnedNanos = System.nanoTime();
-            LOG.atWarn().addKeyValue("worker", name).addKeyValue("error", lastError)
+            LOG.atWarn()
+                    .addKeyValue("worker", name)
+                    .addKeyValue("error", lastError)
                     .log("worker failed and restarts every second until it works");
         }
         LOG.atDebug().setCause(error).addKeyValue("worker", name).log("worker failed");

@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Prepares the topics at start. Creates missing ones, checks the settings of all, and waits until every partition has a
- * leader. Without that wait an idempotent producer can lose its first records on a new topic (KAFKA-14359; this happened on
- * one of six new topics with Kafka 4.3.1).
+ * leader. Without that wait an idempotent producer can lose its first records on a new topic (KAFKA-14359; this
+ * happened on one of six new topics with Kafka 4.3.1).
  */
 public final class TopicBootstrap {
 
@@ -55,8 +55,7 @@ public final class TopicBootstrap {
     /** As below, within two minutes and without progress messages. */
     public static void ensure(Admin admin, Collection<TopicSpec> topics, short replicationFactor)
             throws InterruptedException {
-        ensure(admin, topics, replicationFactor, Duration.ofMinutes(2), _ -> {
-        });
+        ensure(admin, topics, replicationFactor, Duration.ofMinutes(2), _ -> {});
     }
 
     /**
@@ -123,7 +122,9 @@ public final class TopicBootstrap {
         try {
             create(admin, made);
         } catch (PolicyViolationException | InvalidConfigurationException | InvalidRequestException refused) {
-            LOG.atWarn().addKeyValue("without", OPTIONAL).addKeyValue("kafka", refused.getMessage())
+            LOG.atWarn()
+                    .addKeyValue("without", OPTIONAL)
+                    .addKeyValue("kafka", refused.getMessage())
                     .log("Kafka refuses settings of new topics, trying without the optional ones");
             create(admin, made.stream().map(TopicBootstrap::withoutOptional).toList());
         }
@@ -181,8 +182,8 @@ public final class TopicBootstrap {
     /** Empty without the right to read settings: they are only checked. */
     private static Map<String, @Nullable String> timestampTypes(Admin admin, Collection<TopicSpec> topics)
             throws InterruptedException {
-        var resources = topics.stream().map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic.name()))
-                .toList();
+        var resources =
+                topics.stream().map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic.name())).toList();
         var types = new HashMap<String, @Nullable String>();
         try {
             for (var entry : KafkaFailures.await(admin.describeConfigs(resources).all()).entrySet()) {
@@ -190,7 +191,8 @@ public final class TopicBootstrap {
                 types.put(entry.getKey().name(), type == null ? null : type.value());
             }
         } catch (AuthorizationException refused) {
-            LOG.atWarn().addKeyValue("kafka", refused.getMessage())
+            LOG.atWarn()
+                    .addKeyValue("kafka", refused.getMessage())
                     .log("settings of topics are not checked, since the right DescribeConfigs is missing");
         }
         return types;
@@ -203,8 +205,9 @@ public final class TopicBootstrap {
                 partitions.add(new TopicPartition(topic.name(), partition));
             }
         }
-        KafkaFailures.await(admin.listOffsets(
-                partitions.stream().collect(Collectors.toMap(partition -> partition, _ -> OffsetSpec.latest())))
+        KafkaFailures.await(admin
+                .listOffsets(
+                        partitions.stream().collect(Collectors.toMap(partition -> partition, _ -> OffsetSpec.latest())))
                 .all());
     }
 }

@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows whole topics for as long as a process runs: one consumer and one thread for all of its topics, no consumer group.
- * After an outage of Kafka or of the schema registry it continues where it stopped.
+ * Follows whole topics for as long as a process runs: one consumer and one thread for all of its topics, no consumer
+ * group. After an outage of Kafka or of the schema registry it continues where it stopped.
  */
 public final class TopicReader implements AutoCloseable {
 
@@ -134,7 +134,9 @@ public final class TopicReader implements AutoCloseable {
             reached.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
             return true;
         } catch (TimeoutException | ExecutionException e) {
-            LOG.atWarn().addKeyValue("topics", subscriptions.keySet()).addKeyValue("error", e.toString())
+            LOG.atWarn()
+                    .addKeyValue("topics", subscriptions.keySet())
+                    .addKeyValue("error", e.toString())
                     .log("topics not read to their end in time");
             reached.cancel(false);
             return false;
@@ -142,8 +144,8 @@ public final class TopicReader implements AutoCloseable {
     }
 
     /**
-     * Completes when everything that was committed before this call has been read of a partition, and exceptionally when
-     * Kafka does not say within 5 s where it ends. Open transactions are waited for.
+     * Completes when everything that was committed before this call has been read of a partition, and exceptionally
+     * when Kafka does not say within 5 s where it ends. Open transactions are waited for.
      */
     public CompletableFuture<Void> caughtUp(TopicPartition partition) {
         return caughtUp(List.of(partition), END_OFFSETS_WITHIN);
@@ -165,7 +167,9 @@ public final class TopicReader implements AutoCloseable {
     /** After each poll, and when end offsets arrive: then the reader may be there already, and no poll may come. */
     private void completeReached() {
         waiting.removeIf(each -> {
-            if (each.ends().entrySet().stream()
+            if (each.ends()
+                    .entrySet()
+                    .stream()
                     .allMatch(end -> positions.getOrDefault(end.getKey(), 0L) >= end.getValue())) {
                 each.reached().complete(null);
             }
@@ -225,9 +229,13 @@ public final class TopicReader implements AutoCloseable {
             } catch (RetriableException e) {
                 throw e;
             } catch (RuntimeException e) {
-                LOG.atError().setCause(e).addKeyValue("topic", record.topic())
-                        .addKeyValue("partition", record.partition()).addKeyValue("offset", record.offset())
-                        .addKeyValue("key", key).log("unreadable record skipped");
+                LOG.atError()
+                        .setCause(e)
+                        .addKeyValue("topic", record.topic())
+                        .addKeyValue("partition", record.partition())
+                        .addKeyValue("offset", record.offset())
+                        .addKeyValue("key", key)
+                        .log("unreadable record skipped");
                 to.listener().unreadable(key, appendedAt);
             }
         }

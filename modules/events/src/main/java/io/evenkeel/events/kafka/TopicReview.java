@@ -27,8 +27,8 @@ public final class TopicReview {
      */
     public static Map<String, String> of(Admin admin, Collection<TopicSpec> topics) throws InterruptedException {
         var existing = existing(admin, topics);
-        var resources = existing.keySet().stream().map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
-                .toList();
+        var resources =
+                existing.keySet().stream().map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name)).toList();
         var configs = new HashMap<String, Config>();
         KafkaFailures.await(admin.describeConfigs(resources).all())
                 .forEach((resource, config) -> configs.put(resource.name(), config));
@@ -44,7 +44,8 @@ public final class TopicReview {
     private static Map<String, TopicDescription> existing(Admin admin, Collection<TopicSpec> topics)
             throws InterruptedException {
         var found = new HashMap<String, TopicDescription>();
-        for (var entry : admin.describeTopics(topics.stream().map(TopicSpec::name).toList()).topicNameValues()
+        for (var entry : admin.describeTopics(topics.stream().map(TopicSpec::name).toList())
+                .topicNameValues()
                 .entrySet()) {
             try {
                 found.put(entry.getKey(), KafkaFailures.await(entry.getValue()));

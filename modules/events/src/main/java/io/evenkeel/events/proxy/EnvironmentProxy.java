@@ -20,9 +20,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The proxy that {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY} name, in upper or lower case. {@code NO_PROXY} is
- * a list of names, which include their subdomains, and of addresses and networks such as {@code 10.0.0.0/8}. This machine is
- * never reached through a proxy.
+ * The proxy that {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY} name, in upper or lower case.
+ * {@code NO_PROXY} is a list of names, which include their subdomains, and of addresses and networks such as
+ * {@code 10.0.0.0/8}. This machine is never reached through a proxy.
  */
 public final class EnvironmentProxy extends ProxySelector {
 
@@ -36,7 +36,9 @@ public final class EnvironmentProxy extends ProxySelector {
     public EnvironmentProxy(Function<String, @Nullable String> environment) {
         this.environment = environment;
         this.direct = Arrays.stream(variable("NO_PROXY").orElse("").split(",", -1))
-                .map(entry -> entry.strip().toLowerCase(Locale.ROOT)).filter(entry -> !entry.isEmpty()).toList();
+                .map(entry -> entry.strip().toLowerCase(Locale.ROOT))
+                .filter(entry -> !entry.isEmpty())
+                .toList();
     }
 
     private Optional<String> variable(String name) {

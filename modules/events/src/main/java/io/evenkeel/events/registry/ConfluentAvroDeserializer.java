@@ -18,10 +18,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads Avro records in Confluent's wire format. It takes Confluent's settings {@code schema.registry.url},
- * {@code specific.avro.reader} (false by default), {@code basic.auth.*} and {@code bearer.auth.*}. As specific records it
- * only reads our own events.
+ * {@code specific.avro.reader} (false by default), {@code basic.auth.*} and {@code bearer.auth.*}. As specific records
+ * it only reads our own events.
  *
- * <p>Throws {@link UndecodableEventException} for bytes that will never be readable, and
+ * <p>
+ * Throws {@link UndecodableEventException} for bytes that will never be readable, and
  * {@link RegistryUnavailableException} when the registry does not answer.
  */
 public final class ConfluentAvroDeserializer implements Deserializer<Object> {
@@ -49,8 +50,8 @@ public final class ConfluentAvroDeserializer implements Deserializer<Object> {
         }
         var reader = reader(configured, WireFormat.schemaId(data));
         try {
-            var decoder = DecoderFactory.get().binaryDecoder(data, WireFormat.HEADER_BYTES,
-                    data.length - WireFormat.HEADER_BYTES, null);
+            var decoder = DecoderFactory.get()
+                    .binaryDecoder(data, WireFormat.HEADER_BYTES, data.length - WireFormat.HEADER_BYTES, null);
             var message = reader.read(null, decoder);
             if (!decoder.isEnd()) {
                 throw new UndecodableEventException(Reason.BAD_BODY, "bytes left over after the record");
@@ -79,8 +80,8 @@ public final class ConfluentAvroDeserializer implements Deserializer<Object> {
         try {
             return registry.schemaById(schemaId);
         } catch (RegistryAnswerException e) {
-            throw new UndecodableEventException(Reason.UNKNOWN_SCHEMA_ID, "schema id " + schemaId + ": "
-                    + e.getMessage(), e);
+            throw new UndecodableEventException(Reason.UNKNOWN_SCHEMA_ID,
+                    "schema id " + schemaId + ": " + e.getMessage(), e);
         }
     }
 

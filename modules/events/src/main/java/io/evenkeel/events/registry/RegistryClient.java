@@ -7,10 +7,11 @@ import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 
 /**
- * A client of a Confluent-compatible schema registry. It remembers every answer, because ids and schemas never change, so a
- * running process does not depend on the registry. For many threads.
+ * A client of a Confluent-compatible schema registry. It remembers every answer, because ids and schemas never change,
+ * so a running process does not depend on the registry. For many threads.
  *
- * <p>Every method throws {@link RegistryUnavailableException} when no registry answers, and
+ * <p>
+ * Every method throws {@link RegistryUnavailableException} when no registry answers, and
  * {@link RegistryAnswerException} when the answer is an error.
  */
 public final class RegistryClient implements AutoCloseable {
@@ -63,8 +64,8 @@ public final class RegistryClient implements AutoCloseable {
     }
 
     /**
-     * Registers a schema under the subject unless it is there already, and returns its id. It asks first, because a registry
-     * may be read-only once it has everything.
+     * Registers a schema under the subject unless it is there already, and returns its id. It asks first, because a
+     * registry may be read-only once it has everything.
      */
     public int register(String subject, Schema schema) {
         return id(subject, schema, isRegistered(subject, schema) ? "" : "/versions");
@@ -83,7 +84,8 @@ public final class RegistryClient implements AutoCloseable {
         }
         var published = published(schema);
         String path = "subjects/" + RegistryHttp.escaped(subject) + resource;
-        int id = http.send("POST", path, Map.of("schemaType", "AVRO", "schema", published.toString())).path("id")
+        int id = http.send("POST", path, Map.of("schemaType", "AVRO", "schema", published.toString()))
+                .path("id")
                 .asInt();
         ids.put(key, id);
         byId.putIfAbsent(id, published);
@@ -91,8 +93,8 @@ public final class RegistryClient implements AutoCloseable {
     }
 
     /**
-     * A schema without {@code avro.java.string}, which the code generator adds for itself. Confluent's serializer removes it
-     * too, with {@code avro.remove.java.properties=true}.
+     * A schema without {@code avro.java.string}, which the code generator adds for itself. Confluent's serializer
+     * removes it too, with {@code avro.remove.java.properties=true}.
      */
     static Schema published(Schema schema) {
         return new Schema.Parser().parse(schema.toString()
@@ -104,8 +106,8 @@ public final class RegistryClient implements AutoCloseable {
         try {
             return new Schema.Parser().parse(text);
         } catch (AvroRuntimeException e) {
-            throw new RegistryAnswerException(0, "schema " + id + " of the registry is no Avro schema: "
-                    + e.getMessage());
+            throw new RegistryAnswerException(0,
+                    "schema " + id + " of the registry is no Avro schema: " + e.getMessage());
         }
     }
 

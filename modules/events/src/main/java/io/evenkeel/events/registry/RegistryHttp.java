@@ -36,8 +36,12 @@ final class RegistryHttp implements AutoCloseable {
     RegistryHttp(RegistrySettings settings) {
         this.settings = settings;
         this.client = RegistryTls.backed(settings.tls(),
-                tls -> HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(tls)
-                        .proxy(HttpClient.Builder.NO_PROXY).connectTimeout(settings.connectTimeout()).build());
+                tls -> HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .sslContext(tls)
+                        .proxy(HttpClient.Builder.NO_PROXY)
+                        .connectTimeout(settings.connectTimeout())
+                        .build());
     }
 
     static String escaped(String subject) {
@@ -76,15 +80,15 @@ final class RegistryHttp implements AutoCloseable {
 
     private JsonNode sendTo(URI base, String method, String path, @Nullable Object body) {
         var request = HttpRequest.newBuilder(base.resolve(path))
-                .header("Accept", MEDIA_TYPE + ", application/json").header("Content-Type", MEDIA_TYPE);
+                .header("Accept", MEDIA_TYPE + ", application/json")
+                .header("Content-Type", MEDIA_TYPE);
         String authorization = authorization();
         if (authorization != null) {
             request.header("Authorization", authorization);
         }
         try {
-            var publisher = body == null
-                    ? BodyPublishers.noBody()
-                    : BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body));
+            var publisher =
+                    body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body));
             // The timeout of HttpRequest ends with the headers. This one includes the body.
             var running = client.get().sendAsync(request.method(method, publisher).build(), BodyHandlers.ofByteArray());
             try {
@@ -95,8 +99,9 @@ final class RegistryHttp implements AutoCloseable {
         } catch (ExecutionException e) {
             throw unavailable(base, Objects.requireNonNullElse(e.getCause(), e));
         } catch (TimeoutException e) {
-            throw new RegistryUnavailableException("registry " + shown(base) + " does not answer within "
-                    + settings.readTimeout().toMillis() + " ms", e);
+            throw new RegistryUnavailableException(
+                    "registry " + shown(base) + " does not answer within " + settings.readTimeout().toMillis() + " ms",
+                    e);
         } catch (IOException e) {
             throw unavailable(base, e);
         } catch (InterruptedException e) {
@@ -127,9 +132,8 @@ final class RegistryHttp implements AutoCloseable {
         }
         var answer = answer(response.body());
         int code = answer.path("error_code").asInt(0);
-        String message = "registry " + shown(base) + " answered " + status + " to "
-                + response.request().method() + " " + response.request().uri().getRawPath() + ": "
-                + answer.path("message").asText("no message");
+        String message = "registry " + shown(base) + " answered " + status + " to " + response.request().method() + " "
+                + response.request().uri().getRawPath() + ": " + answer.path("message").asText("no message");
         // Without a code the answer comes from a proxy, whose 404 says nothing about a schema.
         if (code != 0 && (status == 404 || status == 409 || status == 422)) {
             throw new RegistryAnswerException(code, message + " (" + code + ")");

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param readTimeout {@code http.read.timeout.ms}, 5 s by default
  * @param tls {@code schema.registry.ssl.*} without the first two words, as Kafka's clients take them
  */
-public record RegistrySettings(List<URI> urls, String user, String token, Duration connectTimeout,
-        Duration readTimeout, Map<String, String> tls) {
+public record RegistrySettings(List<URI> urls, String user, String token, Duration connectTimeout, Duration readTimeout,
+        Map<String, String> tls) {
 
     public static final String URL = "schema.registry.url";
 
@@ -81,8 +81,7 @@ public record RegistrySettings(List<URI> urls, String user, String token, Durati
     @Override
     public String toString() {
         return "RegistrySettings[urls=" + urls + ", authorization="
-                + (user.isEmpty() && token.isEmpty() ? "none" : "***")
-                + "]";
+                + (user.isEmpty() && token.isEmpty() ? "none" : "***") + "]";
     }
 
     static String text(Map<String, ?> settings, String key, String otherwise) {
@@ -94,8 +93,11 @@ public record RegistrySettings(List<URI> urls, String user, String token, Durati
     }
 
     private static List<URI> urls(String text) {
-        return Arrays.stream(text.split(",", -1)).map(String::trim).filter(url -> !url.isEmpty())
-                .map(RegistrySettings::url).toList();
+        return Arrays.stream(text.split(",", -1))
+                .map(String::trim)
+                .filter(url -> !url.isEmpty())
+                .map(RegistrySettings::url)
+                .toList();
     }
 
     private static URI url(String text) {

@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks at start that the registry has all schemas, and caches their ids. From then on the process does not depend on the
- * registry.
+ * Checks at start that the registry has all schemas, and caches their ids. From then on the process does not depend on
+ * the registry.
  */
 public final class SchemaRegistration {
 
@@ -82,16 +82,18 @@ public final class SchemaRegistration {
             try {
                 registry.lookup(subject(topic, schema), schema);
             } catch (RegistryAnswerException e) {
-                throw new SerializationException("schema " + schema.getFullName() + " is not registered: "
-                        + e.getMessage(), e);
+                throw new SerializationException(
+                        "schema " + schema.getFullName() + " is not registered: " + e.getMessage(), e);
             }
         }));
     }
 
     /** The names of all subjects. */
     public List<String> subjects() {
-        return schemasByTopic().entrySet().stream()
-                .flatMap(entry -> entry.getValue().stream().map(schema -> subject(entry.getKey(), schema))).toList();
+        return schemasByTopic().entrySet()
+                .stream()
+                .flatMap(entry -> entry.getValue().stream().map(schema -> subject(entry.getKey(), schema)))
+                .toList();
     }
 
     private static String subject(TopicSpec topic, Schema schema) {
@@ -125,7 +127,9 @@ public final class SchemaRegistration {
         try {
             registry.setCompatibility(subject, level);
         } catch (RegistryUnavailableException | RegistryAnswerException refused) {
-            LOG.atWarn().addKeyValue("subject", subject).addKeyValue("compatibility", level)
+            LOG.atWarn()
+                    .addKeyValue("subject", subject)
+                    .addKeyValue("compatibility", level)
                     .addKeyValue("error", refused.getMessage())
                     .log("schema is registered, but its compatibility was not set");
         }
@@ -149,10 +153,10 @@ public final class SchemaRegistration {
         schemas.put(topics.healthProgress(), List.of(HealthProgress.SCHEMA$));
         schemas.put(topics.failoverTransitions(), List.of(FailoverTransition.SCHEMA$));
         schemas.put(topics.serviceStates(), List.of(ServiceStatus.SCHEMA$));
-        schemas.put(topics.decisionInputs(), List.of(NodeTransition.SCHEMA$, ClusterTransition.SCHEMA$,
-                VantageTransition.SCHEMA$, FailoverTransition.SCHEMA$, TrafficCheck.SCHEMA$, ActionOutcome.SCHEMA$,
-                Target.SCHEMA$,
-                ClusterFacts.SCHEMA$, HealthProgress.SCHEMA$, Tick.SCHEMA$));
+        schemas.put(topics.decisionInputs(),
+                List.of(NodeTransition.SCHEMA$, ClusterTransition.SCHEMA$, VantageTransition.SCHEMA$,
+                        FailoverTransition.SCHEMA$, TrafficCheck.SCHEMA$, ActionOutcome.SCHEMA$, Target.SCHEMA$,
+                        ClusterFacts.SCHEMA$, HealthProgress.SCHEMA$, Tick.SCHEMA$));
         schemas.put(topics.decisions(), List.of(Decision.SCHEMA$));
         schemas.put(topics.actionRequests(), List.of(ActionRequest.SCHEMA$));
         schemas.put(topics.actionOutcomes(), List.of(ActionOutcome.SCHEMA$));

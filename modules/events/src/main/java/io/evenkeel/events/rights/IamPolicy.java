@@ -33,10 +33,12 @@ public final class IamPolicy {
         for (var right : rights) {
             var actions = new TreeSet<String>();
             right.operations().forEach(operation -> actions.addAll(actions(right.resource(), operation)));
-            statements.add(statement(actions, right.names().stream()
-                    .map(name -> cluster.replace(":cluster/", ":" + type(right.resource()) + "/") + "/" + name
-                            + (right.prefixed() ? "*" : ""))
-                    .toList()));
+            statements.add(statement(actions,
+                    right.names()
+                            .stream()
+                            .map(name -> cluster.replace(":cluster/", ":" + type(right.resource()) + "/") + "/" + name
+                                    + (right.prefixed() ? "*" : ""))
+                            .toList()));
         }
         var policy = new LinkedHashMap<String, Object>();
         policy.put("Version", "2012-10-17");

@@ -39,11 +39,10 @@ public record Right(ResourceType resource, List<String> names, boolean prefixed,
             default -> " --topic ";
         };
         return "kafka-acls.sh --add --allow-principal " + principal
-                + new TreeSet<>(operations).stream().map(each -> " --operation " + SecurityUtils.operationName(each))
+                + new TreeSet<>(operations).stream()
+                        .map(each -> " --operation " + SecurityUtils.operationName(each))
                         .collect(Collectors.joining())
-                + (all
-                        ? option + "'*'"
-                        : names.stream().map(name -> option + name).collect(Collectors.joining()))
+                + (all ? option + "'*'" : names.stream().map(name -> option + name).collect(Collectors.joining()))
                 + (prefixed && !all ? " --resource-pattern-type prefixed" : "");
     }
 }

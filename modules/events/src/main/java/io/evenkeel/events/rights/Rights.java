@@ -33,14 +33,13 @@ public final class Rights {
                     on(List.of(topics.alerts(), topics.standingOrders(), topics.notifications(), topics.decisions(),
                             topics.targets()), READ),
                     on(List.of(topics.standingOrders(), topics.oneTimeOrders()), WRITE));
-            case OPERATOR -> List.of(beginning(TOPIC, prefix, READ),
-                    on(List.of(topics.standingOrders(), topics.oneTimeOrders(), topics.policies(), topics.targets()),
-                            WRITE),
-                    new Right(GROUP, List.of(prefix + "decision"), false, Set.of(DESCRIBE)));
-            case READER -> List.of(
-                    on(List.of(topics.clusterStates(), topics.clusterTransitions(), topics.nodeStates(),
-                            topics.nodeTransitions(), topics.alerts()), READ),
-                    beginning(GROUP, "reader-", READ));
+            case OPERATOR ->
+                List.of(beginning(TOPIC, prefix, READ),
+                        on(List.of(topics.standingOrders(), topics.oneTimeOrders(), topics.policies(),
+                                topics.targets()), WRITE),
+                        new Right(GROUP, List.of(prefix + "decision"), false, Set.of(DESCRIBE)));
+            case READER -> List.of(on(List.of(topics.clusterStates(), topics.clusterTransitions(), topics.nodeStates(),
+                    topics.nodeTransitions(), topics.alerts()), READ), beginning(GROUP, "reader-", READ));
         };
     }
 

@@ -92,8 +92,7 @@ public record RightsCheck(Admin admin, Collection<String> topics, Collection<Str
     }
 
     /** Without Create, which counts only while a topic does not exist. Null means that the broker does not say. */
-    private static Set<AclOperation> without(Set<AclOperation> needed,
-            @Nullable Set<AclOperation> allowed) {
+    private static Set<AclOperation> without(Set<AclOperation> needed, @Nullable Set<AclOperation> allowed) {
         var missing = EnumSet.copyOf(needed);
         missing.remove(CREATE);
         if (allowed == null) {

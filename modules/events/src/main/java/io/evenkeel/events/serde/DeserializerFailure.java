@@ -13,8 +13,8 @@ import org.apache.kafka.common.errors.SerializationException;
 
 /**
  * Separates bad bytes from outages in the exceptions of other Avro deserializers. Confluent's throws a
- * SerializationException for both, so the causes decide. Not every IOException is an outage: Avro's decoder throws it for bad
- * bytes too.
+ * SerializationException for both, so the causes decide. Not every IOException is an outage: Avro's decoder throws it
+ * for bad bytes too.
  */
 final class DeserializerFailure {
 

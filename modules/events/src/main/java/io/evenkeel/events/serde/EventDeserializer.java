@@ -14,8 +14,9 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads events, through the Avro deserializer that {@value EventSerdes#DESERIALIZER} names. Whatever that throws becomes an
- * {@link UndecodableEventException} for bytes that will never be readable, or a {@link RegistryUnavailableException}.
+ * Reads events, through the Avro deserializer that {@value EventSerdes#DESERIALIZER} names. Whatever that throws
+ * becomes an {@link UndecodableEventException} for bytes that will never be readable, or a
+ * {@link RegistryUnavailableException}.
  */
 public final class EventDeserializer implements Deserializer<Object> {
 

@@ -106,7 +106,8 @@ class EventCodecTest {
         var badName = (ProbeResult) EventCodec.encode(Samples.nodeProbed(FailureReason.DISK));
         badName.setNode("no/slash");
         assertThatThrownBy(() -> EventCodec.decode(badName)).isInstanceOf(UndecodableEventException.class)
-                .hasMessageContaining("ProbeResult").hasMessageContaining("no/slash");
+                .hasMessageContaining("ProbeResult")
+                .hasMessageContaining("no/slash");
         var badAge = (ProbeResult) EventCodec.encode(Samples.nodeProbed(FailureReason.DISK));
         badAge.setAgeAtSendMicros(-1);
         assertThatThrownBy(() -> EventCodec.decode(badAge)).isInstanceOf(UndecodableEventException.class);

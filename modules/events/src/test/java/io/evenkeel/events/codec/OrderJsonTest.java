@@ -26,10 +26,8 @@ class OrderJsonTest {
     static Stream<Object> orders() {
         return Stream.of(new StandingOrder("3f9a", Kind.HOLD, "primary", "ann", "a \"disk\"", T0, T0.plusSeconds(60)),
                 new StandingOrder("3f9b", Kind.DISARM, "*", "ann", "", T0, Instant.MAX),
-                StandingOrder.brakeRelease("ann", "fixed", T0),
-                new OneTimeOrder("order-1", OneTimeOrder.Kind.APPROVE, "inc-1", "search", "ann", "looked", T0,
-                        T0.plusSeconds(60),
-                        12));
+                StandingOrder.brakeRelease("ann", "fixed", T0), new OneTimeOrder("order-1", OneTimeOrder.Kind.APPROVE,
+                        "inc-1", "search", "ann", "looked", T0, T0.plusSeconds(60), 12));
     }
 
     @ParameterizedTest

@@ -28,10 +28,12 @@ class DeadLettersTest {
         assertThat(letter.value()).isEqualTo(new byte[]{1, 2, 3});
         assertThat(letter.headers().lastHeader("theirs").value()).isEqualTo(new byte[]{5});
         assertThat(text(letter.headers())).containsEntry(DeadLetters.TOPIC, "in")
-                .containsEntry(DeadLetters.PARTITION, "3").containsEntry(DeadLetters.OFFSET, "17")
-                .containsEntry(DeadLetters.TIMESTAMP, "-1").containsEntry(DeadLetters.REASON, "BAD_MAGIC_BYTE")
-                .containsEntry(DeadLetters.CAUSE, UndecodableEventException.class.getName()
-                        + ": first byte must be 0x00");
+                .containsEntry(DeadLetters.PARTITION, "3")
+                .containsEntry(DeadLetters.OFFSET, "17")
+                .containsEntry(DeadLetters.TIMESTAMP, "-1")
+                .containsEntry(DeadLetters.REASON, "BAD_MAGIC_BYTE")
+                .containsEntry(DeadLetters.CAUSE,
+                        UndecodableEventException.class.getName() + ": first byte must be 0x00");
     }
 
     @Test

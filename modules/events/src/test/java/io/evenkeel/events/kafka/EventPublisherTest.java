@@ -22,10 +22,8 @@ import org.junit.jupiter.api.Test;
 
 class EventPublisherTest {
 
-    private static final Serializer<Object> TEXT = (_, event) -> event == null
-            ? null
-            : event.toString().getBytes(
-                    java.nio.charset.StandardCharsets.UTF_8);
+    private static final Serializer<Object> TEXT =
+            (_, event) -> event == null ? null : event.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8);
 
     private final Topics topics = new Topics();
 
@@ -39,8 +37,9 @@ class EventPublisherTest {
             assertThat(publisher.sendTombstone(topics.standingOrders(), "hold/a", 0).toCompletableFuture())
                     .isCompleted();
         }
-        assertThat(kafka.history()).extracting(sent -> sent.key() + " " + sent.partition()).containsExactly(
-                "search-eu/data-1 " + Partitioning.SPREAD.forCluster(Samples.CLUSTER), "w 7", "hold/a 0");
+        assertThat(kafka.history()).extracting(sent -> sent.key() + " " + sent.partition())
+                .containsExactly("search-eu/data-1 " + Partitioning.SPREAD.forCluster(Samples.CLUSTER), "w 7",
+                        "hold/a 0");
         assertThat(kafka.history().getLast().value()).isNull();
     }
 
@@ -51,7 +50,9 @@ class EventPublisherTest {
             var sent = publisher.send(topics.targets(), Samples.target()).toCompletableFuture();
             assertThat(sent).isNotDone();
             kafka.errorNext(new TimeoutException("30 s"));
-            assertThat(sent).failsWithin(Duration.ofSeconds(1)).withThrowableThat().havingCause()
+            assertThat(sent).failsWithin(Duration.ofSeconds(1))
+                    .withThrowableThat()
+                    .havingCause()
                     .isInstanceOf(TimeoutException.class);
             assertThat(publisher.failures()).isEqualTo(1);
         }

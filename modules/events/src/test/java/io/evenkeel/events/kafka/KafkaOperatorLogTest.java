@@ -17,12 +17,10 @@ import org.junit.jupiter.api.Test;
 class KafkaOperatorLogTest {
 
     private static final Instant NOW = Instant.parse("2026-11-22T10:00:00Z");
-    private static final Serializer<Object> TEXT = (_, event) -> event == null
-            ? null
-            : event.toString().getBytes(StandardCharsets.UTF_8);
-    private static final StandingOrder SILENCE = new StandingOrder(StandingOrder.Kind.SILENCE, "primary", "ann", "disk",
-            NOW,
-            NOW.plusSeconds(60));
+    private static final Serializer<Object> TEXT =
+            (_, event) -> event == null ? null : event.toString().getBytes(StandardCharsets.UTF_8);
+    private static final StandingOrder SILENCE =
+            new StandingOrder(StandingOrder.Kind.SILENCE, "primary", "ann", "disk", NOW, NOW.plusSeconds(60));
 
     private final Topics topics = new Topics();
     private final MockProducer<String, Object> kafka = new MockProducer<>(true, null, new StringSerializer(), TEXT);
@@ -36,8 +34,7 @@ class KafkaOperatorLogTest {
         }
         assertThat(kafka.history()).extracting(sent -> sent.topic() + " " + sent.key() + " " + sent.partition())
                 .containsExactly("evenkeel.standing-orders.v1 silence/primary 0",
-                        "evenkeel.standing-orders.v1 silence/primary 0",
-                        "evenkeel.one-time-orders.v1 id 0");
+                        "evenkeel.standing-orders.v1 silence/primary 0", "evenkeel.one-time-orders.v1 id 0");
         assertThat(kafka.history().get(1).value()).isNull();
     }
 

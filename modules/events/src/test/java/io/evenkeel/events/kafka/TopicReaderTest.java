@@ -89,10 +89,11 @@ class TopicReaderTest {
 
     private TopicReader start(boolean fromEnd) {
         Deserializer<Object> decoder = (_, data) -> data == null ? null : decoded(new String(data, UTF_8));
-        EndOffsets endOffsets = (_, _) -> CompletableFuture
-                .completedFuture(Map.of(PARTITION, log.size() + uncommitted));
+        EndOffsets endOffsets =
+                (_, _) -> CompletableFuture.completedFuture(Map.of(PARTITION, log.size() + uncommitted));
         return new TopicReader("test", fromEnd, LogConsumer::new, endOffsets, decoder)
-                .follow(new TopicSpec("t", 1, Map.of()), String.class, new Listener()).start();
+                .follow(new TopicSpec("t", 1, Map.of()), String.class, new Listener())
+                .start();
     }
 
     @AfterEach

@@ -22,8 +22,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfluentAvroTest {
 
-    private static final Schema GOLDEN = SchemaBuilder.record("Probe").namespace("x").fields().requiredString("node")
-            .requiredBoolean("ok").requiredLong("ms").endRecord();
+    private static final Schema GOLDEN = SchemaBuilder.record("Probe")
+            .namespace("x")
+            .fields()
+            .requiredString("node")
+            .requiredBoolean("ok")
+            .requiredLong("ms")
+            .endRecord();
     private static final byte[] GOLDEN_BYTES = HexFormat.of().parseHex("0000000001046e3100f601");
 
     private final RegistryServer server = new RegistryServer();
@@ -59,13 +64,15 @@ class ConfluentAvroTest {
     @Test
     void anUnknownStrategyIsRejected() {
         assertThatThrownBy(() -> serializer(Map.of("value.subject.name.strategy", "MyStrategy")))
-                .isInstanceOf(ConfigException.class).hasMessageContaining("MyStrategy");
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("MyStrategy");
     }
 
     @Test
     void schemasAreNotRegisteredByDefault() {
         assertThatThrownBy(() -> serializer(Map.of()).serialize("t", golden()))
-                .isInstanceOf(SerializationException.class).hasMessageContaining("40401");
+                .isInstanceOf(SerializationException.class)
+                .hasMessageContaining("40401");
         assertThat(server.subjects()).isEmpty();
     }
 
@@ -100,7 +107,8 @@ class ConfluentAvroTest {
     void anOutageIsReportedAsOne() {
         server.failWith = 500;
         assertThatThrownBy(() -> deserializer(Map.of()).deserialize("t", GOLDEN_BYTES))
-                .isInstanceOf(RegistryUnavailableException.class).hasMessageContaining("500");
+                .isInstanceOf(RegistryUnavailableException.class)
+                .hasMessageContaining("500");
     }
 
     private ConfluentAvroSerializer serializer(Map<String, ?> more) {
@@ -122,7 +130,9 @@ class ConfluentAvroTest {
     }
 
     private static GenericData.Record golden() {
-        return new GenericRecordBuilder(GOLDEN).set("node", new org.apache.avro.util.Utf8("n1")).set("ok", false)
-                .set("ms", 123L).build();
+        return new GenericRecordBuilder(GOLDEN).set("node", new org.apache.avro.util.Utf8("n1"))
+                .set("ok", false)
+                .set("ms", 123L)
+                .build();
     }
 }

@@ -49,7 +49,8 @@ class RegistryClientTest {
             for (int status : new int[]{500, 503, 429, 401, 403}) {
                 server.failWith = status;
                 assertThatThrownBy(() -> client.schemaById(1)).isInstanceOf(RegistryUnavailableException.class)
-                        .isInstanceOf(RetriableException.class).hasMessageContaining("" + status);
+                        .isInstanceOf(RetriableException.class)
+                        .hasMessageContaining("" + status);
             }
         }
     }
@@ -100,8 +101,12 @@ class RegistryClientTest {
         }
         assertThat(server.authorizations).containsExactly("Basic YW5uOnNlY3JldA==");
         assertThat(basic.toString()).doesNotContain("YW5u").contains("***");
-        assertThat(RegistrySettings.of(Map.of("schema.registry.url", server.url(), "bearer.auth.credentials.source",
-                "STATIC_TOKEN", "bearer.auth.token", "t0k")).authorization()).isEqualTo("Bearer t0k");
+        assertThat(
+                RegistrySettings
+                        .of(Map.of("schema.registry.url", server.url(), "bearer.auth.credentials.source",
+                                "STATIC_TOKEN", "bearer.auth.token", "t0k"))
+                        .authorization())
+                .isEqualTo("Bearer t0k");
     }
 
     @Test
@@ -115,9 +120,9 @@ class RegistryClientTest {
         var topics = new Topics();
         try (var client = client(server.url())) {
             var registration = new SchemaRegistration(client, topics, true);
-            registration.ensure(topics.all(), _ -> {
-            });
-            assertThat(server.subjects()).containsOnlyKeys(registration.subjects()).hasSize(30)
+            registration.ensure(topics.all(), _ -> {});
+            assertThat(server.subjects()).containsOnlyKeys(registration.subjects())
+                    .hasSize(30)
                     .containsKeys("evenkeel.probe-results.v1-io.evenkeel.events.avro.Tick", "evenkeel.alerts.v1-value");
         }
         assertThat(server.compatibility).hasSize(30)
@@ -135,8 +140,9 @@ class RegistryClientTest {
                 server.add("evenkeel.targets.v1-value", RegistryClient.published(Target.SCHEMA$));
             });
         }
-        assertThat(progress).singleElement().asString().contains("evenkeel.targets.v1-value",
-                "schemaRegistry.autoRegister");
+        assertThat(progress).singleElement()
+                .asString()
+                .contains("evenkeel.targets.v1-value", "schemaRegistry.autoRegister");
         assertThat(server.subjects()).containsOnlyKeys("evenkeel.targets.v1-value");
     }
 

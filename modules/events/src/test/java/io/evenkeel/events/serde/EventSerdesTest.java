@@ -66,8 +66,7 @@ class EventSerdesTest {
     @Test
     void afterRegistrationTheRegistryIsNotNeeded() throws InterruptedException {
         try (var serdes = serdes(Map.of())) {
-            new SchemaRegistration(serdes.registry(), topics, true).ensure(topics.all(), _ -> {
-            });
+            new SchemaRegistration(serdes.registry(), topics, true).ensure(topics.all(), _ -> {});
             server.close();
             var bytes = serdes.serializer().serialize(topics.probeResults().name(), new Tick("w", 5));
             assertThat(serdes.deserializer().deserialize(topics.probeResults().name(), bytes))
@@ -82,10 +81,16 @@ class EventSerdesTest {
                 .replace(",\"avro.java.string\":\"String\"", "")
                 .replace("\"PAGE\",\"WARN\"", "\"PAGE\",\"WHISPER\",\"WARN\""));
         var severity = newer.getField("severity").schema();
-        var alert = new GenericRecordBuilder(newer).set("key", "k").set("sequence", 1)
+        var alert = new GenericRecordBuilder(newer).set("key", "k")
+                .set("sequence", 1)
                 .set("status", new GenericData.EnumSymbol(newer.getField("status").schema(), "FIRING"))
-                .set("severity", new GenericData.EnumSymbol(severity, "WHISPER")).set("subject", "s").set("title", "t")
-                .set("lines", List.of()).set("sinceMicros", 1L).set("atMicros", 2L).build();
+                .set("severity", new GenericData.EnumSymbol(severity, "WHISPER"))
+                .set("subject", "s")
+                .set("title", "t")
+                .set("lines", List.of())
+                .set("sinceMicros", 1L)
+                .set("atMicros", 2L)
+                .build();
         server.add("t-value", newer);
         var writer = new ConfluentAvroSerializer();
         writer.configure(Map.of("schema.registry.url", server.url()), false);
@@ -106,14 +111,16 @@ class EventSerdesTest {
     @Test
     void theAvroDeserializerCanBeReplacedAndItsFailuresAreTranslated() {
         assertThatThrownBy(() -> serdes(Map.of(EventSerdes.DESERIALIZER, "no.such.Class")).deserializer())
-                .isInstanceOf(ConfigException.class).hasMessageContaining("no.such.Class");
-        assertFailure(EofDeserializer.class, failure -> assertThat(failure)
-                .isInstanceOfSatisfying(UndecodableEventException.class,
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("no.such.Class");
+        assertFailure(EofDeserializer.class,
+                failure -> assertThat(failure).isInstanceOfSatisfying(UndecodableEventException.class,
                         p -> assertThat(p.reason()).isEqualTo(Reason.BAD_BODY)));
         assertFailure(RefusedDeserializer.class,
                 failure -> assertThat(failure).isInstanceOf(RegistryUnavailableException.class));
-        assertFailure(LackingDeserializer.class, failure -> assertThat(failure).isInstanceOfSatisfying(
-                UndecodableEventException.class, p -> assertThat(p.reason()).isEqualTo(Reason.UNKNOWN_SCHEMA_ID)));
+        assertFailure(LackingDeserializer.class,
+                failure -> assertThat(failure).isInstanceOfSatisfying(UndecodableEventException.class,
+                        p -> assertThat(p.reason()).isEqualTo(Reason.UNKNOWN_SCHEMA_ID)));
         assertFailure(BrokenDeserializer.class,
                 failure -> assertThat(failure).isInstanceOf(RegistryUnavailableException.class));
     }

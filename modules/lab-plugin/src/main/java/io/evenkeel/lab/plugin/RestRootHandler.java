@@ -14,8 +14,8 @@ import org.elasticsearch.rest.RestStatus;
 import org.elasticsearch.xcontent.XContentBuilder;
 
 /**
- * Responds with the same fields as Elasticsearch's own handler. Uses the state of this node, so it returns 200 also without
- * a master. Until the node has joined a cluster, the cluster's uuid is "_na_".
+ * Responds with the same fields as Elasticsearch's own handler. Uses the state of this node, so it returns 200 also
+ * without a master. Until the node has joined a cluster, the cluster's uuid is "_na_".
  */
 final class RestRootHandler extends BaseRestHandler {
 

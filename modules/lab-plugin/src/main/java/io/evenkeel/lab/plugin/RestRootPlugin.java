@@ -20,8 +20,8 @@ import org.elasticsearch.rest.RestHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds {@code GET /} to Elasticsearch's distribution for integration tests, which lacks it. Most clients send this request
- * first. The server loads the plugin through {@code plugin-descriptor.properties}. It needs no entitlements.
+ * Adds {@code GET /} to Elasticsearch's distribution for integration tests, which lacks it. Most clients send this
+ * request first. The server loads the plugin through {@code plugin-descriptor.properties}. It needs no entitlements.
  */
 public final class RestRootPlugin extends Plugin implements ActionPlugin {
 
@@ -40,8 +40,7 @@ public final class RestRootPlugin extends Plugin implements ActionPlugin {
     public Collection<RestHandler> getRestHandlers(Settings settings, NamedWriteableRegistry namedWriteables,
             RestController controller, ClusterSettings clusterSettings, IndexScopedSettings indexScopedSettings,
             SettingsFilter settingsFilter, IndexNameExpressionResolver resolver,
-            Supplier<DiscoveryNodes> nodesInCluster,
-            Predicate<NodeFeature> clusterSupportsFeature) {
+            Supplier<DiscoveryNodes> nodesInCluster, Predicate<NodeFeature> clusterSupportsFeature) {
         var service = clusterService;
         if (service == null) {
             throw new IllegalStateException("Elasticsearch has not created the components yet");

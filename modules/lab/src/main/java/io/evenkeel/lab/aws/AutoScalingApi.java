@@ -54,8 +54,8 @@ final class AutoScalingApi implements ServiceApi {
     /** A Region knows only its own instances. */
     private String here(AwsRequest request, String instanceId) {
         if (groups.regional(request.region()).stream().noneMatch(instance -> instance.id().equals(instanceId))) {
-            throw AwsFault.validation("Instance Id not found - No managed instance found for instance ID "
-                    + instanceId);
+            throw AwsFault
+                    .validation("Instance Id not found - No managed instance found for instance ID " + instanceId);
         }
         return instanceId;
     }
@@ -67,7 +67,9 @@ final class AutoScalingApi implements ServiceApi {
                     + " passed in is limited to 50");
         }
         var filter = tagFilter(request);
-        var found = groups.snapshots().stream().filter(group -> group.spec().isIn(request.region()))
+        var found = groups.snapshots()
+                .stream()
+                .filter(group -> group.spec().isIn(request.region()))
                 .filter(group -> names.isEmpty() || names.contains(group.spec().name()))
                 .filter(group -> filter.test(group.spec().tags()))
                 .toList();
@@ -104,7 +106,8 @@ final class AutoScalingApi implements ServiceApi {
         if (ids.size() > MAX_INSTANCES_PAGE) {
             throw AwsFault.validation("The number of instance ids that may be passed in is limited to 50");
         }
-        var found = groups.regional(request.region()).stream()
+        var found = groups.regional(request.region())
+                .stream()
                 .filter(instance -> ids.isEmpty() || ids.contains(instance.id()))
                 .toList();
         var page = Page.of(found, request.parameter("NextToken"),
@@ -123,8 +126,8 @@ final class AutoScalingApi implements ServiceApi {
             found.addAll(groups.allActivities());
         }
         var ids = request.members("ActivityIds");
-        List<Map.Entry<String, ScalingActivity>> wanted = found.stream()
-                .filter(entry -> ids.isEmpty() || ids.contains(entry.getValue().id())).toList();
+        List<Map.Entry<String, ScalingActivity>> wanted =
+                found.stream().filter(entry -> ids.isEmpty() || ids.contains(entry.getValue().id())).toList();
         var page = Page.of(wanted, request.parameter("NextToken"), pageSize(request, 100, 100));
         return AwsResponse.query(request,
                 result -> result
@@ -143,12 +146,14 @@ final class AutoScalingApi implements ServiceApi {
         request.required("ShouldDecrementDesiredCapacity");
         var id = request.required("InstanceId");
         var groupName = groups.terminate(id, request.flag("ShouldDecrementDesiredCapacity", false));
-        return AwsResponse.query(request, result -> result.element("Activity",
-                out -> out.text("ActivityId", request.requestId()).text("AutoScalingGroupName", groupName)
+        return AwsResponse.query(request,
+                result -> result.element("Activity", out -> out.text("ActivityId", request.requestId())
+                        .text("AutoScalingGroupName", groupName)
                         .text("Description", "Terminating EC2 instance: " + id)
                         .text("Cause", "instance " + id + " was taken out of service in response to a user request.")
                         .text("StartTime", AutoScalingXml.millis(Instant.now()))
-                        .text("StatusCode", "InProgress").text("Progress", 0)));
+                        .text("StatusCode", "InProgress")
+                        .text("Progress", 0)));
     }
 
     private static int pageSize(AwsRequest request, int fallback, int max) {

@@ -15,8 +15,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The instances of a group, and the steps towards its desired size. Not thread-safe: {@link
- * AutoScalingState} holds the lock.
+ * The instances of a group, and the steps towards its desired size. Not thread-safe: {@link AutoScalingState} holds the
+ * lock.
  *
  * <pre>
  * Pending -- launched --> InService -- unhealthy, scale-in or user request --> Terminating -- terminated --> gone
@@ -49,8 +49,8 @@ final class AutoScalingGroup {
     }
 
     /**
-     * What is due at {@code now}. Each piece is handed out once, and its end reported to {@code launched}, {@code terminated} or
-     * {@code failed}.
+     * What is due at {@code now}. Each piece is handed out once, and its end reported to {@code launched},
+     * {@code terminated} or {@code failed}.
      */
     List<ScalingWork> dueWork(Instant now, Duration replacementDelay) {
         retireUnhealthy(now, replacementDelay);
@@ -79,10 +79,12 @@ final class AutoScalingGroup {
         if (surplus <= 0 || suspended.contains("Terminate")) {
             return;
         }
-        var oldestOfFullestZone = Comparator
-                .<AutoScalingInstance>comparingLong(instance -> -living(instance.availabilityZone()))
-                .thenComparing(AutoScalingInstance::since);
-        instances.values().stream().filter(instance -> instance.lifecycle() == Lifecycle.IN_SERVICE)
+        var oldestOfFullestZone =
+                Comparator.<AutoScalingInstance>comparingLong(instance -> -living(instance.availabilityZone()))
+                        .thenComparing(AutoScalingInstance::since);
+        instances.values()
+                .stream()
+                .filter(instance -> instance.lifecycle() == Lifecycle.IN_SERVICE)
                 .min(oldestOfFullestZone)
                 .ifPresent(instance -> {
                     retire(instance, "an instance was taken out of service in response to a difference between desired"
@@ -114,8 +116,8 @@ final class AutoScalingGroup {
     void warm(int size, Instant now) {
         while (count(Lifecycle.WARMED_STOPPED) < size) {
             var id = newInstanceId();
-            instances.put(id, new AutoScalingInstance(id, spec.name(), emptiestZone(), Lifecycle.WARMED_STOPPED, true,
-                    now, now));
+            instances.put(id,
+                    new AutoScalingInstance(id, spec.name(), emptiestZone(), Lifecycle.WARMED_STOPPED, true, now, now));
         }
     }
 
@@ -195,7 +197,8 @@ final class AutoScalingGroup {
     private String begin(AutoScalingInstance instance, String what, String cause, Instant now) {
         var id = UUID.randomUUID().toString();
         activities.addFirst(new ScalingActivity(id, instance.id(), instance.availabilityZone(), what + instance.id(),
-                cause, now, null, instance.lifecycle() == Lifecycle.PENDING
+                cause, now, null,
+                instance.lifecycle() == Lifecycle.PENDING
                         ? ScalingActivity.Status.PRE_IN_SERVICE
                         : ScalingActivity.Status.IN_PROGRESS,
                 ""));
@@ -220,7 +223,8 @@ final class AutoScalingGroup {
     }
 
     private long living(String zone) {
-        return instances.values().stream()
+        return instances.values()
+                .stream()
                 .filter(instance -> instance.availabilityZone().equals(zone)
                         && instance.lifecycle() != Lifecycle.TERMINATING)
                 .count();

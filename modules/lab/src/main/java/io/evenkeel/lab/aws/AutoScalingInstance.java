@@ -18,8 +18,7 @@ public record AutoScalingInstance(String id, String groupName, String availabili
         PENDING("Pending"),
         IN_SERVICE("InService"),
         STANDBY("Standby"),
-        WARMED_STOPPED(
-                "Warmed:Stopped"),
+        WARMED_STOPPED("Warmed:Stopped"),
         TERMINATING_WAIT("Terminating:Wait"),
         TERMINATING("Terminating");
 

@@ -69,7 +69,9 @@ final class AutoScalingReconciler implements AutoCloseable {
             }
         } catch (RuntimeException e) {
             if (!closed) {
-                LOG.atWarn().addKeyValue("instance", instance.id()).addKeyValue("error", e.toString())
+                LOG.atWarn()
+                        .addKeyValue("instance", instance.id())
+                        .addKeyValue("error", e.toString())
                         .log("scaling activity failed, will be retried");
                 groups.failed(work, String.valueOf(e.getMessage()));
                 report("activity failed (" + e.getMessage() + ") for", instance);

@@ -19,9 +19,8 @@ import java.util.stream.Stream;
 /** The groups of the account and the rules of Auto Scaling's calls. Safe for any thread. Errors are AWS's. */
 final class AutoScalingState {
     /** SuspendProcesses (API reference): these, and all of them if none is named. */
-    private static final Set<String> PROCESSES = Set.of("Launch", "Terminate", "AddToLoadBalancer",
-            "AlarmNotification", "AZRebalance", "HealthCheck", "InstanceRefresh", "ReplaceUnhealthy",
-            "ScheduledActions");
+    private static final Set<String> PROCESSES = Set.of("Launch", "Terminate", "AddToLoadBalancer", "AlarmNotification",
+            "AZRebalance", "HealthCheck", "InstanceRefresh", "ReplaceUnhealthy", "ScheduledActions");
 
     private final Map<String, AutoScalingGroup> groups = new LinkedHashMap<>();
     private final InstantSource clock;
@@ -54,14 +53,20 @@ final class AutoScalingState {
 
     /** Instances of the groups that a Region shows. */
     synchronized List<AutoScalingInstance> regional(String region) {
-        return groups.values().stream().filter(group -> group.spec().isIn(region))
-                .flatMap(group -> group.instances().values().stream()).toList();
+        return groups.values()
+                .stream()
+                .filter(group -> group.spec().isIn(region))
+                .flatMap(group -> group.instances().values().stream())
+                .toList();
     }
 
     /** Ids of all machines of a Region, also terminated ones. */
     synchronized List<String> machines(String region) {
-        return groups.values().stream().filter(group -> group.spec().isIn(region))
-                .flatMap(group -> Stream.concat(group.instances().keySet().stream(), group.ended().stream())).toList();
+        return groups.values()
+                .stream()
+                .filter(group -> group.spec().isIn(region))
+                .flatMap(group -> Stream.concat(group.instances().keySet().stream(), group.ended().stream()))
+                .toList();
     }
 
     synchronized String refresh(String name) {
@@ -206,12 +211,15 @@ final class AutoScalingState {
     }
 
     private AutoScalingGroup group(String name) {
-        return Optional.ofNullable(groups.get(name)).orElseThrow(
-                () -> AwsFault.validation("AutoScalingGroup name not found - no such group: " + name));
+        return Optional.ofNullable(groups.get(name))
+                .orElseThrow(() -> AwsFault.validation("AutoScalingGroup name not found - no such group: " + name));
     }
 
     private AutoScalingGroup groupOf(String instanceId) {
-        return groups.values().stream().filter(group -> group.instances().containsKey(instanceId)).findFirst()
+        return groups.values()
+                .stream()
+                .filter(group -> group.instances().containsKey(instanceId))
+                .findFirst()
                 .orElseThrow(() -> notFound(instanceId));
     }
 

@@ -16,9 +16,12 @@ final class AutoScalingXml {
     static void group(XmlWriter out, AutoScalingGroup.Snapshot group, String arnPrefix) {
         var spec = group.spec();
         out.text("AutoScalingGroupName", spec.name())
-                .text("AutoScalingGroupARN", arnPrefix + ":autoScalingGroup:"
-                        + new UUID(0, spec.name().hashCode()) + ":autoScalingGroupName/" + spec.name())
-                .text("MinSize", spec.min()).text("MaxSize", spec.max()).text("DesiredCapacity", group.desired())
+                .text("AutoScalingGroupARN",
+                        arnPrefix + ":autoScalingGroup:" + new UUID(0, spec.name().hashCode())
+                                + ":autoScalingGroupName/" + spec.name())
+                .text("MinSize", spec.min())
+                .text("MaxSize", spec.max())
+                .text("DesiredCapacity", group.desired())
                 .text("DefaultCooldown", 300)
                 .texts("AvailabilityZones", "member", spec.zones())
                 .text("HealthCheckType", "EC2")
@@ -27,12 +30,14 @@ final class AutoScalingXml {
                         (entry, instance) -> instanceOfGroup(entry, instance, spec.weight()))
                 .text("CreatedTime", millis(group.created()))
                 .list("SuspendedProcesses", "member", group.suspended(),
-                        (entry, process) -> entry.text("ProcessName", process).text("SuspensionReason",
-                                "User suspended at " + seconds(group.created())))
+                        (entry, process) -> entry.text("ProcessName", process)
+                                .text("SuspensionReason", "User suspended at " + seconds(group.created())))
                 .list("Tags", "member", new TreeMap<>(spec.tags()).entrySet(),
                         (entry, tag) -> entry.text("ResourceId", spec.name())
-                                .text("ResourceType", "auto-scaling-group").text("Key", tag.getKey())
-                                .text("Value", tag.getValue()).text("PropagateAtLaunch", true))
+                                .text("ResourceType", "auto-scaling-group")
+                                .text("Key", tag.getKey())
+                                .text("Value", tag.getValue())
+                                .text("PropagateAtLaunch", true))
                 .texts("TerminationPolicies", "member", List.of("Default"))
                 .text("NewInstancesProtectedFromScaleIn", false);
     }
@@ -44,21 +49,26 @@ final class AutoScalingXml {
 
     /** DescribeAutoScalingInstances spells the health status in capitals, DescribeAutoScalingGroups does not. */
     static void instance(XmlWriter out, AutoScalingInstance instance) {
-        common(out, instance).text("AutoScalingGroupName", instance.groupName()).text("HealthStatus",
-                (instance.healthy() ? "Healthy" : "Unhealthy").toUpperCase(Locale.ROOT));
+        common(out, instance).text("AutoScalingGroupName", instance.groupName())
+                .text("HealthStatus", (instance.healthy() ? "Healthy" : "Unhealthy").toUpperCase(Locale.ROOT));
     }
 
     private static XmlWriter common(XmlWriter out, AutoScalingInstance instance) {
-        return out.text("InstanceId", instance.id()).text("InstanceType", INSTANCE_TYPE)
+        return out.text("InstanceId", instance.id())
+                .text("InstanceType", INSTANCE_TYPE)
                 .text("AvailabilityZone", instance.availabilityZone())
-                .text("LifecycleState", instance.lifecycle().wireName()).text("ProtectedFromScaleIn", false);
+                .text("LifecycleState", instance.lifecycle().wireName())
+                .text("ProtectedFromScaleIn", false);
     }
 
     static void activity(XmlWriter out, String groupName, ScalingActivity activity) {
         var end = activity.end();
-        out.text("ActivityId", activity.id()).text("AutoScalingGroupName", groupName)
-                .text("Description", activity.description()).text("Cause", activity.cause())
-                .text("StartTime", millis(activity.start())).textIfPresent("EndTime", end == null ? null : millis(end))
+        out.text("ActivityId", activity.id())
+                .text("AutoScalingGroupName", groupName)
+                .text("Description", activity.description())
+                .text("Cause", activity.cause())
+                .text("StartTime", millis(activity.start()))
+                .textIfPresent("EndTime", end == null ? null : millis(end))
                 .text("StatusCode", activity.status().wireName())
                 .textIfPresent("StatusMessage", activity.message().isEmpty() ? null : activity.message())
                 .text("Progress", activity.status().progress())

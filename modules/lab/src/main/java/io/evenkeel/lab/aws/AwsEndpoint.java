@@ -22,14 +22,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A simulated AWS: Auto Scaling, EC2, Route 53, SNS, EventBridge and STS on one port of 127.0.0.1, for any SDK or the AWS CLI with the
- * endpoint's address, any credentials and any region.
+ * A simulated AWS: Auto Scaling, EC2, Route 53, SNS, EventBridge and STS on one port of 127.0.0.1, for any SDK or the
+ * AWS CLI with the endpoint's address, any credentials and any region.
  *
- * <p>It acts on its state: an instance set Unhealthy is terminated and another one launched, health checks probe, failover records
- * follow them, topics deliver. One account; a group is shown in every region, unless it belongs to one. {@code GET /_lab/calls} lists the calls as JSON.
+ * <p>
+ * It acts on its state: an instance set Unhealthy is terminated and another one launched, health checks probe, failover
+ * records follow them, topics deliver. One account; a group is shown in every region, unless it belongs to one.
+ * {@code GET /_lab/calls} lists the calls as JSON.
  *
- * <p>Unlike AWS, it does not verify signatures or sign SNS messages. Health checks and SNS deliveries only go to
- * loopback addresses only.
+ * <p>
+ * Unlike AWS, it does not verify signatures or sign SNS messages. Health checks and SNS deliveries only go to loopback
+ * addresses only.
  */
 public final class AwsEndpoint implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AwsEndpoint.class);
@@ -60,13 +63,12 @@ public final class AwsEndpoint implements AutoCloseable {
         this.topics = new SnsTopics(settings.accountId());
         this.delivery = new SnsDelivery(uri, clock);
         this.buses = new EventBuses(clock);
-        this.gate = new CallGate(Map.of(
-                AwsService.AUTO_SCALING, new AutoScalingApi(groups, settings.accountId()),
-                AwsService.EC2, ec2,
-                AwsService.ROUTE53, new Route53Api(route53),
-                AwsService.SNS, new SnsApi(topics, delivery, settings.listener()),
-                AwsService.EVENT_BRIDGE, new EventBridgeApi(buses, settings.accountId(), settings.listener()),
-                AwsService.STS, new StsApi(settings.accountId())),
+        this.gate = new CallGate(
+                Map.of(AwsService.AUTO_SCALING, new AutoScalingApi(groups, settings.accountId()), AwsService.EC2, ec2,
+                        AwsService.ROUTE53, new Route53Api(route53), AwsService.SNS,
+                        new SnsApi(topics, delivery, settings.listener()), AwsService.EVENT_BRIDGE,
+                        new EventBridgeApi(buses, settings.accountId(), settings.listener()), AwsService.STS,
+                        new StsApi(settings.accountId())),
                 faults, new RequestBudget(settings.route53RequestsPerSecond(), System::nanoTime));
     }
 
@@ -78,8 +80,8 @@ public final class AwsEndpoint implements AutoCloseable {
     public static AwsEndpoint start(AwsEndpointSettings settings, InstanceLauncher launcher) {
         HttpServer server;
         try {
-            server = HttpServer.create(
-                    new InetSocketAddress(InetAddress.ofLiteral(settings.host()), settings.port()), 0);
+            server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(settings.host()), settings.port()),
+                    0);
         } catch (IOException e) {
             throw new UncheckedIOException("port " + settings.port() + " can not be bound on " + settings.host(), e);
         }
@@ -100,8 +102,8 @@ public final class AwsEndpoint implements AutoCloseable {
     /**
      * Creates a group and starts its instances, all at once.
      *
-     * @return done when as many instances as desired are InService for the first time; launches that fail are retried without end,
-     * so wait with a timeout
+     * @return done when as many instances as desired are InService for the first time; launches that fail are retried
+     *     without end, so wait with a timeout
      * @throws IllegalArgumentException if there is a group of that name
      */
     public CompletableFuture<Void> defineGroup(AutoScalingGroupSpec spec) {
@@ -164,13 +166,17 @@ public final class AwsEndpoint implements AutoCloseable {
 
     private void showCalls(HttpExchange exchange) throws IOException {
         try (exchange) {
-            var calls = journal.calls().stream()
+            var calls = journal.calls()
+                    .stream()
                     .map(call -> Map.of("time", call.time().toString(), "service", call.service(), "action",
                             call.action(), "parameters", call.parameters(), "status", call.status(), "error",
                             call.error()))
                     .toList();
-            var json = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT)
-                    .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build().writeValueAsString(calls);
+            var json = JsonMapper.builder()
+                    .enable(SerializationFeature.INDENT_OUTPUT)
+                    .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                    .build()
+                    .writeValueAsString(calls);
             send(exchange, new AwsResponse(200, "application/json", json, Map.of()));
         }
     }

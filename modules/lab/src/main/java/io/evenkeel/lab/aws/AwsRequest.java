@@ -19,9 +19,8 @@ record AwsRequest(AwsService service, String action, String path, Map<String, St
     }
 
     String required(String name) {
-        return parameter(name).orElseThrow(
-                () -> AwsFault.validation("1 validation error detected: Value null at '" + firstLower(name)
-                        + "' failed to satisfy constraint: Member must not be null"));
+        return parameter(name).orElseThrow(() -> AwsFault.validation("1 validation error detected: Value null at '"
+                + firstLower(name) + "' failed to satisfy constraint: Member must not be null"));
     }
 
     int integer(String name, int fallback) {

@@ -13,15 +13,14 @@ record AwsResponse(int status, String contentType, String body, Map<String, Stri
     static AwsResponse query(AwsRequest request, Consumer<XmlWriter> result) {
         var namespace = request.service().namespace();
         return xml(200, XmlWriter.document(request.action() + "Response", namespace,
-                root -> root.element(request.action() + "Result", result).element("ResponseMetadata",
-                        metadata -> metadata.text("RequestId", request.requestId()))));
+                root -> root.element(request.action() + "Result", result)
+                        .element("ResponseMetadata", metadata -> metadata.text("RequestId", request.requestId()))));
     }
 
     /** A Query answer of an operation that returns nothing. */
     static AwsResponse emptyQuery(AwsRequest request) {
         return xml(200, XmlWriter.document(request.action() + "Response", request.service().namespace(),
-                root -> root.element("ResponseMetadata",
-                        metadata -> metadata.text("RequestId", request.requestId()))));
+                root -> root.element("ResponseMetadata", metadata -> metadata.text("RequestId", request.requestId()))));
     }
 
     /** A REST-XML answer. */

@@ -32,7 +32,9 @@ final class ChangeBatch {
         var batch = new ChangeBatch(zone, records);
         batch.checkSize(changes);
         changes.forEach(batch::apply);
-        changes.stream().filter(change -> change.action() != Action.DELETE).map(RecordChange::records)
+        changes.stream()
+                .filter(change -> change.action() != Action.DELETE)
+                .map(RecordChange::records)
                 .forEach(batch::checkNeighbours);
         if (!batch.errors.isEmpty()) {
             throw new AwsFault(400, "InvalidChangeBatch",
@@ -42,8 +44,9 @@ final class ChangeBatch {
     }
 
     private void checkSize(List<RecordChange> changes) {
-        int size = changes.stream().mapToInt(
-                change -> change.records().values().size() * (change.action() == Action.UPSERT ? 2 : 1)).sum();
+        int size = changes.stream()
+                .mapToInt(change -> change.records().values().size() * (change.action() == Action.UPSERT ? 2 : 1))
+                .sum();
         if (size > MAX_RECORDS) {
             errors.add("Number of records limit of " + MAX_RECORDS + " exceeded.");
         }

@@ -9,13 +9,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
 /**
- * The part of EC2 that shows the machines of Auto Scaling groups, version 2016-11-15. A terminated machine is shown for as long as
- * the endpoint runs.
+ * The part of EC2 that shows the machines of Auto Scaling groups, version 2016-11-15. A terminated machine is shown for
+ * as long as the endpoint runs.
  */
 final class Ec2Api implements ServiceApi {
     private static final int MAX_FILTER_VALUES = 200;
-    private static final Map<String, Integer> CODES = Map.of("pending", 0, "running", 16, "shutting-down", 32,
-            "terminated", 48, "stopped", 80);
+    private static final Map<String, Integer> CODES =
+            Map.of("pending", 0, "running", 16, "shutting-down", 32, "terminated", 48, "stopped", 80);
 
     private final AutoScalingState groups;
     private final Set<String> stopped = ConcurrentHashMap.newKeySet();
@@ -38,7 +38,9 @@ final class Ec2Api implements ServiceApi {
                 reservation.list("instancesSet", "item", List.of(id), this::instance);
             });
             case "DescribeInstanceStatus" -> answer(request, "instanceStatusSet",
-                    groups.regional(request.region()).stream().map(AutoScalingInstance::id)
+                    groups.regional(request.region())
+                            .stream()
+                            .map(AutoScalingInstance::id)
                             .filter(id -> state(id).equals("running"))
                             .filter(id -> !request.parameters().containsValue("impaired") || impaired.contains(id))
                             .toList(),
@@ -59,7 +61,9 @@ final class Ec2Api implements ServiceApi {
         if (wanted.size() > MAX_FILTER_VALUES) {
             throw new AwsFault(400, "FilterLimitExceeded", "The maximum number of filter values is 200");
         }
-        return groups.machines(request.region()).stream().filter(id -> wanted.isEmpty() || wanted.contains(id))
+        return groups.machines(request.region())
+                .stream()
+                .filter(id -> wanted.isEmpty() || wanted.contains(id))
                 .toList();
     }
 
@@ -74,8 +78,9 @@ final class Ec2Api implements ServiceApi {
     }
 
     private void status(XmlWriter out, String id) {
-        out.text("instanceId", id).element("instanceState", state -> state(state, id)).element("systemStatus",
-                system -> system.text("status", impaired.contains(id) ? "impaired" : "ok"));
+        out.text("instanceId", id)
+                .element("instanceState", state -> state(state, id))
+                .element("systemStatus", system -> system.text("status", impaired.contains(id) ? "impaired" : "ok"));
     }
 
     private void state(XmlWriter out, String id) {
@@ -86,7 +91,10 @@ final class Ec2Api implements ServiceApi {
         if (stopped.contains(id)) {
             return "stopped";
         }
-        return groups.instances().stream().filter(instance -> instance.id().equals(id)).findFirst()
+        return groups.instances()
+                .stream()
+                .filter(instance -> instance.id().equals(id))
+                .findFirst()
                 .map(instance -> instance.lifecycle() == Lifecycle.PENDING ? "pending" : "running")
                 .orElse("terminated");
     }

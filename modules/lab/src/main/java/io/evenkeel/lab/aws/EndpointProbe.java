@@ -8,8 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * One probe as Route 53 makes it: the connection within 4 s, the answer within 2 s, 2xx and 3xx are healthy, a search string is looked
- * for in the first 5,120 bytes of the body ("How Route 53 determines whether a health check is healthy").
+ * One probe as Route 53 makes it: the connection within 4 s, the answer within 2 s, 2xx and 3xx are healthy, a search
+ * string is looked for in the first 5,120 bytes of the body ("How Route 53 determines whether a health check is
+ * healthy").
  */
 final class EndpointProbe {
     private static final int MAX_READ = 16 * 1024 + 5 * 1024;
@@ -81,8 +82,8 @@ final class EndpointProbe {
 
     private static Result judge(String answer, HealthCheckConfig config) {
         if (!answer.matches("(?s)HTTP/\\d\\.\\d \\d{3}.*")) {
-            return new Result(false, "Failure: Resolved IP: " + config.ipAddress().orElse("")
-                    + ". The HTTP response is not valid.");
+            return new Result(false,
+                    "Failure: Resolved IP: " + config.ipAddress().orElse("") + ". The HTTP response is not valid.");
         }
         var line = answer.lines().findFirst().orElse("");
         var status = line.substring(line.indexOf(' ') + 1);

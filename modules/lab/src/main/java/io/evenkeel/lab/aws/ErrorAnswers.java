@@ -23,10 +23,11 @@ final class ErrorAnswers {
     private static AwsResponse xml(String namespace, AwsFault fault, String requestId) {
         return AwsResponse.xml(fault.status(),
                 XmlWriter.document("ErrorResponse", namespace,
-                        root -> root.element("Error",
-                                error -> error.text("Type", fault.status() < 500 ? "Sender" : "Receiver")
-                                        .text("Code", fault.code())
-                                        .text("Message", fault.text()))
+                        root -> root
+                                .element("Error",
+                                        error -> error.text("Type", fault.status() < 500 ? "Sender" : "Receiver")
+                                                .text("Code", fault.code())
+                                                .text("Message", fault.text()))
                                 .text("RequestId", requestId)));
     }
 }

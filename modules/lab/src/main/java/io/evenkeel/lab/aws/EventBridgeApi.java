@@ -25,8 +25,8 @@ final class EventBridgeApi implements ServiceApi {
                 buses.create(input.path("Name").asText(""));
                 yield object().put("EventBusArn", arn(request, input.path("Name").asText()));
             }
-            case "DescribeEventBus" -> bus(request,
-                    buses.require(EventBuses.nameOf(input.path("Name").asText("default"))));
+            case "DescribeEventBus" ->
+                bus(request, buses.require(EventBuses.nameOf(input.path("Name").asText("default"))));
             case "ListEventBuses" -> {
                 var list = object();
                 var array = list.putArray("EventBuses");

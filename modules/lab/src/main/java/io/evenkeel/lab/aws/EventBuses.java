@@ -94,8 +94,7 @@ final class EventBuses {
             return invalid("DetailType", "DetailType is longer than " + MAX_DETAIL_TYPE + " characters.");
         }
         if (entry.path("Source").asText().startsWith("aws.")) {
-            return Optional.of(new Result.Refused("NotAuthorizedForSourceException",
-                    "Not authorized for the source."));
+            return Optional.of(new Result.Refused("NotAuthorizedForSourceException", "Not authorized for the source."));
         }
         return isObject(entry.path("Detail").asText())
                 ? Optional.empty()
@@ -103,8 +102,8 @@ final class EventBuses {
     }
 
     private static Optional<Result.Refused> invalid(String name, String reason) {
-        return Optional.of(new Result.Refused("InvalidArgument",
-                "Parameter " + name + " is not valid. Reason: " + reason));
+        return Optional
+                .of(new Result.Refused("InvalidArgument", "Parameter " + name + " is not valid. Reason: " + reason));
     }
 
     private static boolean isObject(String detail) {

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Which record set of a name and type is answered ("How Route 53 chooses records when health checking is configured"). */
+/**
+ * Which record set of a name and type is answered ("How Route 53 chooses records when health checking is configured").
+ */
 public final class FailoverRouting {
     private FailoverRouting() {}
 
@@ -19,7 +21,9 @@ public final class FailoverRouting {
     public static Optional<ResourceRecordSet> choose(List<ResourceRecordSet> candidates, Predicate<String> healthy) {
         Predicate<ResourceRecordSet> usable = records -> records.healthCheckId().map(healthy::test).orElse(true);
         var primary = side(candidates, Role.PRIMARY);
-        return primary.filter(usable).or(() -> side(candidates, Role.SECONDARY).filter(usable)).or(() -> primary)
+        return primary.filter(usable)
+                .or(() -> side(candidates, Role.SECONDARY).filter(usable))
+                .or(() -> primary)
                 .or(() -> candidates.stream().findFirst());
     }
 

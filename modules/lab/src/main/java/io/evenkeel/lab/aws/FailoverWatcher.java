@@ -39,8 +39,10 @@ final class FailoverWatcher {
                     || !seen.add(records.name() + " " + records.type())) {
                 continue;
             }
-            var candidates = zone.records().stream().filter(
-                    other -> other.name().equals(records.name()) && other.type().equals(records.type())).toList();
+            var candidates = zone.records()
+                    .stream()
+                    .filter(other -> other.name().equals(records.name()) && other.type().equals(records.type()))
+                    .toList();
             FailoverRouting.choose(candidates, zones::healthy).ifPresent(this::report);
         }
     }

@@ -40,19 +40,18 @@ record HealthCheckConfig(Type type, Optional<String> ipAddress, Optional<Integer
             throw invalid("The lab has health checks of types " + List.of(Type.values()) + ", not " + typeName + ".");
         }
         return new HealthCheckConfig(type, xml.childText("IPAddress"), integer(xml, "Port"),
-                xml.childText("ResourcePath"), xml.childText("FullyQualifiedDomainName"),
-                xml.childText("SearchString"), integer(xml, "RequestInterval").orElse(30),
-                integer(xml, "FailureThreshold").orElse(3), flag(xml, "MeasureLatency", false),
-                flag(xml, "Inverted", false), flag(xml, "Disabled", false), integer(xml, "HealthThreshold").orElse(0),
-                xml.childTexts("ChildHealthChecks"), xml.childTexts("Regions")).checked();
+                xml.childText("ResourcePath"), xml.childText("FullyQualifiedDomainName"), xml.childText("SearchString"),
+                integer(xml, "RequestInterval").orElse(30), integer(xml, "FailureThreshold").orElse(3),
+                flag(xml, "MeasureLatency", false), flag(xml, "Inverted", false), flag(xml, "Disabled", false),
+                integer(xml, "HealthThreshold").orElse(0), xml.childTexts("ChildHealthChecks"),
+                xml.childTexts("Regions")).checked();
     }
 
     /** Applies UpdateHealthCheck: replaces the settings in the request and keeps the others. */
     HealthCheckConfig updated(XmlNode xml) {
         var reset = xml.childTexts("ResetElements");
         return new HealthCheckConfig(type, xml.childText("IPAddress").or(() -> ipAddress),
-                integer(xml, "Port").or(() -> port),
-                text(xml, reset, "ResourcePath", resourcePath),
+                integer(xml, "Port").or(() -> port), text(xml, reset, "ResourcePath", resourcePath),
                 text(xml, reset, "FullyQualifiedDomainName", domainName),
                 xml.childText("SearchString").or(() -> searchString), requestIntervalSeconds,
                 integer(xml, "FailureThreshold").orElse(failureThreshold), measureLatency,

@@ -28,13 +28,16 @@ final class HealthChecks {
     /** The check, and whether this call created it. */
     record Created(HealthCheck check, boolean isNew) {}
 
-    /** Same reference and settings: the check that is there. Same reference, other settings, or one of a deleted check: refused. */
+    /**
+     * Same reference and settings: the check that is there. Same reference, other settings, or one of a deleted check:
+     * refused.
+     */
     synchronized Created create(String callerReference, HealthCheckConfig config) {
         if (callerReference.isEmpty() || callerReference.length() > MAX_REFERENCE) {
             throw new AwsFault(400, "InvalidInput", "Invalid parameter: CallerReference must have 1 to 64 characters.");
         }
-        var existing = checks.values().stream().filter(check -> check.callerReference().equals(callerReference))
-                .findFirst();
+        var existing =
+                checks.values().stream().filter(check -> check.callerReference().equals(callerReference)).findFirst();
         if (existing.filter(check -> check.config().equals(config)).isPresent()) {
             return new Created(existing.get(), false);
         }
@@ -45,15 +48,14 @@ final class HealthChecks {
         requireChildren(config);
         // The same id at each start, so that a configuration can name it.
         var id = UUID.nameUUIDFromBytes(callerReference.getBytes(UTF_8)).toString();
-        var check = new HealthCheck(id, callerReference, config, 1, true, 0,
-                "No data yet.", clock.instant());
+        var check = new HealthCheck(id, callerReference, config, 1, true, 0, "No data yet.", clock.instant());
         checks.put(check.id(), check);
         return new Created(check, true);
     }
 
     synchronized HealthCheck get(String id) {
-        return find(id).orElseThrow(() -> new AwsFault(404, "NoSuchHealthCheck",
-                "No health check exists with the specified ID: " + id));
+        return find(id).orElseThrow(
+                () -> new AwsFault(404, "NoSuchHealthCheck", "No health check exists with the specified ID: " + id));
     }
 
     synchronized Optional<HealthCheck> find(String id) {
@@ -99,7 +101,8 @@ final class HealthChecks {
     }
 
     private boolean enoughChildren(HealthCheckConfig config, int depth) {
-        long healthy = config.children().stream()
+        long healthy = config.children()
+                .stream()
                 .filter(child -> depth >= MAX_DEPTH || find(child).map(found -> healthy(found, depth + 1)).orElse(true))
                 .count();
         return healthy >= config.healthThreshold();

@@ -5,8 +5,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Calls that wait at the endpoint until they are released or dropped. Their caller may
- * have given up or died meanwhile. Thread-safe.
+ * Calls that wait at the endpoint until they are released or dropped. Their caller may have given up or died meanwhile.
+ * Thread-safe.
  */
 public final class HeldCalls {
     private final String action;

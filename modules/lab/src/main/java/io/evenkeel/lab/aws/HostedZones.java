@@ -65,13 +65,12 @@ final class HostedZones implements AutoCloseable {
                     "A hosted zone has already been created with the specified caller reference.");
         }
         var records = new TreeMap<RecordKey, ResourceRecordSet>();
-        for (var own : List.of(ResourceRecordSet.simple(absolute, "NS", NS_TTL, NAME_SERVERS),
-                ResourceRecordSet.simple(absolute, "SOA", SOA_TTL, List.of(
-                        NAME_SERVERS.getFirst() + " hostmaster.lab.evenkeel.invalid. 1 7200 900 1209600 86400")))) {
+        for (var own : List.of(ResourceRecordSet.simple(absolute, "NS", NS_TTL, NAME_SERVERS), ResourceRecordSet.simple(
+                absolute, "SOA", SOA_TTL,
+                List.of(NAME_SERVERS.getFirst() + " hostmaster.lab.evenkeel.invalid. 1 7200 900 1209600 86400")))) {
             records.put(own.key(), own);
         }
-        var zone = new HostedZone("Z" + newId(), absolute, callerReference, comment, isPrivate, records,
-                List.of());
+        var zone = new HostedZone("Z" + newId(), absolute, callerReference, comment, isPrivate, records, List.of());
         zones.put(zone.id(), zone);
         return new Created(zone, submit(zone.id()));
     }
@@ -81,15 +80,16 @@ final class HostedZones implements AutoCloseable {
     }
 
     synchronized List<HostedZone> listByName() {
-        return zones.values().stream()
+        return zones.values()
+                .stream()
                 .sorted(Comparator.comparing((HostedZone zone) -> DnsNames.reversed(zone.name()))
                         .thenComparing(HostedZone::id))
                 .toList();
     }
 
     synchronized HostedZone get(String id) {
-        return Optional.ofNullable(zones.get(id)).orElseThrow(
-                () -> new AwsFault(404, "NoSuchHostedZone", "No hosted zone found with ID: " + id));
+        return Optional.ofNullable(zones.get(id))
+                .orElseThrow(() -> new AwsFault(404, "NoSuchHostedZone", "No hosted zone found with ID: " + id));
     }
 
     synchronized Change apply(String zoneId, List<RecordChange> batch) {
@@ -99,15 +99,18 @@ final class HostedZones implements AutoCloseable {
     }
 
     synchronized Change change(String id) {
-        return Optional.ofNullable(changes.get(id)).orElseThrow(
-                () -> new AwsFault(404, "NoSuchChange", "Could not find resource with ID: " + id));
+        return Optional.ofNullable(changes.get(id))
+                .orElseThrow(() -> new AwsFault(404, "NoSuchChange", "Could not find resource with ID: " + id));
     }
 
     /** As a VPC sees them: a private zone comes before a public one of the same name. */
     synchronized List<PublishedZone> visible() {
-        return zones.values().stream().filter(zone -> !zone.visible().isEmpty())
+        return zones.values()
+                .stream()
+                .filter(zone -> !zone.visible().isEmpty())
                 .sorted(Comparator.comparing(HostedZone::isPrivate).reversed())
-                .map(zone -> new PublishedZone(zone.name(), List.copyOf(zone.visible()))).toList();
+                .map(zone -> new PublishedZone(zone.name(), List.copyOf(zone.visible())))
+                .toList();
     }
 
     @Override
@@ -135,8 +138,8 @@ final class HostedZones implements AutoCloseable {
 
     private static HostedZone withRecords(HostedZone zone, SortedMap<RecordKey, ResourceRecordSet> records,
             Collection<ResourceRecordSet> visible) {
-        return new HostedZone(zone.id(), zone.name(), zone.callerReference(), zone.comment(), zone.isPrivate(),
-                records, visible);
+        return new HostedZone(zone.id(), zone.name(), zone.callerReference(), zone.comment(), zone.isPrivate(), records,
+                visible);
     }
 
     private static String newId() {

@@ -41,8 +41,7 @@ final class LifecycleApi implements ServiceApi {
                 groups.change(group, (changed, now) -> changed.warm(request.integer("MinSize", 0), now));
             default -> throw ServiceApi.unknown(request);
         }
-        return AwsResponse.query(request, _ -> {
-        });
+        return AwsResponse.query(request, _ -> {});
     }
 
     private void complete(String group, String instanceId) {
@@ -67,9 +66,11 @@ final class LifecycleApi implements ServiceApi {
 
     private AwsResponse refreshes(AwsRequest request, String group) {
         var running = groups.refresh(group);
-        return AwsResponse.query(request, result -> result.list("InstanceRefreshes", "member",
-                running.isEmpty() ? List.<String>of() : List.of(running), (out, status) -> out
-                        .text("InstanceRefreshId", "refresh-" + group).text("AutoScalingGroupName", group)
-                        .text("Status", status)));
+        return AwsResponse.query(request,
+                result -> result.list("InstanceRefreshes", "member",
+                        running.isEmpty() ? List.<String>of() : List.of(running),
+                        (out, status) -> out.text("InstanceRefreshId", "refresh-" + group)
+                                .text("AutoScalingGroupName", group)
+                                .text("Status", status)));
     }
 }

@@ -18,7 +18,8 @@ record PublishedMessage(String id, String topicArn, Optional<String> subject, St
     static PublishedMessage read(AwsRequest request, String topicArn) {
         var message = request.parameter("Message").orElseThrow(() -> SnsTopics.invalid("Empty message"));
         var attributes = attributes(request);
-        int size = bytes(message) + attributes.entrySet().stream()
+        int size = bytes(message) + attributes.entrySet()
+                .stream()
                 .mapToInt(
                         one -> bytes(one.getKey()) + bytes(one.getValue().getKey()) + bytes(one.getValue().getValue()))
                 .sum();

@@ -2,7 +2,9 @@ package io.evenkeel.lab.aws;
 
 import java.util.function.LongSupplier;
 
-/** A token bucket: so many requests a second, and as many at once after a quiet second. Time is a monotonic clock in ns. */
+/**
+ * A token bucket: so many requests a second, and as many at once after a quiet second. Time is a monotonic clock in ns.
+ */
 final class RequestBudget {
     private static final double NANOS_PER_SECOND = 1e9;
 

@@ -69,8 +69,9 @@ public final class RequestFaults {
     }
 
     boolean isDenied(String action, Map<String, String> parameters) {
-        return denied.stream().anyMatch(rule -> rule.action().equals(action)
-                && parameters.values().stream().anyMatch(found -> found.contains(rule.about())));
+        return denied.stream()
+                .anyMatch(rule -> rule.action().equals(action)
+                        && parameters.values().stream().anyMatch(found -> found.contains(rule.about())));
     }
 
     Optional<HeldCalls> held(String action, Map<String, String> parameters) {

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 
 /** Maps an HTTP request to a service and an operation. */
 final class RequestReader {
-    private static final Pattern SCOPE = Pattern
-            .compile("Credential=[^/,]+/\\d{8}/(?<region>[^/,]+)/(?<service>[^/,]+)/aws4_request");
+    private static final Pattern SCOPE =
+            Pattern.compile("Credential=[^/,]+/\\d{8}/(?<region>[^/,]+)/(?<service>[^/,]+)/aws4_request");
     /** The links in SNS's messages are followed without credentials. */
     private static final Set<String> UNSIGNED = Set.of("ConfirmSubscription", "Unsubscribe");
     private static final JsonMapper JSON = new JsonMapper();
@@ -35,8 +35,9 @@ final class RequestReader {
             throw new AwsFault(403, "MissingAuthenticationToken", "Request is missing Authentication Token");
         }
         var name = scope.group("service");
-        var service = AwsService.ofScope(name).orElseThrow(() -> new AwsFault(400, "InvalidAction",
-                "The service " + name + " is not part of the lab's endpoint."));
+        var service = AwsService.ofScope(name)
+                .orElseThrow(() -> new AwsFault(400, "InvalidAction",
+                        "The service " + name + " is not part of the lab's endpoint."));
         return request(service, exchange, parameters, body, scope.group("region"), requestId);
     }
 
@@ -106,9 +107,8 @@ final class RequestReader {
             }
             case JSON -> flatten(json(request.body()), "", leaves);
         }
-        leaves.replaceAll((_, value) -> value.length() > MAX_JOURNAL_VALUE
-                ? value.substring(0, MAX_JOURNAL_VALUE) + "…"
-                : value);
+        leaves.replaceAll(
+                (_, value) -> value.length() > MAX_JOURNAL_VALUE ? value.substring(0, MAX_JOURNAL_VALUE) + "…" : value);
         return leaves;
     }
 
@@ -126,9 +126,9 @@ final class RequestReader {
             leaves.put(path, node.asText());
             return;
         }
-        node.properties().forEach(
-                field -> flatten(field.getValue(), path.isEmpty() ? field.getKey() : path + "." + field.getKey(),
-                        leaves));
+        node.properties()
+                .forEach(field -> flatten(field.getValue(),
+                        path.isEmpty() ? field.getKey() : path + "." + field.getKey(), leaves));
         for (int i = 0; node.isArray() && i < node.size(); i++) {
             flatten(node.get(i), path + "." + (i + 1), leaves);
         }

@@ -49,8 +49,7 @@ final class Route53Api implements ServiceApi {
             case "DeleteHealthCheck" -> {
                 checks.delete(id);
                 state.changed();
-                yield AwsResponse.rest(200, request, _ -> {
-                });
+                yield AwsResponse.rest(200, request, _ -> {});
             }
             case "GetHealthCheckStatus" -> {
                 var check = checks.get(id);
@@ -82,20 +81,24 @@ final class Route53Api implements ServiceApi {
                 out -> out.list("HostedZones", "HostedZone", page.items(), Route53Xml::zoneBody)
                         .text("Marker", request.parameter("marker").orElse(""))
                         .text("IsTruncated", page.nextToken().isPresent())
-                        .textIfPresent("NextMarker", page.nextToken().orElse(null)).text("MaxItems", size));
+                        .textIfPresent("NextMarker", page.nextToken().orElse(null))
+                        .text("MaxItems", size));
     }
 
     private AwsResponse listZonesByName(AwsRequest request) {
         int size = maxItems(request, DEFAULT_ITEMS);
         var from = request.parameter("dnsname").map(DnsNames::absolute);
         var fromId = request.parameter("hostedzoneid").orElse("");
-        var rest = zones.listByName().stream()
-                .filter(zone -> from.map(name -> startsAt(zone, name, fromId)).orElse(true)).toList();
+        var rest = zones.listByName()
+                .stream()
+                .filter(zone -> from.map(name -> startsAt(zone, name, fromId)).orElse(true))
+                .toList();
         var items = rest.stream().limit(size).toList();
         var next = rest.stream().skip(size).findFirst();
         return AwsResponse.rest(200, request,
                 out -> out.list("HostedZones", "HostedZone", items, Route53Xml::zoneBody)
-                        .textIfPresent("DNSName", from.orElse(null)).text("IsTruncated", next.isPresent())
+                        .textIfPresent("DNSName", from.orElse(null))
+                        .text("IsTruncated", next.isPresent())
                         .textIfPresent("NextDNSName", next.map(HostedZone::name).orElse(null))
                         .textIfPresent("NextHostedZoneId", next.map(HostedZone::id).orElse(null))
                         .text("MaxItems", size));
@@ -113,22 +116,21 @@ final class Route53Api implements ServiceApi {
         if (from.isEmpty() && request.parameter("type").isPresent()) {
             throw Route53Xml.invalid("StartRecordType needs StartRecordName.");
         }
-        var rest = List.copyOf(from
-                .map(name -> records.tailMap(new ResourceRecordSet.RecordKey(name, request.parameter("type").orElse(""),
-                        request.parameter("identifier").orElse(""))))
-                .orElse(records).values());
+        var rest =
+                List.copyOf(from
+                        .map(name -> records.tailMap(new ResourceRecordSet.RecordKey(name,
+                                request.parameter("type").orElse(""), request.parameter("identifier").orElse(""))))
+                        .orElse(records)
+                        .values());
         var next = rest.stream().skip(size).findFirst();
-        return AwsResponse.rest(200, request,
-                out -> out
-                        .list("ResourceRecordSets", "ResourceRecordSet", rest.stream().limit(size).toList(),
-                                Route53Xml::recordSet)
-                        .text("IsTruncated", next.isPresent())
-                        .textIfPresent("NextRecordName",
-                                next.map(ResourceRecordSet::name).map(DnsNames::escaped).orElse(null))
-                        .textIfPresent("NextRecordType", next.map(ResourceRecordSet::type).orElse(null))
-                        .textIfPresent("NextRecordIdentifier",
-                                next.flatMap(ResourceRecordSet::setIdentifier).orElse(null))
-                        .text("MaxItems", size));
+        return AwsResponse.rest(200, request, out -> out
+                .list("ResourceRecordSets", "ResourceRecordSet", rest.stream().limit(size).toList(),
+                        Route53Xml::recordSet)
+                .text("IsTruncated", next.isPresent())
+                .textIfPresent("NextRecordName", next.map(ResourceRecordSet::name).map(DnsNames::escaped).orElse(null))
+                .textIfPresent("NextRecordType", next.map(ResourceRecordSet::type).orElse(null))
+                .textIfPresent("NextRecordIdentifier", next.flatMap(ResourceRecordSet::setIdentifier).orElse(null))
+                .text("MaxItems", size));
     }
 
     private AwsResponse changeRecords(AwsRequest request, String zoneId) {
@@ -145,8 +147,8 @@ final class Route53Api implements ServiceApi {
 
     private AwsResponse createCheck(AwsRequest request) {
         var xml = XmlNode.parse(request.body());
-        var config = HealthCheckConfig.parse(xml.child("HealthCheckConfig")
-                .orElseThrow(() -> Route53Xml.invalid("HealthCheckConfig is required.")));
+        var config = HealthCheckConfig.parse(
+                xml.child("HealthCheckConfig").orElseThrow(() -> Route53Xml.invalid("HealthCheckConfig is required.")));
         var created = checks.create(xml.childText("CallerReference").orElse(""), config);
         if (created.isNew()) {
             state.watch(created.check());
@@ -163,7 +165,8 @@ final class Route53Api implements ServiceApi {
                 out -> out.list("HealthChecks", "HealthCheck", page.items(), Route53Xml::healthCheck)
                         .text("Marker", request.parameter("marker").orElse(""))
                         .text("IsTruncated", page.nextToken().isPresent())
-                        .textIfPresent("NextMarker", page.nextToken().orElse(null)).text("MaxItems", size));
+                        .textIfPresent("NextMarker", page.nextToken().orElse(null))
+                        .text("MaxItems", size));
     }
 
     private static AwsResponse checkAnswer(AwsRequest request, int status, HealthCheck check) {

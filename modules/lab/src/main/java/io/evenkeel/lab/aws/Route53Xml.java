@@ -16,8 +16,10 @@ final class Route53Xml {
     private Route53Xml() {}
 
     static List<RecordChange> changes(XmlNode request) {
-        var changes = request.child("ChangeBatch").flatMap(batch -> batch.child("Changes"))
-                .map(XmlNode::children).orElse(List.of());
+        var changes = request.child("ChangeBatch")
+                .flatMap(batch -> batch.child("Changes"))
+                .map(XmlNode::children)
+                .orElse(List.of());
         if (changes.isEmpty()) {
             throw invalid("ChangeBatch.Changes must have at least one element.");
         }
@@ -43,8 +45,12 @@ final class Route53Xml {
         if (!TYPES.contains(type)) {
             throw invalid("The lab has records of types " + TYPES + ", not '" + type + "'.");
         }
-        var values = xml.child("ResourceRecords").map(XmlNode::children).orElse(List.of()).stream()
-                .map(record -> record.childText("Value").orElse("")).toList();
+        var values = xml.child("ResourceRecords")
+                .map(XmlNode::children)
+                .orElse(List.of())
+                .stream()
+                .map(record -> record.childText("Value").orElse(""))
+                .toList();
         var role = xml.childText("Failover").map(Route53Xml::role);
         var setIdentifier = xml.childText("SetIdentifier");
         if (role.isPresent() != setIdentifier.isPresent()) {
@@ -95,11 +101,12 @@ final class Route53Xml {
     }
 
     static void zoneBody(XmlWriter out, HostedZones.HostedZone zone) {
-        out.text("Id", "/hostedzone/" + zone.id()).text("Name", zone.name())
+        out.text("Id", "/hostedzone/" + zone.id())
+                .text("Name", zone.name())
                 .text("CallerReference", zone.callerReference())
-                .element("Config", config -> config
-                        .textIfPresent("Comment", zone.comment().isEmpty() ? null : zone.comment())
-                        .text("PrivateZone", zone.isPrivate()))
+                .element("Config",
+                        config -> config.textIfPresent("Comment", zone.comment().isEmpty() ? null : zone.comment())
+                                .text("PrivateZone", zone.isPrivate()))
                 .text("ResourceRecordSetCount", zone.records().size());
     }
 
@@ -110,12 +117,14 @@ final class Route53Xml {
 
     static void changeInfo(XmlWriter out, HostedZones.Change change) {
         out.element("ChangeInfo",
-                info -> info.text("Id", "/change/" + change.id()).text("Status", change.inSync() ? "INSYNC" : "PENDING")
+                info -> info.text("Id", "/change/" + change.id())
+                        .text("Status", change.inSync() ? "INSYNC" : "PENDING")
                         .text("SubmittedAt", AutoScalingXml.millis(change.submitted())));
     }
 
     static void recordSet(XmlWriter out, ResourceRecordSet records) {
-        out.text("Name", DnsNames.escaped(records.name())).text("Type", records.type())
+        out.text("Name", DnsNames.escaped(records.name()))
+                .text("Type", records.type())
                 .textIfPresent("SetIdentifier", records.setIdentifier().orElse(null))
                 .textIfPresent("Failover", records.role().map(Role::name).orElse(null))
                 .text("TTL", records.ttl())
@@ -125,14 +134,17 @@ final class Route53Xml {
     }
 
     static void healthCheck(XmlWriter out, HealthCheck check) {
-        out.text("Id", check.id()).text("CallerReference", check.callerReference())
+        out.text("Id", check.id())
+                .text("CallerReference", check.callerReference())
                 .element("HealthCheckConfig", element -> config(element, check.config()))
                 .text("HealthCheckVersion", check.version());
     }
 
     private static void config(XmlWriter out, HealthCheckConfig config) {
-        out.textIfPresent("IPAddress", orNull(config.ipAddress())).textIfPresent("Port", orNull(config.port()))
-                .text("Type", config.type()).textIfPresent("ResourcePath", orNull(config.resourcePath()))
+        out.textIfPresent("IPAddress", orNull(config.ipAddress()))
+                .textIfPresent("Port", orNull(config.port()))
+                .text("Type", config.type())
+                .textIfPresent("ResourcePath", orNull(config.resourcePath()))
                 .textIfPresent("FullyQualifiedDomainName", orNull(config.domainName()))
                 .textIfPresent("SearchString", orNull(config.searchString()));
         if (config.type().probes()) {
@@ -142,8 +154,8 @@ final class Route53Xml {
         }
         out.text("Inverted", config.inverted()).text("Disabled", config.disabled());
         if (!config.type().probes()) {
-            out.text("HealthThreshold", config.healthThreshold()).texts("ChildHealthChecks", "ChildHealthCheck",
-                    config.children());
+            out.text("HealthThreshold", config.healthThreshold())
+                    .texts("ChildHealthChecks", "ChildHealthCheck", config.children());
         }
         if (!config.regions().isEmpty()) {
             out.texts("Regions", "Region", config.regions());
@@ -151,19 +163,22 @@ final class Route53Xml {
     }
 
     /**
-     * One checker. Unlike AWS's, whose observations are each checker's own, its status begins with what the check as a whole says, so
-     * that a person sees an inverted or calculated check turn.
+     * One checker. Unlike AWS's, whose observations are each checker's own, its status begins with what the check as a
+     * whole says, so that a person sees an inverted or calculated check turn.
      */
     static void observation(XmlWriter out, HealthCheck check, boolean healthy) {
         var config = check.config();
         var detail = config.type().probes() && !config.disabled()
                 ? check.lastSeen().replaceFirst("^(Success|Failure): ", "")
                 : config.type().name().toLowerCase(Locale.ROOT) + (config.disabled() ? ", disabled" : "");
-        out.text("Region", "us-east-1").text("IPAddress", "127.0.0.1").element("StatusReport",
-                report -> report
-                        .text("Status", (healthy ? "Success: " : "Failure: ") + (config.inverted() ? "inverted, " : "")
-                                + detail)
-                        .text("CheckedTime", AutoScalingXml.millis(check.lastChecked())));
+        out.text("Region", "us-east-1")
+                .text("IPAddress", "127.0.0.1")
+                .element("StatusReport",
+                        report -> report
+                                .text("Status",
+                                        (healthy ? "Success: " : "Failure: ") + (config.inverted() ? "inverted, " : "")
+                                                + detail)
+                                .text("CheckedTime", AutoScalingXml.millis(check.lastChecked())));
     }
 
     private static <T> @Nullable T orNull(Optional<T> optional) {

@@ -65,9 +65,8 @@ final class SnsApi implements ServiceApi {
         var attributes = new TreeMap<>(Map.of("TopicArn", arn, "Owner", arn.split(":", -1)[4], "DisplayName", "",
                 "SubscriptionsConfirmed", Long.toString(confirmed), "SubscriptionsPending",
                 Long.toString(subscriptions.size() - confirmed), "SubscriptionsDeleted", "0"));
-        return AwsResponse.query(request,
-                result -> result.list("Attributes", "entry", attributes.entrySet(),
-                        (out, entry) -> out.text("key", entry.getKey()).text("value", entry.getValue())));
+        return AwsResponse.query(request, result -> result.list("Attributes", "entry", attributes.entrySet(),
+                (out, entry) -> out.text("key", entry.getKey()).text("value", entry.getValue())));
     }
 
     private AwsResponse subscribe(AwsRequest request) {
@@ -93,17 +92,19 @@ final class SnsApi implements ServiceApi {
 
     private AwsResponse listSubscriptions(AwsRequest request, List<SnsSubscription> all) {
         var page = Page.of(all, request.parameter("NextToken"), PAGE);
-        return AwsResponse.query(request,
-                result -> result.list("Subscriptions", "member", page.items(),
-                        (out, one) -> out
-                                .text("SubscriptionArn", one.confirmed() ? one.arn() : "PendingConfirmation")
-                                .text("Owner", one.topicArn().split(":", -1)[4]).text("Protocol", "http")
-                                .text("Endpoint", one.endpoint()).text("TopicArn", one.topicArn()))
-                        .textIfPresent("NextToken", page.nextToken().orElse(null)));
+        return AwsResponse.query(request, result -> result
+                .list("Subscriptions", "member", page.items(),
+                        (out, one) -> out.text("SubscriptionArn", one.confirmed() ? one.arn() : "PendingConfirmation")
+                                .text("Owner", one.topicArn().split(":", -1)[4])
+                                .text("Protocol", "http")
+                                .text("Endpoint", one.endpoint())
+                                .text("TopicArn", one.topicArn()))
+                .textIfPresent("NextToken", page.nextToken().orElse(null)));
     }
 
     private AwsResponse publish(AwsRequest request) {
-        var topicArn = topics.require(request.parameter("TopicArn").or(() -> request.parameter("TargetArn"))
+        var topicArn = topics.require(request.parameter("TopicArn")
+                .or(() -> request.parameter("TargetArn"))
                 .orElseThrow(() -> SnsTopics.invalid("TopicArn or TargetArn Reason: no value for required parameter")));
         var message = PublishedMessage.read(request, topicArn);
         var receivers = topics.subscriptions(topicArn).stream().filter(SnsSubscription::confirmed).toList();
@@ -114,7 +115,7 @@ final class SnsApi implements ServiceApi {
     }
 
     private static String required(AwsRequest request, String name) {
-        return request.parameter(name).orElseThrow(
-                () -> SnsTopics.invalid(name + " Reason: no value for required parameter"));
+        return request.parameter(name)
+                .orElseThrow(() -> SnsTopics.invalid(name + " Reason: no value for required parameter"));
     }
 }

@@ -19,21 +19,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Posts messages to subscribers, each on a thread of its own: at once, then after the pauses below until an answer of 2xx. AWS's
- * pauses are longer (20 s first) and its tries more; a lab can not wait for them.
+ * Posts messages to subscribers, each on a thread of its own: at once, then after the pauses below until an answer of
+ * 2xx. AWS's pauses are longer (20 s first) and its tries more; a lab can not wait for them.
  */
 final class SnsDelivery implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SnsDelivery.class);
-    private static final List<Duration> PAUSES = List.of(Duration.ofMillis(200), Duration.ofSeconds(1),
-            Duration.ofSeconds(2), Duration.ofSeconds(5));
+    private static final List<Duration> PAUSES =
+            List.of(Duration.ofMillis(200), Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(5));
     /** "Amazon SNS message delivery": an HTTP endpoint has 15 s to answer. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final URI endpoint;
     private final InstantSource clock;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final HttpClient http = HttpClient.newBuilder().executor(threads).connectTimeout(TIMEOUT)
-            .version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http = HttpClient.newBuilder()
+            .executor(threads)
+            .connectTimeout(TIMEOUT)
+            .version(HttpClient.Version.HTTP_1_1)
+            .build();
 
     SnsDelivery(URI endpoint, InstantSource clock) {
         this.endpoint = endpoint;
@@ -55,12 +58,13 @@ final class SnsDelivery implements AutoCloseable {
         var body = envelope("Notification", message.id(), message.topicArn());
         message.subject().ifPresent(subject -> body.put("Subject", subject));
         body.put("Message", message.text());
-        body.put("UnsubscribeURL",
-                endpoint + "/?Action=Unsubscribe&SubscriptionArn=" + encoded(subscription.arn()));
+        body.put("UnsubscribeURL", endpoint + "/?Action=Unsubscribe&SubscriptionArn=" + encoded(subscription.arn()));
         if (!message.attributes().isEmpty()) {
             var attributes = body.putObject("MessageAttributes");
-            message.attributes().forEach((name, value) -> attributes.putObject(name).put("Type", value.getKey())
-                    .put("Value", value.getValue()));
+            message.attributes()
+                    .forEach((name, value) -> attributes.putObject(name)
+                            .put("Type", value.getKey())
+                            .put("Value", value.getValue()));
         }
         post(subscription, "Notification", message.id(), subscription.raw() ? message.text() : body.toString());
     }
@@ -72,13 +76,18 @@ final class SnsDelivery implements AutoCloseable {
     }
 
     private ObjectNode envelope(String type, String id, String topicArn) {
-        return JsonNodeFactory.instance.objectNode().put("Type", type).put("MessageId", id).put("TopicArn", topicArn)
+        return JsonNodeFactory.instance.objectNode()
+                .put("Type", type)
+                .put("MessageId", id)
+                .put("TopicArn", topicArn)
                 .put("Timestamp", AutoScalingXml.millis(clock.instant()));
     }
 
     private void post(SnsSubscription subscription, String type, String messageId, String body) {
-        var request = HttpRequest.newBuilder(URI.create(subscription.endpoint())).timeout(TIMEOUT)
-                .header("x-amz-sns-message-type", type).header("x-amz-sns-message-id", messageId)
+        var request = HttpRequest.newBuilder(URI.create(subscription.endpoint()))
+                .timeout(TIMEOUT)
+                .header("x-amz-sns-message-type", type)
+                .header("x-amz-sns-message-id", messageId)
                 .header("x-amz-sns-topic-arn", subscription.topicArn())
                 .header("Content-Type", "text/plain; charset=UTF-8")
                 .header("User-Agent", "Amazon Simple Notification Service Agent")
@@ -101,7 +110,9 @@ final class SnsDelivery implements AutoCloseable {
                 Thread.sleep(pause);
             }
             if (!accepted(request)) {
-                LOG.atWarn().addKeyValue("endpoint", request.uri()).addKeyValue("messageId", messageId)
+                LOG.atWarn()
+                        .addKeyValue("endpoint", request.uri())
+                        .addKeyValue("messageId", messageId)
                         .log("sns message dropped after the last retry");
             }
         } catch (InterruptedException e) {
@@ -114,7 +125,9 @@ final class SnsDelivery implements AutoCloseable {
             int status = http.send(request, BodyHandlers.discarding()).statusCode();
             return status >= 200 && status < 300;
         } catch (IOException e) {
-            LOG.atDebug().addKeyValue("endpoint", request.uri()).addKeyValue("error", e.toString())
+            LOG.atDebug()
+                    .addKeyValue("endpoint", request.uri())
+                    .addKeyValue("error", e.toString())
                     .log("sns delivery failed");
             return false;
         }

@@ -74,7 +74,9 @@ final class SnsTopics {
 
     synchronized SnsSubscription confirm(String topicArn, String token) {
         require(topicArn);
-        var found = subscriptions(topicArn).stream().filter(other -> other.token().equals(token)).findFirst()
+        var found = subscriptions(topicArn).stream()
+                .filter(other -> other.token().equals(token))
+                .findFirst()
                 .orElseThrow(() -> invalid("Token"));
         subscriptions.put(found.arn(), found.confirm());
         return found.confirm();

@@ -16,15 +16,19 @@ final class StsApi implements ServiceApi {
     @Override
     public AwsResponse handle(AwsRequest request) {
         if (request.action().equals("AssumeRole")) {
-            return AwsResponse.query(request, result -> result.element("Credentials",
-                    credentials -> credentials.text("AccessKeyId", "ASIALAB").text("SecretAccessKey", "lab")
-                            .text("SessionToken", request.required("RoleArn"))
-                            .text("Expiration", Instant.now().plus(SESSION).toString())));
+            return AwsResponse.query(request,
+                    result -> result.element("Credentials",
+                            credentials -> credentials.text("AccessKeyId", "ASIALAB")
+                                    .text("SecretAccessKey", "lab")
+                                    .text("SessionToken", request.required("RoleArn"))
+                                    .text("Expiration", Instant.now().plus(SESSION).toString())));
         }
         if (!request.action().equals("GetCallerIdentity")) {
             throw ServiceApi.unknown(request);
         }
-        return AwsResponse.query(request, result -> result.text("Arn", "arn:aws:iam::" + accountId + ":user/lab")
-                .text("UserId", "AIDALAB").text("Account", accountId));
+        return AwsResponse.query(request,
+                result -> result.text("Arn", "arn:aws:iam::" + accountId + ":user/lab")
+                        .text("UserId", "AIDALAB")
+                        .text("Account", accountId));
     }
 }

@@ -21,8 +21,8 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 
 /**
- * An authoritative name server on 127.0.0.1, over UDP and TCP on one port. It reads the zones for each answer and caches
- * nothing.
+ * An authoritative name server on 127.0.0.1, over UDP and TCP on one port. It reads the zones for each answer and
+ * caches nothing.
  */
 public final class DnsServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);

@@ -80,7 +80,9 @@ final class ZoneAnswers {
     }
 
     private Optional<PublishedZone> zoneOf(String name) {
-        return zones.zones().stream().filter(zone -> name.equals(zone.name()) || name.endsWith("." + zone.name()))
+        return zones.zones()
+                .stream()
+                .filter(zone -> name.equals(zone.name()) || name.endsWith("." + zone.name()))
                 .max(Comparator.comparingInt(zone -> zone.name().length()));
     }
 

@@ -13,8 +13,8 @@ import java.util.zip.ZipFile;
 
 /**
  * The Elasticsearch server of a lab: the distribution for integration tests and our plugin, taken from the folder
- * {@code elasticsearch} below a home folder (the build puts them there) and unpacked once below the lab's folder, shared
- * by its nodes. All users may read it, since nodes of a lab that runs as root run as another user.
+ * {@code elasticsearch} below a home folder (the build puts them there) and unpacked once below the lab's folder,
+ * shared by its nodes. All users may read it, since nodes of a lab that runs as root run as another user.
  */
 public final class ElasticsearchDistribution {
 
@@ -50,8 +50,7 @@ public final class ElasticsearchDistribution {
             unzip(archive, server);
             install(plugin, server.resolve("plugins").resolve(PLUGIN));
             return new ElasticsearchDistribution(server,
-                    readable(Files.createDirectories(folder.resolve("nodes")), true),
-                    user);
+                    readable(Files.createDirectories(folder.resolve("nodes")), true), user);
         } catch (IOException e) {
             throw new LabException("can't unpack Elasticsearch below " + labFolder + ": " + e.getMessage(), e);
         }

@@ -55,18 +55,15 @@ public final class ElasticsearchHealth {
             Thread.currentThread().interrupt();
         }
         var first = cluster.getFirst();
-        throw new LabException(
-                "cluster %s was not green after %d s: %s with %d of %d nodes; its first node said: %s".formatted(
-                        first.spec().clusterName(), seen.elapsed().toSeconds(), seen.status(), seen.nodes(),
-                        cluster.size(),
-                        LogTail.of(first.log())));
+        throw new LabException("cluster %s was not green after %d s: %s with %d of %d nodes; its first node said: %s"
+                .formatted(first.spec().clusterName(), seen.elapsed().toSeconds(), seen.status(), seen.nodes(),
+                        cluster.size(), LogTail.of(first.log())));
     }
 
     private static void requireAlive(ElasticsearchNode node) {
         if (!node.isAlive()) {
-            throw new LabException(
-                    "Elasticsearch node " + node.spec().name() + " ended while the lab waited for it, and said: "
-                            + LogTail.of(node.log()));
+            throw new LabException("Elasticsearch node " + node.spec().name()
+                    + " ended while the lab waited for it, and said: " + LogTail.of(node.log()));
         }
     }
 
@@ -88,7 +85,8 @@ public final class ElasticsearchHealth {
 
     private static JsonNode health(HttpClient http, URI node) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(node.resolve("/_cluster/health?master_timeout=1s"))
-                .timeout(Duration.ofSeconds(3)).build();
+                .timeout(Duration.ofSeconds(3))
+                .build();
         return JSON.readTree(http.send(request, BodyHandlers.ofString()).body());
     }
 

@@ -6,9 +6,10 @@ import java.util.Map;
 final class LabSettings {
 
     /**
-     * Fault detection at 1 s x 3 every 500 ms sees a hung data node at 4.2 s instead of 33 s (measured): right for a lab
-     * where a person waits, not for production. The disk watermarks are off, or a full laptop would leave shards unassigned;
-     * and also close to zero, since nodes report their watermarks even if they are off, and agents would see full disks.
+     * Fault detection at 1 s x 3 every 500 ms sees a hung data node at 4.2 s instead of 33 s (measured): right for a
+     * lab where a person waits, not for production. The disk watermarks are off, or a full laptop would leave shards
+     * unassigned; and also close to zero, since nodes report their watermarks even if they are off, and agents would
+     * see full disks.
      */
     static final Map<String, String> ALL = Map.ofEntries(Map.entry("xpack.security.enabled", "false"),
             Map.entry("cluster.fault_detection.leader_check.interval", "500ms"),

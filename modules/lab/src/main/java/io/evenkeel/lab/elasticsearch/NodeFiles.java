@@ -50,9 +50,9 @@ record NodeFiles(Path folder) {
     }
 
     /**
-     * Options for a small server that starts fast. Measured with six nodes at once on two cores: 28 s to green and 210 MB
-     * resident a server; 39 s and 420 MB with the heap touched at start, as Elasticsearch's own defaults do. A shared
-     * class archive is no use, the server patches java.base.
+     * Options for a small server that starts fast. Measured with six nodes at once on two cores: 28 s to green and 210
+     * MB resident a server; 39 s and 420 MB with the heap touched at start, as Elasticsearch's own defaults do. A
+     * shared class archive is no use, the server patches java.base.
      */
     private String jvmOptions(int heapMb) {
         return """
@@ -90,7 +90,8 @@ record NodeFiles(Path folder) {
 
     /** Quoted as JSON strings, which YAML reads as such; Elasticsearch splits lists at commas itself. */
     private static String yaml(Map<String, String> settings) {
-        return settings.entrySet().stream()
+        return settings.entrySet()
+                .stream()
                 .map(e -> e.getKey() + ": \"" + e.getValue().replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n")
                 .collect(Collectors.joining());
     }

@@ -72,9 +72,9 @@ record NodeUser(boolean labIsRoot) {
         }
         for (var path = folder.toRealPath(); path != null; path = path.getParent()) {
             if (!Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_EXECUTE)) {
-                throw new LabException("run as root, the lab runs Elasticsearch as user " + NOBODY
-                        + ", who may not enter "
-                        + path + " on the way to " + folder + "; run the lab as another user, or: chmod o+x " + path);
+                throw new LabException(
+                        "run as root, the lab runs Elasticsearch as user " + NOBODY + ", who may not enter " + path
+                                + " on the way to " + folder + "; run the lab as another user, or: chmod o+x " + path);
             }
         }
     }

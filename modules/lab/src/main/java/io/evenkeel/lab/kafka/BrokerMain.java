@@ -46,8 +46,12 @@ public final class BrokerMain {
     private static void serve(Map<String, String> settings) throws Exception {
         var folder = settings.getOrDefault("log.dirs", "");
         if (!Files.exists(Path.of(folder, "meta.properties"))) {
-            new Formatter().setNodeId(Integer.parseInt(settings.getOrDefault("node.id", "1"))).setClusterId(CLUSTER_ID)
-                    .setControllerListenerName("CONTROLLER").setMetadataLogDirectory(folder).addDirectory(folder).run();
+            new Formatter().setNodeId(Integer.parseInt(settings.getOrDefault("node.id", "1")))
+                    .setClusterId(CLUSTER_ID)
+                    .setControllerListenerName("CONTROLLER")
+                    .setMetadataLogDirectory(folder)
+                    .addDirectory(folder)
+                    .run();
         }
         var server = new KafkaRaftServer(new KafkaConfig(settings, false), Time.SYSTEM);
         Runtime.getRuntime().addShutdownHook(new Thread(server::shutdown, "shutdown"));

@@ -27,8 +27,8 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real Kafka broker that is a KRaft controller too, as a child process on loopback. It keeps its ports and its data over
- * restarts. Thread-safe.
+ * A real Kafka broker that is a KRaft controller too, as a child process on loopback. It keeps its ports and its data
+ * over restarts. Thread-safe.
  */
 public final class KafkaBroker {
 
@@ -119,8 +119,8 @@ public final class KafkaBroker {
         var command = List.of(java, "-Xms64m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
                 "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
-                "-Dlogback.configurationFile=io/evenkeel/lab/kafka/logback-broker.xml", "-cp",
-                classPath(), BrokerMain.class.getName(), writeSettings().toString());
+                "-Dlogback.configurationFile=io/evenkeel/lab/kafka/logback-broker.xml", "-cp", classPath(),
+                BrokerMain.class.getName(), writeSettings().toString());
         var started = processes.start(new ChildCommand("kafka-" + id, command, Map.of(), folder, log()));
         child = started;
         awaitAnswer(started);
@@ -158,7 +158,8 @@ public final class KafkaBroker {
         settings.putAll(extraSettings);
         try {
             Files.createDirectories(folder);
-            var text = settings.entrySet().stream()
+            var text = settings.entrySet()
+                    .stream()
                     .map(e -> e.getKey() + "=" + e.getValue().replace("\\", "\\\\") + "\n")
                     .collect(Collectors.joining());
             return Files.writeString(folder.resolve("broker.properties"), text);
@@ -174,11 +175,11 @@ public final class KafkaBroker {
                 .mapToObj(voter -> voter + "@127.0.0.1:" + controllerPorts.get(voter - 1))
                 .collect(Collectors.joining(","));
         return Map.ofEntries(Map.entry("process.roles", "broker,controller"),
-                Map.entry("node.id", Integer.toString(id)),
-                Map.entry("controller.quorum.voters", voters),
+                Map.entry("node.id", Integer.toString(id)), Map.entry("controller.quorum.voters", voters),
                 Map.entry("controller.listener.names", "CONTROLLER"),
-                Map.entry("listeners", "PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:"
-                        + controllerPorts.get(id - 1) + moreListeners),
+                Map.entry("listeners",
+                        "PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPorts.get(id - 1)
+                                + moreListeners),
                 Map.entry("advertised.listeners", "PLAINTEXT://127.0.0.1:" + port + moreListeners),
                 Map.entry("listener.security.protocol.map", "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT"),
                 Map.entry("log.dirs", folder.resolve("data").toString()),
@@ -190,10 +191,11 @@ public final class KafkaBroker {
                 Map.entry("share.coordinator.state.topic.replication.factor", copies),
                 Map.entry("share.coordinator.state.topic.min.isr", "1"),
                 Map.entry("auto.create.topics.enable", "false"), Map.entry("group.initial.rebalance.delay.ms", "0"),
-                // Readers wait until the broker aborts the open transaction of a killed process. It checks every 10 s by default.
+                // Readers wait until the broker aborts the open transaction of a killed process. It checks every 10 s
+                // by default.
                 Map.entry("transaction.abort.timed.out.transaction.cleanup.interval.ms", "500"),
-                // A restarted broker waits until its killed predecessor has timed out: 13 s with the default of
-                // 9 s (measured).
+                // A restarted broker waits until its killed predecessor has timed out: 13 s with the default of 9 s
+                // (measured).
                 Map.entry("broker.session.timeout.ms", "3000"), Map.entry("broker.heartbeat.interval.ms", "500"),
                 // 128 MiB by default, half of this broker's heap.
                 Map.entry("log.cleaner.dedupe.buffer.size", "2097152"));
@@ -203,9 +205,8 @@ public final class KafkaBroker {
         var deadline = System.nanoTime() + START_LIMIT.toNanos();
         Map<String, Object> client = Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers(),
                 AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, 1000, AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                1000,
-                AdminClientConfig.RECONNECT_BACKOFF_MS_CONFIG, 50, AdminClientConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG,
-                200);
+                1000, AdminClientConfig.RECONNECT_BACKOFF_MS_CONFIG, 50,
+                AdminClientConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, 200);
         while (System.nanoTime() < deadline) {
             if (!started.isAlive()) {
                 throw new LabException(
@@ -217,9 +218,8 @@ public final class KafkaBroker {
             }
             started.await(Duration.ofMillis(100));
         }
-        throw new LabException(
-                "the Kafka broker did not answer within " + START_LIMIT.toSeconds() + " s. Its last log line: "
-                        + LogTail.of(log()));
+        throw new LabException("the Kafka broker did not answer within " + START_LIMIT.toSeconds()
+                + " s. Its last log line: " + LogTail.of(log()));
     }
 
     private boolean listens() {

@@ -41,8 +41,10 @@ public record KafkaUsers(Admin admin) {
     }
 
     private static List<AclBinding> bindings(String user, Right right) {
-        return right.names().stream().flatMap(name -> right.operations().stream()
-                .map(operation -> binding(user, right, name, operation))).toList();
+        return right.names()
+                .stream()
+                .flatMap(name -> right.operations().stream().map(operation -> binding(user, right, name, operation)))
+                .toList();
     }
 
     private static AclBinding binding(String user, Right right, String name, AclOperation operation) {

@@ -33,9 +33,12 @@ public final class SecuredKafka implements AutoCloseable {
         listener = new SecuredListener(processes.folder().resolve("tls"), number);
         var controllerPorts = IntStream.range(0, number).mapToObj(_ -> FreePorts.find()).toList();
         brokers = IntStream.rangeClosed(1, number)
-                .mapToObj(id -> new KafkaBroker(processes, listener, id, controllerPorts)).toList();
+                .mapToObj(id -> new KafkaBroker(processes, listener, id, controllerPorts))
+                .toList();
         // Together, since one alone has no majority.
-        brokers.stream().map(broker -> CompletableFuture.runAsync(broker::start, Thread::startVirtualThread)).toList()
+        brokers.stream()
+                .map(broker -> CompletableFuture.runAsync(broker::start, Thread::startVirtualThread))
+                .toList()
                 .forEach(CompletableFuture::join);
         admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers()));
     }
@@ -79,8 +82,8 @@ public final class SecuredKafka implements AutoCloseable {
         long end = System.nanoTime() + IN_SYNC_WITHIN.toNanos();
         while (!isInSync()) {
             if (System.nanoTime() > end) {
-                throw new LabException("replicas are not in sync " + IN_SYNC_WITHIN.toSeconds()
-                        + " s after the restart of a broker");
+                throw new LabException(
+                        "replicas are not in sync " + IN_SYNC_WITHIN.toSeconds() + " s after the restart of a broker");
             }
             Thread.sleep(Duration.ofMillis(200));
         }
@@ -88,7 +91,11 @@ public final class SecuredKafka implements AutoCloseable {
 
     private boolean isInSync() throws InterruptedException {
         try {
-            return admin.describeTopics(admin.listTopics().names().get()).allTopicNames().get().values().stream()
+            return admin.describeTopics(admin.listTopics().names().get())
+                    .allTopicNames()
+                    .get()
+                    .values()
+                    .stream()
                     .flatMap(topic -> topic.partitions().stream())
                     .allMatch(partition -> partition.isr().size() == partition.replicas().size());
         } catch (ExecutionException _) {

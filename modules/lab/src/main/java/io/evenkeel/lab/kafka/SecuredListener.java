@@ -58,11 +58,17 @@ public final class SecuredListener {
                 "ssl.truststore.type", "PEM", "ssl.truststore.location", trusted.toString());
     }
 
-    /** Settings of a client as the items of {@code kafka.properties} in a configuration, which has the brokers elsewhere. */
+    /**
+     * Settings of a client as the items of {@code kafka.properties} in a configuration, which has the brokers
+     * elsewhere.
+     */
     public static String properties(Map<String, String> clientSettings) {
         // In single quotes, since a login contains double ones.
-        return clientSettings.entrySet().stream().filter(setting -> !setting.getKey().equals("bootstrap.servers"))
-                .map(setting -> setting.getKey() + ": '" + setting.getValue() + "'").sorted()
+        return clientSettings.entrySet()
+                .stream()
+                .filter(setting -> !setting.getKey().equals("bootstrap.servers"))
+                .map(setting -> setting.getKey() + ": '" + setting.getValue() + "'")
+                .sorted()
                 .collect(Collectors.joining(", "));
     }
 
@@ -78,15 +84,13 @@ public final class SecuredListener {
     /** Settings of the broker besides its lists of listeners. */
     Map<String, String> brokerSettings() {
         return Map.of("listener.security.protocol.map",
-                "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT," + NAME + ":SASL_SSL",
-                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-                "super.users", "User:ANONYMOUS",
+                "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT," + NAME + ":SASL_SSL", "authorizer.class.name",
+                "org.apache.kafka.metadata.authorizer.StandardAuthorizer", "super.users", "User:ANONYMOUS",
                 OF_LISTENER + "sasl.enabled.mechanisms", "SCRAM-SHA-256",
                 OF_LISTENER + "scram-sha-256.sasl.jaas.config",
                 "org.apache.kafka.common.security.scram.ScramLoginModule required;",
-                OF_LISTENER + "scram-sha-256.connections.max.reauth.ms", "5000",
-                OF_LISTENER + "ssl.keystore.type", "PKCS12",
-                OF_LISTENER + "ssl.keystore.location", certificate.keys().toString(),
+                OF_LISTENER + "scram-sha-256.connections.max.reauth.ms", "5000", OF_LISTENER + "ssl.keystore.type",
+                "PKCS12", OF_LISTENER + "ssl.keystore.location", certificate.keys().toString(),
                 OF_LISTENER + "ssl.keystore.password", ServerCertificate.PASSWORD);
     }
 }

@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A running or ended child of the lab. It leads a process group of its own where the machine has setsid. Thread-safe. */
+/**
+ * A running or ended child of the lab. It leads a process group of its own where the machine has setsid. Thread-safe.
+ */
 public final class ChildProcess {
 
     private final ChildCommand command;

@@ -67,7 +67,8 @@ public final class LabProcesses implements AutoCloseable {
         try {
             Files.createDirectories(command.log().toAbsolutePath().getParent());
             var process = builder.redirectInput(Redirect.from(Path.of("/dev/null").toFile()))
-                    .redirectOutput(Redirect.appendTo(command.log().toFile())).start();
+                    .redirectOutput(Redirect.appendTo(command.log().toFile()))
+                    .start();
             return watch(new ChildProcess(command, process));
         } catch (IOException e) {
             throw new LabException("can't start " + command.name() + ": " + e.getMessage(), e);
@@ -77,12 +78,19 @@ public final class LabProcesses implements AutoCloseable {
     private ChildProcess watch(ChildProcess child) {
         reaper.add(child.pid());
         children.push(child);
-        LOG.atInfo().setMessage("child started").addKeyValue("child", child.name()).addKeyValue("pid", child.pid())
+        LOG.atInfo()
+                .setMessage("child started")
+                .addKeyValue("child", child.name())
+                .addKeyValue("pid", child.pid())
                 .log();
         var _ = child.onExit().thenAccept(code -> {
             forget(child);
-            LOG.atInfo().setMessage("child ended").addKeyValue("child", child.name()).addKeyValue("pid", child.pid())
-                    .addKeyValue("code", code).log();
+            LOG.atInfo()
+                    .setMessage("child ended")
+                    .addKeyValue("child", child.name())
+                    .addKeyValue("pid", child.pid())
+                    .addKeyValue("code", code)
+                    .log();
         });
         return child;
     }
@@ -94,7 +102,10 @@ public final class LabProcesses implements AutoCloseable {
         }
     }
 
-    /** Lets the reaper end a process that a child has started. The reaper checks its start time, so a reused pid is safe. */
+    /**
+     * Lets the reaper end a process that a child has started. The reaper checks its start time, so a reused pid is
+     * safe.
+     */
     public void guard(long pid) {
         reaper.add(pid);
     }

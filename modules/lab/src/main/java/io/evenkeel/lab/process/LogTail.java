@@ -13,8 +13,11 @@ public final class LogTail {
     /** The last line that isn't blank and isn't part of a stack trace; "nothing" if there is none. */
     public static String of(Path log) {
         try {
-            return Files.readAllLines(log).stream().filter(line -> !line.isBlank() && !line.startsWith("\t"))
-                    .reduce((_, last) -> last).orElse("nothing");
+            return Files.readAllLines(log)
+                    .stream()
+                    .filter(line -> !line.isBlank() && !line.startsWith("\t"))
+                    .reduce((_, last) -> last)
+                    .orElse("nothing");
         } catch (MalformedInputException unreadable) {
             return "something that isn't UTF-8";
         } catch (IOException noLog) {

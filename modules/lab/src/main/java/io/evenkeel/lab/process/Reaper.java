@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A small shell process that outlives the lab. When its pipe closes, it ends every registered process and
- * deletes the lab's folder ({@code reaper.sh}). It identifies processes by pid and start time. Thread-safe.
+ * A small shell process that outlives the lab. When its pipe closes, it ends every registered process and deletes the
+ * lab's folder ({@code reaper.sh}). It identifies processes by pid and start time. Thread-safe.
  */
 final class Reaper implements AutoCloseable {
 
@@ -75,7 +75,10 @@ final class Reaper implements AutoCloseable {
             orders.flush();
         } catch (IOException e) {
             // The lab still works. Only the clean-up after a crash is missing.
-            LOG.atWarn().setMessage("reaper lost").addKeyValue("order", line).addKeyValue("error", e.getMessage())
+            LOG.atWarn()
+                    .setMessage("reaper lost")
+                    .addKeyValue("order", line)
+                    .addKeyValue("error", e.getMessage())
                     .log();
         }
     }

@@ -10,9 +10,9 @@ public final class Sessions {
     private Sessions() {}
 
     /**
-     * The prefix that runs a command in a session of its own: the terminal's Ctrl-C then reaches the lab
-     * only, which ends its children in order. Empty where there is no setsid (macOS): Ctrl-C then reaches the children
-     * as well, they end at the same time as the lab, and nothing is left behind either way.
+     * The prefix that runs a command in a session of its own: the terminal's Ctrl-C then reaches the lab only, which
+     * ends its children in order. Empty where there is no setsid (macOS): Ctrl-C then reaches the children as well,
+     * they end at the same time as the lab, and nothing is left behind either way.
      */
     static List<String> prefix() {
         return has("setsid") ? List.of("setsid") : List.of();

@@ -34,8 +34,8 @@ public final class Signals {
     }
 
     /**
-     * SIGSTOP: the process stays, its sockets stay open, and it does nothing. Returns when that holds, where there is
-     * a /proc: on a busy machine the threads of a process still run until one of them is scheduled and receives the
+     * SIGSTOP: the process stays, its sockets stay open, and it does nothing. Returns when that holds, where there is a
+     * /proc: on a busy machine the threads of a process still run until one of them is scheduled and receives the
      * signal. A node once answered a request that was sent after the signal.
      */
     public static boolean pause(long pid) {
@@ -76,10 +76,12 @@ public final class Signals {
         if (pid == 0 || pid == 1 || pid == -1) {
             throw new IllegalArgumentException("pid must be a child's, was " + pid);
         }
-        var command = new ArrayList<>(
-                List.of("sh", "-c", "kill -s \"$1\" -- \"$2\"", "sh", signal, Long.toString(pid)));
+        var command =
+                new ArrayList<>(List.of("sh", "-c", "kill -s \"$1\" -- \"$2\"", "sh", signal, Long.toString(pid)));
         try {
-            return new ProcessBuilder(command).redirectOutput(Redirect.DISCARD).redirectError(Redirect.DISCARD).start()
+            return new ProcessBuilder(command).redirectOutput(Redirect.DISCARD)
+                    .redirectError(Redirect.DISCARD)
+                    .start()
                     .waitFor() == 0;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -11,9 +11,7 @@ enum CompatibilityLevel {
     NONE(false, false, false),
     BACKWARD(true, false, false),
     BACKWARD_TRANSITIVE(true, false, true),
-    FORWARD(false,
-            true,
-            false),
+    FORWARD(false, true, false),
     FORWARD_TRANSITIVE(false, true, true),
     FULL(true, true, false),
     FULL_TRANSITIVE(true, true, true);
@@ -52,7 +50,9 @@ enum CompatibilityLevel {
         if (result.getCompatibility() == SchemaCompatibilityType.COMPATIBLE) {
             return List.of();
         }
-        return result.getIncompatibilities().stream()
-                .map(i -> what + ": " + i.getType() + " at " + i.getLocation() + ": " + i.getMessage()).toList();
+        return result.getIncompatibilities()
+                .stream()
+                .map(i -> what + ": " + i.getType() + " at " + i.getLocation() + ": " + i.getMessage())
+                .toList();
     }
 }

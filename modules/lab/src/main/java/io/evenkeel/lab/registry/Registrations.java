@@ -73,8 +73,11 @@ final class Registrations {
     }
 
     synchronized List<String> subjects(boolean deletedToo) {
-        return state.subjects.entrySet().stream().filter(e -> deletedToo || !state.live(e.getKey()).isEmpty())
-                .map(Map.Entry::getKey).toList();
+        return state.subjects.entrySet()
+                .stream()
+                .filter(e -> deletedToo || !state.live(e.getKey()).isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** The numbers of the subject's versions; at least one. */
@@ -128,7 +131,10 @@ final class Registrations {
         }
     }
 
-    /** Returns why this schema can't be registered, or an empty list. Checks one version, or all that the level requires. */
+    /**
+     * Returns why this schema can't be registered, or an empty list. Checks one version, or all that the level
+     * requires.
+     */
     synchronized List<String> objections(String subject, @Nullable String version, String text) throws RegistryError {
         var schema = parse(text);
         if (version == null) {

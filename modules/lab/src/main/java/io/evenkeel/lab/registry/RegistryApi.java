@@ -83,9 +83,11 @@ final class RegistryApi {
         return switch (rest.get(2)) {
             case "schema" -> new Json(registrations.schema(id));
             case "versions" -> registrations.uses(id, call.flag("deleted"));
-            case "subjects" ->
-                registrations.uses(id, call.flag("deleted")).stream().map(Registrations.Use::subject).distinct()
-                        .toList();
+            case "subjects" -> registrations.uses(id, call.flag("deleted"))
+                    .stream()
+                    .map(Registrations.Use::subject)
+                    .distinct()
+                    .toList();
             default -> throw RegistryError.noSuchPath();
         };
     }
@@ -108,9 +110,10 @@ final class RegistryApi {
         requirePath(rest.size() <= 1);
         var subject = rest.isEmpty() ? null : rest.getFirst();
         return switch (call.method()) {
-            case "GET" -> Map.of("compatibilityLevel", subject == null
-                    ? registrations.globalLevel()
-                    : registrations.subjectLevel(subject, call.flag("defaultToGlobal")));
+            case "GET" -> Map.of("compatibilityLevel",
+                    subject == null
+                            ? registrations.globalLevel()
+                            : registrations.subjectLevel(subject, call.flag("defaultToGlobal")));
             case "PUT" -> {
                 var level = call.level();
                 registrations.setLevel(subject, level);

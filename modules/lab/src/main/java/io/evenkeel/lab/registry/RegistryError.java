@@ -2,7 +2,9 @@ package io.evenkeel.lab.registry;
 
 import java.util.List;
 
-/** An error with the status, code and text of Confluent's registry (Schema Registry API reference; its Errors class). */
+/**
+ * An error with the status, code and text of Confluent's registry (Schema Registry API reference; its Errors class).
+ */
 final class RegistryError extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -66,9 +68,8 @@ final class RegistryError extends Exception {
     }
 
     static RegistryError versionNotSoftDeleted(String subject, int version) {
-        return new RegistryError(404, 40407,
-                "Subject '" + subject + "' Version " + version
-                        + " was not deleted first before being permanently deleted");
+        return new RegistryError(404, 40407, "Subject '" + subject + "' Version " + version
+                + " was not deleted first before being permanently deleted");
     }
 
     static RegistryError noSubjectConfig(String subject) {
@@ -78,8 +79,8 @@ final class RegistryError extends Exception {
 
     static RegistryError incompatible(String subject, List<String> why) {
         return new RegistryError(409, 409,
-                "Schema being registered is incompatible with an earlier schema for subject \""
-                        + subject + "\", details: " + why);
+                "Schema being registered is incompatible with an earlier schema for subject \"" + subject
+                        + "\", details: " + why);
     }
 
     static RegistryError invalidSchema(String why) {

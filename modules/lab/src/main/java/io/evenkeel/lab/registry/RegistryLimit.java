@@ -14,8 +14,8 @@ public enum RegistryLimit {
             throw RegistryError.notAllowed();
         }
         // POST /subjects/NAME only looks a schema up.
-        boolean registers = call.method().equals("POST") && call.path().getFirst().equals("subjects")
-                && call.path().size() == 3;
+        boolean registers =
+                call.method().equals("POST") && call.path().getFirst().equals("subjects") && call.path().size() == 3;
         if (this == READ_ONLY && (sets || registers)) {
             throw RegistryError.readOnly();
         }

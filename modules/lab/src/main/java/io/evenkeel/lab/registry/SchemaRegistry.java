@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A schema registry on loopback that speaks Confluent's REST API: subjects, schemas by id, compatibility, configuration;
- * Avro only, without references and contexts. It keeps its port over stop and start, and its ids and schemas in a file.
- * Thread-safe.
+ * A schema registry on loopback that speaks Confluent's REST API: subjects, schemas by id, compatibility,
+ * configuration; Avro only, without references and contexts. It keeps its port over stop and start, and its ids and
+ * schemas in a file. Thread-safe.
  */
 public final class SchemaRegistry implements AutoCloseable {
 
@@ -152,8 +152,11 @@ public final class SchemaRegistry implements AutoCloseable {
             } catch (RegistryError e) {
                 send(exchange, e.status(), error(e.code(), String.valueOf(e.getMessage())));
             } catch (RuntimeException e) {
-                LOG.atError().setMessage("registry request failed").addKeyValue("path", exchange.getRequestURI())
-                        .setCause(e).log();
+                LOG.atError()
+                        .setMessage("registry request failed")
+                        .addKeyValue("path", exchange.getRequestURI())
+                        .setCause(e)
+                        .log();
                 send(exchange, 500, error(50001, "Error in the backend data store: " + e));
             }
         }

@@ -39,8 +39,7 @@ record StateFile(Path path) {
     /** Writes a temporary file and renames it, so that a crash leaves the old file or the new one. */
     void write(RegistryState state) throws IOException {
         var beside = path.resolveSibling(path.getFileName() + ".new");
-        JSON.writeValue(beside.toFile(),
-                new Content(state.schemas, state.subjects, state.levels, state.lastVersions));
+        JSON.writeValue(beside.toFile(), new Content(state.schemas, state.subjects, state.levels, state.lastVersions));
         Files.move(beside, path, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 }

@@ -104,16 +104,20 @@ final class ClusterScenarios {
                 TAKEN_OVER_WITHIN);
         awaitMoved(stage, standby);
         stage.require("Route 53 was changed once", () -> stage.calls(lab.failoverCall()) == 1);
-        stage.require("there was one request", () -> stage.all(Decision.class,
-                decision -> decision.verdict() == Verdict.ACT
-                        && decision.action() == Decision.Action.FAIL_OVER)
-                .size() == 1);
+        stage.require("there was one request",
+                () -> stage
+                        .all(Decision.class,
+                                decision -> decision.verdict() == Verdict.ACT
+                                        && decision.action() == Decision.Action.FAIL_OVER)
+                        .size() == 1);
         stage.require("the service went FAILING_OVER, FAILED_OVER, each version after the other",
                 () -> movedInOrder(stage.all(FailoverTransition.class, _ -> true)));
     }
 
     private static boolean movedInOrder(List<FailoverTransition> moves) {
-        return moves.stream().map(FailoverTransition::state).toList()
+        return moves.stream()
+                .map(FailoverTransition::state)
+                .toList()
                 .equals(List.of(FailoverTransition.State.FAILING_OVER, FailoverTransition.State.FAILED_OVER))
                 && moves.getLast().previousVersion() == moves.getFirst().version()
                 && moves.getLast().version() > moves.getFirst().version();
@@ -131,9 +135,9 @@ final class ClusterScenarios {
         stage.await("page", Alert.class,
                 alert -> alert.severity() == Alert.Severity.PAGE && alert.subject().equals(LabPlan.PRIMARY.value()),
                 Alert::title, ACTED_WITHIN);
-        stage.await("decided to wait: standby", Decision.class,
-                decision -> decision.action() == Decision.Action.FAIL_OVER && decision.verdict() == Verdict.WAIT
-                        && decision.decidedBy().equals("standby"),
+        stage.await(
+                "decided to wait: standby", Decision.class, decision -> decision.action() == Decision.Action.FAIL_OVER
+                        && decision.verdict() == Verdict.WAIT && decision.decidedBy().equals("standby"),
                 Decision::reason, ACTED_WITHIN);
         stage.stays("no failover, DNS unchanged",
                 () -> stage.noneSinceFault(FailoverTransition.class, _ -> true)
@@ -165,9 +169,9 @@ final class ClusterScenarios {
         stage.fault("an index that can't be allocated", () -> Indices.createUnassignable(node, UNASSIGNABLE));
         stage.await("detected: DEGRADED", ClusterTransition.class, t -> is(t, ClusterState.DEGRADED),
                 ClusterTransition::reason, DETECTED_WITHIN);
-        stage.stays("no failover, no action, DNS unchanged",
-                () -> stage.noneSinceFault(ActionOutcome.class, _ -> true) && stage.resolved().equals(before)
-                        && stage.noneSinceFault(FailoverTransition.class, _ -> true),
+        stage.stays(
+                "no failover, no action, DNS unchanged", () -> stage.noneSinceFault(ActionOutcome.class, _ -> true)
+                        && stage.resolved().equals(before) && stage.noneSinceFault(FailoverTransition.class, _ -> true),
                 Duration.ofSeconds(10));
         Indices.delete(node, UNASSIGNABLE);
         stage.reach("the index was deleted", "");

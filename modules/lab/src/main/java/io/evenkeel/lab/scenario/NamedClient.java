@@ -24,11 +24,12 @@ final class NamedClient {
     /** Runs a search and returns which cluster answered. */
     static String search(Lab lab) {
         var resolver = new LabResolver(lab.dns().address());
-        var connections = PoolingAsyncClientConnectionManagerBuilder.create().setDnsResolver(new ByLab(resolver))
-                .build();
+        var connections =
+                PoolingAsyncClientConnectionManagerBuilder.create().setDnsResolver(new ByLab(resolver)).build();
         try (var http = HttpAsyncClients.custom().setConnectionManager(connections).build();
                 var low = Rest5Client.builder(new HttpHost("http", LabPlan.DNS_NAME, lab.httpPort()))
-                        .setHttpClient(http).build()) {
+                        .setHttpClient(http)
+                        .build()) {
             http.start();
             var client = new ElasticsearchClient(new Rest5ClientTransport(low, new JacksonJsonpMapper()));
             var found = client.search(search -> search.index("products"), Map.class);

@@ -53,9 +53,9 @@ final class NodeScenarios {
                 ACTED_WITHIN);
         stage.await("decided to refuse", Decision.class, decision -> decision.verdict() == Verdict.REFUSE,
                 Decision::reason, ACTED_WITHIN);
-        stage.stays("no action, DNS unchanged",
-                () -> stage.noneSinceFault(ActionOutcome.class, _ -> true) && stage.calls("SetInstanceHealth") == 0
-                        && stage.resolved().equals(before),
+        stage.stays(
+                "no action, DNS unchanged", () -> stage.noneSinceFault(ActionOutcome.class, _ -> true)
+                        && stage.calls("SetInstanceHealth") == 0 && stage.resolved().equals(before),
                 LabPlan.ACT_AFTER.plus(Duration.ofSeconds(5)));
         awaitPublished(stage, "If one more master fails, writes");
     }
@@ -67,8 +67,7 @@ final class NodeScenarios {
         var victim = anyDataNode(stage);
         stage.fault("kill -9 the agent of " + vantage, () -> stage.lab().agent(vantage).kill9());
         stage.await("alert: the vantage is silent", Alert.class,
-                alert -> alert.status() == Alert.Status.FIRING
-                        && alert.subject().equals("*/vantage/" + vantage),
+                alert -> alert.status() == Alert.Status.FIRING && alert.subject().equals("*/vantage/" + vantage),
                 Alert::title, DETECTED_WITHIN);
         stage.stays("no node is DOWN or UNKNOWN because of it", () -> noneFails(stage, ""), Duration.ofSeconds(10));
         stage.act("kill -9 " + victim.spec().name(), victim::kill9);
@@ -78,12 +77,16 @@ final class NodeScenarios {
     }
 
     private static boolean noneFails(Stage stage, String besides) {
-        return stage.noneSinceFault(NodeTransition.class, t -> !t.node().name().equals(besides)
-                && (t.to() == NodeState.DOWN || t.to() == NodeState.UNKNOWN));
+        return stage.noneSinceFault(NodeTransition.class,
+                t -> !t.node().name().equals(besides) && (t.to() == NodeState.DOWN || t.to() == NodeState.UNKNOWN));
     }
 
     private static ElasticsearchNode anyDataNode(Stage stage) {
-        return stage.lab().instances().values().stream().findFirst()
+        return stage.lab()
+                .instances()
+                .values()
+                .stream()
+                .findFirst()
                 .orElseThrow(() -> new ScenarioFailure("there is no data node"));
     }
 

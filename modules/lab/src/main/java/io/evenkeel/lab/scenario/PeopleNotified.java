@@ -23,21 +23,28 @@ final class PeopleNotified {
     static void awaitOneIncidentResolved(Stage stage) throws InterruptedException {
         stage.await("pager resolved", () -> about(stage).stream().anyMatch(page -> page.action().equals("resolve")),
                 TOLD_WITHIN);
-        stage.await("chat notified: resolved", () -> stage.messages().stream().anyMatch(
-                message -> message.startsWith("[resolved]") && message.contains(LabPlan.PRIMARY.value())), TOLD_WITHIN);
-        stage.pages().forEach(page -> stage.print("pager: " + page.action() + " " + page.key()
-                + (page.summary().isEmpty() ? "" : " " + page.severity() + " " + page.summary())));
+        stage.await("chat notified: resolved", () -> stage.messages()
+                .stream()
+                .anyMatch(message -> message.startsWith("[resolved]") && message.contains(LabPlan.PRIMARY.value())),
+                TOLD_WITHIN);
+        stage.pages()
+                .forEach(page -> stage.print("pager: " + page.action() + " " + page.key()
+                        + (page.summary().isEmpty() ? "" : " " + page.severity() + " " + page.summary())));
         stage.messages().forEach(message -> stage.print("chat:  " + message.lines().findFirst().orElse("")));
         stage.require("the pager got one incident", () -> triggered(stage).size() == 1);
-        stage.require("it was resolved once, at the end", () -> about(stage).stream()
-                .filter(page -> page.action().equals("resolve")).count() == 1
-                && about(stage).getLast().action().equals("resolve"));
+        stage.require("it was resolved once, at the end",
+                () -> about(stage).stream().filter(page -> page.action().equals("resolve")).count() == 1
+                        && about(stage).getLast().action().equals("resolve"));
     }
 
     /** Incidents of the primary that began after the fault. Older ones may end only now. */
     private static Set<String> triggered(Stage stage) {
-        return stage.pages().stream().filter(page -> page.action().equals("trigger")).map(Page::key)
-                .filter(key -> key.startsWith(LabPlan.PRIMARY.value())).collect(Collectors.toUnmodifiableSet());
+        return stage.pages()
+                .stream()
+                .filter(page -> page.action().equals("trigger"))
+                .map(Page::key)
+                .filter(key -> key.startsWith(LabPlan.PRIMARY.value()))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private static List<Page> about(Stage stage) {

@@ -42,8 +42,7 @@ record Replacement(Stage stage, Set<String> known) {
     /** Waits for the first decision to replace another node than these, and returns its name. */
     String awaitDecision(Set<String> besides) throws InterruptedException {
         var decided = stage.await("decided to replace", Decision.class,
-                decision -> decision.verdict() == Verdict.ACT
-                        && decision.action() == Decision.Action.REPLACE_INSTANCE
+                decision -> decision.verdict() == Verdict.ACT && decision.action() == Decision.Action.REPLACE_INSTANCE
                         && !besides.contains(nodeOf(decision)),
                 decision -> nodeOf(decision) + ": " + decision.reason(), ACTED_WITHIN);
         return nodeOf(decided);
@@ -73,8 +72,7 @@ record Replacement(Stage stage, Set<String> known) {
 
     void awaitGreen() {
         try {
-            ElasticsearchHealth.awaitGreen(stage.lab().primaryNodes(), REPLACED_WITHIN, _ -> {
-            });
+            ElasticsearchHealth.awaitGreen(stage.lab().primaryNodes(), REPLACED_WITHIN, _ -> {});
         } catch (LabException notGreen) {
             throw new ScenarioFailure("cluster green: " + notGreen.getMessage());
         }

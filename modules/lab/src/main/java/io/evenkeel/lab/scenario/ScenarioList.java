@@ -30,8 +30,9 @@ public record ScenarioList(List<Scenario> scenarios) {
     }
 
     private static Scenario scenario(String name) {
-        return Scenario.named(name).orElseThrow(
-                () -> new IllegalArgumentException("there is no scenario '" + name + "'; there are: " + all()));
+        return Scenario.named(name)
+                .orElseThrow(
+                        () -> new IllegalArgumentException("there is no scenario '" + name + "'; there are: " + all()));
     }
 
     private static String all() {

@@ -69,9 +69,10 @@ public final class Stage {
     }
 
     /** Waits for the next matching event of this type since the fault. */
-    <T> T await(String name, Class<T> type, Predicate<T> fits, Function<T, String> detail,
-            Duration limit) throws InterruptedException {
-        var seen = lab.events().await(type, fault, fits, limit)
+    <T> T await(String name, Class<T> type, Predicate<T> fits, Function<T, String> detail, Duration limit)
+            throws InterruptedException {
+        var seen = lab.events()
+                .await(type, fault, fits, limit)
                 .orElseThrow(() -> new ScenarioFailure(name + ": did not happen within " + limit.toSeconds() + " s"));
         T event = type.cast(seen.event());
         reach(name, detail.apply(event));
@@ -120,8 +121,14 @@ public final class Stage {
 
     /** The times of the successful calls since the fault, in order. */
     List<Instant> callTimes(String action) {
-        return lab.aws().journal().calls(action).stream().map(CallJournal.Call::time)
-                .filter(time -> !time.isBefore(fault)).sorted().toList();
+        return lab.aws()
+                .journal()
+                .calls(action)
+                .stream()
+                .map(CallJournal.Call::time)
+                .filter(time -> !time.isBefore(fault))
+                .sorted()
+                .toList();
     }
 
     /** The subjects of SNS messages since the fault. */
@@ -162,7 +169,10 @@ public final class Stage {
     }
 
     List<String> resolved() {
-        return new LabResolver(lab.dns().address()).resolve(LabPlan.DNS_NAME).stream().map(InetAddress::getHostAddress)
-                .sorted().toList();
+        return new LabResolver(lab.dns().address()).resolve(LabPlan.DNS_NAME)
+                .stream()
+                .map(InetAddress::getHostAddress)
+                .sorted()
+                .toList();
     }
 }

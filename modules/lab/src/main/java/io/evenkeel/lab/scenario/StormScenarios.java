@@ -50,8 +50,8 @@ final class StormScenarios {
         }
         awaitPage(stage, Action.FREEZE, LabPlan.PRIMARY + "/*");
         stage.stays("no action", () -> stage.calls("SetInstanceHealth") == 0, NOTHING_FOR);
-        stage.act("resumed by a person", () -> stage.command("resume", LabPlan.PRIMARY.value(), "--by", "lab",
-                "--reason", "scenario: go on"));
+        stage.act("resumed by a person",
+                () -> stage.command("resume", LabPlan.PRIMARY.value(), "--by", "lab", "--reason", "scenario: go on"));
         oneAfterTheOther(stage, replacement, Set.copyOf(victims));
         replacement.awaitGreen();
     }
@@ -68,9 +68,8 @@ final class StormScenarios {
         stage.fault("kill -9 " + first + ", and AWS has no capacity", victims.getFirst()::kill9);
         replacement.awaitDown(first);
         replacement.awaitDecision(Set.of());
-        stage.await("page with the reason of AWS", Alert.class,
-                alert -> alert.severity() == Alert.Severity.PAGE && alert.subject().endsWith("/" + first)
-                        && alert.lines().toString().contains("do not have sufficient"),
+        stage.await("page with the reason of AWS", Alert.class, alert -> alert.severity() == Alert.Severity.PAGE
+                && alert.subject().endsWith("/" + first) && alert.lines().toString().contains("do not have sufficient"),
                 Alert::title, REPORTED_WITHIN);
         stage.act("kill -9 " + victims.getLast().spec().name(), victims.getLast()::kill9);
         awaitDown(stage, victims.getLast().spec().name());
@@ -134,8 +133,12 @@ final class StormScenarios {
     }
 
     private static Map.Entry<String, List<ElasticsearchNode>> fullestZone(List<ElasticsearchNode> nodes) {
-        return nodes.stream().collect(Collectors.groupingBy(node -> node.spec().zone())).entrySet().stream()
-                .max(Comparator.comparingInt(entry -> entry.getValue().size())).orElseThrow();
+        return nodes.stream()
+                .collect(Collectors.groupingBy(node -> node.spec().zone()))
+                .entrySet()
+                .stream()
+                .max(Comparator.comparingInt(entry -> entry.getValue().size()))
+                .orElseThrow();
     }
 
     private static void awaitDown(Stage stage, String node) throws InterruptedException {

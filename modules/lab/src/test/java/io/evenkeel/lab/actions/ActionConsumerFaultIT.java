@@ -85,8 +85,8 @@ final class ActionConsumerFaultIT {
     void whatADeadOwnerBeganIsReReadAfterItsLease() throws Exception {
         world.instances.with("i-1", new PreState.AlreadyUnhealthy("group-1", "Terminating"));
         var leaseExpiresAt = Instant.now().plusSeconds(4);
-        parts.send(world.topics.actionOutcomes(), new ActionOutcome(replacement("r1", "group-1", "i-1"),
-                Status.STARTED, "dead", 1, leaseExpiresAt, Instant.now(), "claimed"));
+        parts.send(world.topics.actionOutcomes(), new ActionOutcome(replacement("r1", "group-1", "i-1"), Status.STARTED,
+                "dead", 1, leaseExpiresAt, Instant.now(), "claimed"));
         world.request("r2", "group-1", "i-2");
         try (var consumer = world.consumer()) {
             consumer.start();
@@ -103,14 +103,15 @@ final class ActionConsumerFaultIT {
 
     @Test
     void aHoldOrABrakeFileRefuses() throws Exception {
-        parts.send(world.topics.standingOrders(),
-                new StandingOrder(StandingOrder.Kind.HOLD, "primary", "ann", "test", Instant.now(),
-                        Instant.now().plusSeconds(600)));
+        parts.send(world.topics.standingOrders(), new StandingOrder(StandingOrder.Kind.HOLD, "primary", "ann", "test",
+                Instant.now(), Instant.now().plusSeconds(600)));
         try (var consumer = world.consumer()) {
             consumer.start();
             world.request("r1", "group-1", "i-1");
             world.awaitStatuses("r1", Status.STARTED, Status.REFUSED);
-            parts.publisher().sendTombstone(world.topics.standingOrders(), "hold/primary", 0).toCompletableFuture()
+            parts.publisher()
+                    .sendTombstone(world.topics.standingOrders(), "hold/primary", 0)
+                    .toCompletableFuture()
                     .get();
             Files.createFile(home.resolve("BRAKE"));
             world.request("r2", "group-1", "i-2");
@@ -145,7 +146,8 @@ final class ActionConsumerFaultIT {
         try (var still = new ActionWorld(parts, home); var consumer = still.consumer()) {
             consumer.start();
             still.request("r1", "group-1", "i-1");
-            await().during(Duration.ofSeconds(4)).atMost(LIMIT)
+            await().during(Duration.ofSeconds(4))
+                    .atMost(LIMIT)
                     .untilAsserted(() -> assertThat(still.outcomes("r1")).isEmpty());
             still.startTime();
             still.awaitStatuses("r1", Status.STARTED, Status.SUCCEEDED);
@@ -195,7 +197,10 @@ final class ActionConsumerFaultIT {
 
     /** Request and status of each outcome that is final. */
     private List<String> ends() {
-        return world.outcomes().stream().filter(outcome -> outcome.status().isEnd())
-                .map(outcome -> outcome.request().id() + " " + outcome.status()).toList();
+        return world.outcomes()
+                .stream()
+                .filter(outcome -> outcome.status().isEnd())
+                .map(outcome -> outcome.request().id() + " " + outcome.status())
+                .toList();
     }
 }

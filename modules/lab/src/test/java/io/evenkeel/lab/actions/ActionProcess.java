@@ -27,14 +27,14 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 
 /**
- * A process that carries out requests as {@code evenkeel run} does: {@link ActionConsumer} over real Kafka clients, and the
- * AWS adapters over the real SDK; one consumer for each of some topic prefixes. Ends by TERM.
+ * A process that carries out requests as {@code evenkeel run} does: {@link ActionConsumer} over real Kafka clients, and
+ * the AWS adapters over the real SDK; one consumer for each of some topic prefixes. Ends by TERM.
  */
 final class ActionProcess {
 
     /** A call may begin until 4 s after its claim: enough for a machine that is busy. */
-    static final ActionTimes TIMES = new ActionTimes(Duration.ofSeconds(9), Duration.ofSeconds(3),
-            Duration.ofSeconds(3));
+    static final ActionTimes TIMES =
+            new ActionTimes(Duration.ofSeconds(9), Duration.ofSeconds(3), Duration.ofSeconds(3));
 
     /** The cluster that services are on. */
     static final ClusterId PRIMARY = new ClusterId("primary");
@@ -51,9 +51,8 @@ final class ActionProcess {
             settings.load(reader);
         }
         var kafka = new KafkaSettings(Map.of("bootstrap.servers", settings.getProperty("kafka"),
-                "producer.interceptor.classes", KafkaSteps.class.getName(),
-                "producer." + KafkaSteps.FOLDER, settings.getProperty("steps"),
-                "producer.transaction.timeout.ms", "5000"));
+                "producer.interceptor.classes", KafkaSteps.class.getName(), "producer." + KafkaSteps.FOLDER,
+                settings.getProperty("steps"), "producer.transaction.timeout.ms", "5000"));
         var serdes = new EventSerdes(
                 Map.of("schema.registry.url", settings.getProperty("registry"), "auto.register.schemas", "true"));
         var aws = AwsAdapters.open(TIMES.callTimeout(), URI.create(settings.getProperty("aws")));
@@ -76,7 +75,9 @@ final class ActionProcess {
     /** Each service has a health check of its own as its switch. */
     private static Map<ServiceId, TrafficSwitch> traffic(AwsAdapters aws, Properties settings) {
         var traffic = new HashMap<ServiceId, TrafficSwitch>();
-        settings.stringPropertyNames().stream().filter(name -> name.startsWith(SERVICE))
+        settings.stringPropertyNames()
+                .stream()
+                .filter(name -> name.startsWith(SERVICE))
                 .forEach(name -> traffic.put(new ServiceId(name.substring(SERVICE.length())),
                         aws.trafficSwitch(new DnsStrategy.HealthCheck(settings.getProperty(name), PRIMARY,
                                 new ClusterId("standby"), "", ""))));

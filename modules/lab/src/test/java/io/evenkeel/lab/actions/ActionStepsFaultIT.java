@@ -7,7 +7,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Exactly one effect and one end for each request, whatever is done to the processes that act: real ones, on a real broker. */
+/**
+ * Exactly one effect and one end for each request, whatever is done to the processes that act: real ones, on a real
+ * broker.
+ */
 final class ActionStepsFaultIT {
 
     private static final Duration GRACE = Duration.ofSeconds(20);

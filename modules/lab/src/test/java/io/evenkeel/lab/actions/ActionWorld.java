@@ -37,8 +37,8 @@ final class ActionWorld implements AutoCloseable {
 
     static final Duration LIMIT = Duration.ofSeconds(40);
 
-    private static final ActionTimes TIMES = new ActionTimes(Duration.ofSeconds(12), Duration.ofSeconds(2),
-            Duration.ofSeconds(3));
+    private static final ActionTimes TIMES =
+            new ActionTimes(Duration.ofSeconds(12), Duration.ofSeconds(2), Duration.ofSeconds(3));
     private static final Duration TICK = Duration.ofMillis(300);
     private static final AtomicLong TOPIC_SETS = new AtomicLong();
 
@@ -106,8 +106,10 @@ final class ActionWorld implements AutoCloseable {
     /** Of every request, in order within a request. */
     List<ActionOutcome> outcomes() {
         try (var decoder = parts.serdes().deserializer()) {
-            return parts.read(topics.actionOutcomes()).stream()
-                    .map(outcome -> (ActionOutcome) decoder.deserialize(outcome.topic(), outcome.value())).toList();
+            return parts.read(topics.actionOutcomes())
+                    .stream()
+                    .map(outcome -> (ActionOutcome) decoder.deserialize(outcome.topic(), outcome.value()))
+                    .toList();
         }
     }
 

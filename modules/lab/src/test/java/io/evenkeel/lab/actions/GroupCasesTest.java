@@ -50,8 +50,8 @@ class GroupCasesTest {
     private static final ClusterId CLUSTER = new ClusterId("primary");
 
     private final RecordingLauncher launcher = new RecordingLauncher();
-    private final AwsEndpoint aws = AwsEndpoint.start(
-            AwsEndpointSettings.defaults().withReplacementDelay(Duration.ofMillis(100)), launcher);
+    private final AwsEndpoint aws =
+            AwsEndpoint.start(AwsEndpointSettings.defaults().withReplacementDelay(Duration.ofMillis(100)), launcher);
     private final AwsAdapters adapters = AwsAdapters.open(Duration.ofSeconds(10), aws.uri());
     private final AutoScalingClient client = new SdkClients(aws.uri()).autoScaling();
 
@@ -75,12 +75,14 @@ class GroupCasesTest {
         var read = adapters.autoScalingGroups().states(List.of("data"));
         var facts = new ClusterFacts(CLUSTER, "run", new TreeMap<>(ages),
                 new Membership(new TreeSet<>(members.keySet()), new TreeSet<>(), new TreeMap<>(members)), none.copies(),
-                none.allocation(), new TreeMap<>(), new TreeMap<>(Map.of("other", new NodeDisk(1, 1))),
-                read.groups());
+                none.allocation(), new TreeMap<>(), new TreeMap<>(Map.of("other", new NodeDisk(1, 1))), read.groups());
         var dead = Optional.<Outcome>of(new Outcome.Failure(FailureReason.CONNECT_REFUSED, "refused"));
-        return Gates.preflight(new ReplaceInstance(new NodeId(CLUSTER, "d1"), "data", instance),
-                new NodePreflight(facts, dead, ""), SafetyPolicy.defaults().facts()).stream()
-                .filter(answer -> !answer.isYes()).toList();
+        return Gates
+                .preflight(new ReplaceInstance(new NodeId(CLUSTER, "d1"), "data", instance),
+                        new NodePreflight(facts, dead, ""), SafetyPolicy.defaults().facts())
+                .stream()
+                .filter(answer -> !answer.isYes())
+                .toList();
     }
 
     @Test
@@ -102,8 +104,8 @@ class GroupCasesTest {
         launcher.failLaunches(1_000_000);
         client.setDesiredCapacity(request -> request.autoScalingGroupName("data").desiredCapacity(4));
         await().untilAsserted(() -> assertThat(blocking(ids.getFirst(), Map.of())).singleElement()
-                .satisfies(answer -> assertThat(answer.detail()).contains("data has 3 of 4 in service",
-                        "no capacity")));
+                .satisfies(
+                        answer -> assertThat(answer.detail()).contains("data has 3 of 4 in service", "no capacity")));
         launcher.failLaunches(0);
         await().untilAsserted(() -> assertThat(blocking(ids.getFirst(), Map.of())).isEmpty());
     }
@@ -129,22 +131,27 @@ class GroupCasesTest {
         launcher.holdLaunches();
         launcher.failLaunches(1);
         client.setDesiredCapacity(request -> request.autoScalingGroupName("data").desiredCapacity(3));
-        await().untilAsserted(() -> assertThat(client.describeScalingActivities(
-                request -> request.autoScalingGroupName("data")).activities()).extracting(Activity::statusCodeAsString)
+        await().untilAsserted(() -> assertThat(
+                client.describeScalingActivities(request -> request.autoScalingGroupName("data")).activities())
+                .extracting(Activity::statusCodeAsString)
                 .startsWith("PreInService", "Failed"));
         assertThat(blocking(ids.getFirst(), Map.of())).singleElement()
                 .satisfies(answer -> assertThat(answer.detail()).contains("no capacity"));
         launcher.letLaunchesGo();
     }
 
-    /** Teams suspend these processes, so that an overloaded node keeps its data. AWS would accept the call and do nothing. */
+    /**
+     * Teams suspend these processes, so that an overloaded node keeps its data. AWS would accept the call and do
+     * nothing.
+     */
     @Test
     void aGroupThatMayNotEndInstancesIsLeftAlone() throws Exception {
         var ids = group(2, "");
-        client.suspendProcesses(request -> request.autoScalingGroupName("data")
-                .scalingProcesses("Terminate", "ReplaceUnhealthy"));
-        assertThat(blocking(ids.getFirst(), Map.of())).singleElement().satisfies(
-                answer -> assertThat(answer.detail()).isEqualTo("data has ReplaceUnhealthy, Terminate suspended"));
+        client.suspendProcesses(
+                request -> request.autoScalingGroupName("data").scalingProcesses("Terminate", "ReplaceUnhealthy"));
+        assertThat(blocking(ids.getFirst(), Map.of())).singleElement()
+                .satisfies(answer -> assertThat(answer.detail())
+                        .isEqualTo("data has ReplaceUnhealthy, Terminate suspended"));
     }
 
     /** Such as a load balancer whose health check fails on every new instance. */
@@ -152,8 +159,8 @@ class GroupCasesTest {
     void noNodeIsEndedWhileAnotherHealthCheckEndsInstances() throws Exception {
         var ids = group(3, "");
         launcher.holdLaunches();
-        client.setInstanceHealth(request -> request.instanceId(ids.get(1)).healthStatus("Unhealthy")
-                .shouldRespectGracePeriod(false));
+        client.setInstanceHealth(
+                request -> request.instanceId(ids.get(1)).healthStatus("Unhealthy").shouldRespectGracePeriod(false));
         assertThat(blocking(ids.getFirst(), Map.of())).extracting(GateAnswer::gate).containsExactly("capacity");
         await().untilAsserted(() -> assertThat(launcher.terminated()).containsExactly(ids.get(1)));
         assertThat(blocking(ids.getFirst(), Map.of())).extracting(GateAnswer::gate).containsExactly("capacity");
@@ -164,8 +171,10 @@ class GroupCasesTest {
     @Test
     void copiesOnALeavingInstanceDoNotCount() throws Exception {
         var ids = group(3, "");
-        client.putLifecycleHook(request -> request.autoScalingGroupName("data").lifecycleHookName("drain")
-                .lifecycleTransition("autoscaling:EC2_INSTANCE_TERMINATING").heartbeatTimeout(600));
+        client.putLifecycleHook(request -> request.autoScalingGroupName("data")
+                .lifecycleHookName("drain")
+                .lifecycleTransition("autoscaling:EC2_INSTANCE_TERMINATING")
+                .heartbeatTimeout(600));
         client.terminateInstanceInAutoScalingGroup(
                 request -> request.instanceId(ids.get(1)).shouldDecrementDesiredCapacity(true));
         var leaving = requireNonNull(adapters.autoScalingGroups().states(List.of("data")).groups().get("data"));
@@ -179,7 +188,8 @@ class GroupCasesTest {
     void standbyWarmPoolAndRefreshAreSeen() throws Exception {
         var ids = group(3, "");
         client.putWarmPool(request -> request.autoScalingGroupName("data").minSize(2));
-        client.enterStandby(request -> request.autoScalingGroupName("data").instanceIds(ids.get(1))
+        client.enterStandby(request -> request.autoScalingGroupName("data")
+                .instanceIds(ids.get(1))
                 .shouldDecrementDesiredCapacity(true));
         assertThat(blocking(ids.getFirst(), Map.of())).as("nothing is missing").isEmpty();
         assertThat(blocking(ids.get(1), Map.of())).extracting(GateAnswer::gate).containsExactly("instance");
@@ -191,8 +201,9 @@ class GroupCasesTest {
     @Test
     void fiftyOneGroupsTakeSeveralCallsAndAMissingOneIsNamed() {
         var names = IntStream.range(0, 51).mapToObj(number -> "group-" + number).toList();
-        names.forEach(name -> aws.defineGroup(new AutoScalingGroupSpec(name, 0, 1, 0, List.of("us-east-1a"),
-                Duration.ZERO, Map.of())).join());
+        names.forEach(name -> aws
+                .defineGroup(new AutoScalingGroupSpec(name, 0, 1, 0, List.of("us-east-1a"), Duration.ZERO, Map.of()))
+                .join());
         assertThat(adapters.autoScalingGroups().states(names).groups()).hasSize(51);
         assertThat(adapters.autoScalingGroups().states(List.of("group-1", "renamed")).problem())
                 .contains("no Auto Scaling group renamed in us-east-1");

@@ -38,8 +38,10 @@ final class HeldRequests implements AutoCloseable {
         for (var step : HeldStep.values()) {
             topics.put(step, step.isAlone() ? world.topics() : shared);
         }
-        world.makeGroups(Stream.of(HeldStep.values()).filter(step -> !step.isFailover() && step != HeldStep.WAITING)
-                .map(step -> thing(process, step)).toList(), 2);
+        world.makeGroups(Stream.of(HeldStep.values())
+                .filter(step -> !step.isFailover() && step != HeldStep.WAITING)
+                .map(step -> thing(process, step))
+                .toList(), 2);
         for (var step : HeldStep.values()) {
             requests.put(step, request(process, step));
         }
@@ -136,8 +138,11 @@ final class HeldRequests implements AutoCloseable {
             of(topics, step).request(behind(request(step)));
         }
         for (var step : HeldStep.values()) {
-            await().atMost(LIMIT).pollInterval(LOOK_EVERY).untilAsserted(
-                    () -> assertThat(of(topics, step).statuses(behind(request(step)).id())).as(step.words).hasSize(2));
+            await().atMost(LIMIT)
+                    .pollInterval(LOOK_EVERY)
+                    .untilAsserted(
+                            () -> assertThat(of(topics, step).statuses(behind(request(step)).id())).as(step.words)
+                                    .hasSize(2));
         }
     }
 
@@ -152,9 +157,8 @@ final class HeldRequests implements AutoCloseable {
         for (var step : HeldStep.values()) {
             world.awaitOneEffect(request(step));
             var answers = world.calls(request(step));
-            rows.add(List.of(step.words, answers.size(),
-                    answers.stream().filter(call -> call.status() == 200).count(), world.effects(request(step)),
-                    of(topics, step).statuses(request(step).id())));
+            rows.add(List.of(step.words, answers.size(), answers.stream().filter(call -> call.status() == 200).count(),
+                    world.effects(request(step)), of(topics, step).statuses(request(step).id())));
         }
         System.out.printf("%n%-48s calls  accepted  effects  outcomes%n", title);
         rows.forEach(row -> System.out.printf("%-48s %5s %9s %8s  %s%n", row.toArray()));

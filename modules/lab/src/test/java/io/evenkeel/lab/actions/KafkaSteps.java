@@ -15,8 +15,9 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a process at a {@link KafkaStep}, by Kafka's own hook in its producers: configured as any setting of theirs, so the
- * process runs the production's code. The first outcome that it writes for a request is the claim, the second the end.
+ * Holds a process at a {@link KafkaStep}, by Kafka's own hook in its producers: configured as any setting of theirs, so
+ * the process runs the production's code. The first outcome that it writes for a request is the claim, the second the
+ * end.
  */
 public final class KafkaSteps implements ProducerInterceptor<byte[], byte[]> {
 

@@ -39,8 +39,8 @@ final class ProcessWorld implements AutoCloseable {
 
     private final RealParts parts;
     private final RecordingLauncher launcher = new RecordingLauncher();
-    private final AwsEndpoint aws = AwsEndpoint.start(
-            AwsEndpointSettings.defaults().withRoute53RequestsPerSecond(1000), launcher);
+    private final AwsEndpoint aws =
+            AwsEndpoint.start(AwsEndpointSettings.defaults().withRoute53RequestsPerSecond(1000), launcher);
     private final Route53Client route53 = new SdkClients(aws.uri()).route53();
     private final Map<String, String> healthChecks = new ConcurrentHashMap<>();
 
@@ -65,8 +65,10 @@ final class ProcessWorld implements AutoCloseable {
 
     /** Groups with as many instances, and all of them in service. */
     void makeGroups(Collection<String> names, int instances) throws Exception {
-        var ready = names.stream().map(name -> aws.defineGroup(new AutoScalingGroupSpec(name, 0, instances, instances,
-                List.of("us-east-1a"), Duration.ZERO, Map.of()))).toList();
+        var ready = names.stream()
+                .map(name -> aws.defineGroup(new AutoScalingGroupSpec(name, 0, instances, instances,
+                        List.of("us-east-1a"), Duration.ZERO, Map.of())))
+                .toList();
         for (var one : ready) {
             one.get(30, TimeUnit.SECONDS);
         }
@@ -74,10 +76,13 @@ final class ProcessWorld implements AutoCloseable {
 
     /** Known to the processes that are started afterwards. */
     void makeService(String name) {
-        healthChecks.put(name, route53.createHealthCheck(request -> request.callerReference(name)
-                .healthCheckConfig(check -> check.type(HealthCheckType.CALCULATED).healthThreshold(0)
-                        .childHealthChecks(List.of())))
-                .healthCheck().id());
+        healthChecks.put(name,
+                route53.createHealthCheck(request -> request.callerReference(name)
+                        .healthCheckConfig(check -> check.type(HealthCheckType.CALCULATED)
+                                .healthThreshold(0)
+                                .childHealthChecks(List.of())))
+                        .healthCheck()
+                        .id());
     }
 
     /** @param number which of the group's instances, in the order of their ids */
@@ -107,7 +112,9 @@ final class ProcessWorld implements AutoCloseable {
     /** The changing calls for the request that were answered, whatever the answer. */
     List<CallJournal.Call> calls(ActionRequest request) {
         var action = request.command() instanceof FailOver ? "UpdateHealthCheck" : "SetInstanceHealth";
-        return aws.journal().calls(action).stream()
+        return aws.journal()
+                .calls(action)
+                .stream()
                 .filter(call -> call.parameters().values().stream().anyMatch(value -> value.contains(thing(request))))
                 .toList();
     }
@@ -115,8 +122,7 @@ final class ProcessWorld implements AutoCloseable {
     /** How often AWS changed something for the request: an instance terminated, a health check in a new version. */
     long effects(ActionRequest request) {
         return switch (request.command()) {
-            case ReplaceInstance replace ->
-                launcher.terminated().stream().filter(replace.instanceId()::equals).count();
+            case ReplaceInstance replace -> launcher.terminated().stream().filter(replace.instanceId()::equals).count();
             case FailOver _ ->
                 route53.getHealthCheck(ask -> ask.healthCheckId(thing(request))).healthCheck().healthCheckVersion() - 1;
         };
@@ -146,16 +152,17 @@ final class ProcessWorld implements AutoCloseable {
                 "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow", "-cp", System.getProperty("java.class.path"),
                 ActionProcess.class.getName(), file.toString());
-        return parts.processes().start(new ChildCommand(name, command,
-                Map.of("AWS_REGION", "us-east-1", "AWS_ACCESS_KEY_ID", "lab", "AWS_SECRET_ACCESS_KEY", "lab",
-                        "AWS_EC2_METADATA_DISABLED", "true"),
-                home(), home().resolve(name + ".log")));
+        return parts.processes()
+                .start(new ChildCommand(
+                        name, command, Map.of("AWS_REGION", "us-east-1", "AWS_ACCESS_KEY_ID", "lab",
+                                "AWS_SECRET_ACCESS_KEY", "lab", "AWS_EC2_METADATA_DISABLED", "true"),
+                        home(), home().resolve(name + ".log")));
     }
 
     /** Waits for the effect, which a group has after a while, and for a second one in vain. */
     void awaitOneEffect(ActionRequest request) {
-        await().atMost(ActionWorld.LIMIT).untilAsserted(
-                () -> assertThat(effects(request)).as("effects of " + request.id()).isEqualTo(1));
+        await().atMost(ActionWorld.LIMIT)
+                .untilAsserted(() -> assertThat(effects(request)).as("effects of " + request.id()).isEqualTo(1));
     }
 
     @Override

@@ -53,8 +53,8 @@ final class SharedRequests implements AutoCloseable {
     }
 
     /**
-     * The process is to stop right before it writes the first request's end. It writes no other end and no claim meanwhile: who
-     * asks for it to claim something then sees it leave its group.
+     * The process is to stop right before it writes the first request's end. It writes no other end and no claim
+     * meanwhile: who asks for it to claim something then sees it leave its group.
      */
     void orderHold(String process) throws IOException {
         Files.createFile(world.steps(process).resolve(KafkaStep.END_HANDED_OVER.order(first)));
@@ -66,15 +66,20 @@ final class SharedRequests implements AutoCloseable {
 
     /** Returns when so many of the requests are claimed. */
     void awaitClaims(int count) {
-        await().atMost(LIMIT).pollInterval(LOOK_EVERY).untilAsserted(() -> assertThat(topics.outcomes().stream()
-                .filter(outcome -> outcome.status() == Status.STARTED).map(outcome -> outcome.request().id())
-                .distinct()).hasSizeGreaterThanOrEqualTo(count));
+        await().atMost(LIMIT)
+                .pollInterval(LOOK_EVERY)
+                .untilAsserted(() -> assertThat(topics.outcomes()
+                        .stream()
+                        .filter(outcome -> outcome.status() == Status.STARTED)
+                        .map(outcome -> outcome.request().id())
+                        .distinct()).hasSizeGreaterThanOrEqualTo(count));
     }
 
     /** Returns when it stands there: what it has claimed by then has no end yet, or has one. */
     void awaitHeld(String process) {
-        await().atMost(LIMIT).untilAsserted(
-                () -> assertThat(world.steps(process).resolve(KafkaStep.END_HANDED_OVER.reached(first))).exists());
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(world.steps(process).resolve(KafkaStep.END_HANDED_OVER.reached(first)))
+                        .exists());
     }
 
     private long calls() {
@@ -89,23 +94,25 @@ final class SharedRequests implements AutoCloseable {
     /** @return when the broker had it */
     Instant holdAll() throws Exception {
         var now = Instant.now();
-        world.parts().send(topics.topics.standingOrders(),
-                new StandingOrder(StandingOrder.Kind.HOLD, ActionProcess.PRIMARY.value(), "test",
-                        "stop", now, now.plusSeconds(600)));
+        world.parts()
+                .send(topics.topics.standingOrders(), new StandingOrder(StandingOrder.Kind.HOLD,
+                        ActionProcess.PRIMARY.value(), "test", "stop", now, now.plusSeconds(600)));
         return Instant.now();
     }
 
     /** Each has an end, none was called for a second after the hold, and the hold is what stopped some. */
     void assertHeldSince(Instant held, String title) {
         awaitEnds(requests.size(), requests.size());
-        var late = requests.stream().flatMap(request -> world.calls(request).stream())
-                .filter(call -> call.time().isAfter(held)).map(call -> Duration.between(held, call.time())).sorted()
+        var late = requests.stream()
+                .flatMap(request -> world.calls(request).stream())
+                .filter(call -> call.time().isAfter(held))
+                .map(call -> Duration.between(held, call.time()))
+                .sorted()
                 .toList();
         var ends = topics.outcomes().stream().filter(outcome -> outcome.status().isEnd()).toList();
         var refused = ends.stream().filter(end -> end.status() == Status.REFUSED).toList();
         System.out.printf("%n%s: %d requests, %d calls, %d of them after the hold, the last one %d ms; ends %s%n",
-                title,
-                requests.size(), calls(), late.size(), late.isEmpty() ? 0 : late.getLast().toMillis(),
+                title, requests.size(), calls(), late.size(), late.isEmpty() ? 0 : late.getLast().toMillis(),
                 ends.stream().collect(Collectors.groupingBy(ActionOutcome::status, Collectors.counting())));
         assertThat(late).allSatisfy(after -> assertThat(after).isLessThan(Duration.ofSeconds(1)));
         assertThat(refused).isNotEmpty()
@@ -116,34 +123,49 @@ final class SharedRequests implements AutoCloseable {
     void awaitMembers(int count) throws Exception {
         try (var admin = admin()) {
             // Before the first of them joins there is no group.
-            await().atMost(LIMIT).pollInterval(LOOK_EVERY).ignoreExceptionsInstanceOf(ExecutionException.class)
-                    .untilAsserted(() -> assertThat(
-                            admin.describeConsumerGroups(List.of(group())).all().get().values().stream()
-                                    .flatMap(found -> found.members().stream()))
-                            .hasSize(count).allSatisfy(
-                                    member -> assertThat(member.assignment().topicPartitions()).isNotEmpty()));
+            await().atMost(LIMIT)
+                    .pollInterval(LOOK_EVERY)
+                    .ignoreExceptionsInstanceOf(ExecutionException.class)
+                    .untilAsserted(() -> assertThat(admin.describeConsumerGroups(List.of(group()))
+                            .all()
+                            .get()
+                            .values()
+                            .stream()
+                            .flatMap(found -> found.members().stream())).hasSize(count)
+                            .allSatisfy(member -> assertThat(member.assignment().topicPartitions()).isNotEmpty()));
         }
     }
 
     /** @param among so many of the requests */
     void awaitEnds(int count, int among) {
         var ids = requests.subList(0, among).stream().map(ActionRequest::id).collect(Collectors.toSet());
-        await().atMost(LIMIT).pollInterval(LOOK_EVERY).untilAsserted(() -> assertThat(topics.outcomes().stream()
-                .filter(outcome -> outcome.status().isEnd()).map(outcome -> outcome.request().id())
-                .filter(ids::contains).distinct().count()).isGreaterThanOrEqualTo(count));
+        await().atMost(LIMIT)
+                .pollInterval(LOOK_EVERY)
+                .untilAsserted(() -> assertThat(topics.outcomes()
+                        .stream()
+                        .filter(outcome -> outcome.status().isEnd())
+                        .map(outcome -> outcome.request().id())
+                        .filter(ids::contains)
+                        .distinct()
+                        .count()).isGreaterThanOrEqualTo(count));
     }
 
     void assertOneEffectAndOneEndEach(String title) {
         requests.forEach(world::awaitOneEffect);
         var outcomes = topics.outcomes();
-        var ends = outcomes.stream().filter(outcome -> outcome.status().isEnd())
+        var ends = outcomes.stream()
+                .filter(outcome -> outcome.status().isEnd())
                 .collect(Collectors.groupingBy(outcome -> outcome.request().id()));
         System.out.printf("%n%s: %d requests, %d claims, %d calls, %d effects, ends %s%n", title, requests.size(),
                 outcomes.size() - ends.values().stream().mapToInt(List::size).sum(), calls(),
-                requests.stream().mapToLong(world::effects).sum(), ends.values().stream().flatMap(List::stream)
+                requests.stream().mapToLong(world::effects).sum(),
+                ends.values()
+                        .stream()
+                        .flatMap(List::stream)
                         .collect(Collectors.groupingBy(ActionOutcome::status, Collectors.counting())));
-        assertThat(ends).hasSize(requests.size()).allSatisfy((_, of) -> assertThat(of).singleElement()
-                .satisfies(end -> assertThat(end.status()).isIn(Status.SUCCEEDED, Status.ALREADY_DONE)));
+        assertThat(ends).hasSize(requests.size())
+                .allSatisfy((_, of) -> assertThat(of).singleElement()
+                        .satisfies(end -> assertThat(end.status()).isIn(Status.SUCCEEDED, Status.ALREADY_DONE)));
     }
 
     /** Nobody may be a member. */
@@ -151,8 +173,9 @@ final class SharedRequests implements AutoCloseable {
         try (var admin = admin()) {
             var start = partitions().stream()
                     .collect(Collectors.toMap(partition -> partition, _ -> new OffsetAndMetadata(0)));
-            await().atMost(LIMIT).ignoreExceptionsInstanceOf(ExecutionException.class).until(
-                    () -> admin.alterConsumerGroupOffsets(group(), start).all().get() == null);
+            await().atMost(LIMIT)
+                    .ignoreExceptionsInstanceOf(ExecutionException.class)
+                    .until(() -> admin.alterConsumerGroupOffsets(group(), start).all().get() == null);
         }
     }
 
@@ -162,11 +185,16 @@ final class SharedRequests implements AutoCloseable {
         long calls = calls();
         world.process(process, worlds());
         try (var admin = admin()) {
-            var ends = admin.listOffsets(partitions().stream()
-                    .collect(Collectors.toMap(partition -> partition, _ -> OffsetSpec.latest()))).all().get();
-            var passed = ends.entrySet().stream().filter(end -> end.getValue().offset() > 0)
+            var ends = admin.listOffsets(
+                    partitions().stream().collect(Collectors.toMap(partition -> partition, _ -> OffsetSpec.latest())))
+                    .all()
+                    .get();
+            var passed = ends.entrySet()
+                    .stream()
+                    .filter(end -> end.getValue().offset() > 0)
                     .collect(Collectors.toMap(Map.Entry::getKey, end -> end.getValue().offset()));
-            await().atMost(LIMIT).pollInterval(LOOK_EVERY)
+            await().atMost(LIMIT)
+                    .pollInterval(LOOK_EVERY)
                     .untilAsserted(() -> assertThat(committed(admin)).containsAllEntriesOf(passed));
         }
         assertThat(topics.outcomes()).isEqualTo(outcomes);
@@ -174,7 +202,11 @@ final class SharedRequests implements AutoCloseable {
     }
 
     private Map<TopicPartition, Long> committed(Admin admin) throws Exception {
-        return admin.listConsumerGroupOffsets(group()).partitionsToOffsetAndMetadata().get().entrySet().stream()
+        return admin.listConsumerGroupOffsets(group())
+                .partitionsToOffsetAndMetadata()
+                .get()
+                .entrySet()
+                .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().offset()));
     }
 

@@ -50,8 +50,10 @@ class TrafficCasesTest {
     private static final ClusterId STANDBY = new ClusterId("standby");
     private static final String NAME = "search.lab";
 
-    private final AwsEndpoint aws = AwsEndpoint.start(AwsEndpointSettings.defaults().withChangeDelay(Duration.ZERO)
-            .withHealthCheckSpeedup(200).withRoute53RequestsPerSecond(1000), new RecordingLauncher());
+    private final AwsEndpoint aws = AwsEndpoint.start(AwsEndpointSettings.defaults()
+            .withChangeDelay(Duration.ZERO)
+            .withHealthCheckSpeedup(200)
+            .withRoute53RequestsPerSecond(1000), new RecordingLauncher());
     private final DnsServer dns = DnsServer.start(aws.publishedZones(), 0);
     private final AwsAdapters adapters = AwsAdapters.open(Duration.ofSeconds(10), aws.uri());
     private final Route53Client route53 = new SdkClients(aws.uri()).route53();
@@ -77,19 +79,25 @@ class TrafficCasesTest {
     /** Returns when DNS shows it. */
     private void create(String inZone, String name, RRType type, String value,
             Consumer<ResourceRecordSet.Builder> more) {
-        var record = ResourceRecordSet.builder().name(name).type(type).ttl(5L)
-                .resourceRecords(ResourceRecord.builder().value(value).build()).applyMutation(more).build();
-        var change = route53.changeResourceRecordSets(request -> request.hostedZoneId(inZone)
-                .changeBatch(batch -> batch.changes(
-                        Change.builder().action(ChangeAction.CREATE).resourceRecordSet(record).build())))
-                .changeInfo().id();
+        var record = ResourceRecordSet.builder()
+                .name(name)
+                .type(type)
+                .ttl(5L)
+                .resourceRecords(ResourceRecord.builder().value(value).build())
+                .applyMutation(more)
+                .build();
+        var change = route53
+                .changeResourceRecordSets(request -> request.hostedZoneId(inZone)
+                        .changeBatch(batch -> batch.changes(
+                                Change.builder().action(ChangeAction.CREATE).resourceRecordSet(record).build())))
+                .changeInfo()
+                .id();
         await().until(
                 () -> route53.getChange(request -> request.id(change)).changeInfo().status() == ChangeStatus.INSYNC);
     }
 
     private void create(String inZone, String name, RRType type, String value) {
-        create(inZone, name, type, value, _ -> {
-        });
+        create(inZone, name, type, value, _ -> {});
     }
 
     /** A health check as docs/operate/route53.md describes it. */
@@ -109,10 +117,14 @@ class TrafficCasesTest {
     }
 
     private void createPair(String healthCheck, Consumer<ResourceRecordSet.Builder> secondary) {
-        create(zone, NAME, RRType.A, "127.0.0.1", record -> record.setIdentifier("one")
-                .failover(ResourceRecordSetFailover.PRIMARY).healthCheckId(healthCheck));
-        create(zone, NAME, RRType.A, "127.0.0.2", record -> record.setIdentifier("two")
-                .failover(ResourceRecordSetFailover.SECONDARY).applyMutation(secondary));
+        create(zone, NAME, RRType.A, "127.0.0.1",
+                record -> record.setIdentifier("one")
+                        .failover(ResourceRecordSetFailover.PRIMARY)
+                        .healthCheckId(healthCheck));
+        create(zone, NAME, RRType.A, "127.0.0.2",
+                record -> record.setIdentifier("two")
+                        .failover(ResourceRecordSetFailover.SECONDARY)
+                        .applyMutation(secondary));
     }
 
     private DnsStrategy byCheck(String healthCheck) {
@@ -127,8 +139,7 @@ class TrafficCasesTest {
     private TrafficCheck rehearse(DnsStrategy strategy, DnsServer resolver) throws InterruptedException {
         var lookup = new NameLookup("127.0.0.1:" + resolver.address().getPort());
         return new FailoverRehearsal(new Service(new ServiceId("search"), PRIMARY, STANDBY),
-                adapters.trafficSwitch(strategy), lookup, new InMemoryPreflight(), Duration.ofSeconds(5)).run(() -> {
-                });
+                adapters.trafficSwitch(strategy), lookup, new InMemoryPreflight(), Duration.ofSeconds(5)).run(() -> {});
     }
 
     private TrafficCheck rehearse(DnsStrategy strategy) throws InterruptedException {
@@ -153,7 +164,8 @@ class TrafficCasesTest {
         assertThat(traffic.switchTo(STANDBY)).isInstanceOf(Switching.Switched.class);
         assertThat(traffic.position(STANDBY)).isInstanceOf(Position.OnTarget.class);
         assertThat(route53.listResourceRecordSets(request -> request.hostedZoneId(zone)).resourceRecordSets())
-                .filteredOn(record -> record.type() == RRType.CNAME).singleElement()
+                .filteredOn(record -> record.type() == RRType.CNAME)
+                .singleElement()
                 .satisfies(record -> assertThat(record.resourceRecords().getFirst().value()).isEqualTo("two.LAB."));
         await().untilAsserted(() -> assertThat(rehearse(strategy).name()).isEqualTo("standby"));
     }
@@ -170,8 +182,7 @@ class TrafficCasesTest {
     @ValueSource(strings = {"", "/healthcheck/", "arn:aws:route53:::healthcheck/"})
     void aHealthCheckIsFoundHoweverItsIdIsSpelled(String prefix) throws Exception {
         var id = switchCheck();
-        createPair(id, _ -> {
-        });
+        createPair(id, _ -> {});
         assertThat(rehearse(byCheck(prefix + id)).problems()).isEmpty();
         assertThat(adapters.trafficSwitch(byCheck(prefix + id)).switchTo(STANDBY))
                 .isInstanceOf(Switching.Switched.class);
@@ -186,7 +197,8 @@ class TrafficCasesTest {
                 .anySatisfy(problem -> assertThat(problem).contains("another zone may have the same name"));
         assertThat(adapters.trafficSwitch(strategy).switchTo(STANDBY)).isInstanceOf(Switching.Unclear.class);
         assertThat(route53.listResourceRecordSets(request -> request.hostedZoneId(zone)).resourceRecordSets())
-                .extracting(ResourceRecordSet::typeAsString).containsExactly("NS", "SOA");
+                .extracting(ResourceRecordSet::typeAsString)
+                .containsExactly("NS", "SOA");
     }
 
     /** Both zones have the record. Clients in the VPC see only the private one. */
@@ -207,10 +219,9 @@ class TrafficCasesTest {
     @Test
     void ownershipRecordsOfTheSameNameAreNoTargets() throws Exception {
         var id = switchCheck();
-        createPair(id, _ -> {
-        });
-        create(zone, NAME, RRType.TXT, "\"heritage=external-dns\"", record -> record.setIdentifier("one")
-                .failover(ResourceRecordSetFailover.PRIMARY).healthCheckId(id));
+        createPair(id, _ -> {});
+        create(zone, NAME, RRType.TXT, "\"heritage=external-dns\"",
+                record -> record.setIdentifier("one").failover(ResourceRecordSetFailover.PRIMARY).healthCheckId(id));
         assertThat(rehearse(byCheck(id))).satisfies(check -> {
             assertThat(check.problems()).isEmpty();
             assertThat(check.name()).isEqualTo("primary");
@@ -223,7 +234,8 @@ class TrafficCasesTest {
         var id = switchCheck();
         var own = check("own", HealthCheckType.TCP);
         createPair(id, record -> record.healthCheckId(own));
-        assertThat(rehearse(byCheck(id)).problems()).singleElement().asString()
+        assertThat(rehearse(byCheck(id)).problems()).singleElement()
+                .asString()
                 .contains("SECONDARY record", own, "clients would stay on primary");
     }
 
@@ -231,8 +243,7 @@ class TrafficCasesTest {
     @Test
     void aHealthCheckThatIsNoSwitchIsAProblem() throws Exception {
         var id = check("endpoint", HealthCheckType.TCP);
-        createPair(id, _ -> {
-        });
+        createPair(id, _ -> {});
         assertThat(rehearse(byCheck(id)).problems())
                 .anySatisfy(problem -> assertThat(problem).contains("must be CALCULATED with HealthThreshold 0"));
         assertThat(adapters.trafficSwitch(byCheck(id)).switchTo(STANDBY)).isInstanceOf(Switching.Unclear.class);
@@ -242,8 +253,7 @@ class TrafficCasesTest {
     @Test
     void aResolverThatAnswersWithBothClustersIsAProblem() throws Exception {
         var id = switchCheck();
-        createPair(id, _ -> {
-        });
+        createPair(id, _ -> {});
         var both = new io.evenkeel.lab.aws.ResourceRecordSet(NAME + ".", "A", Optional.empty(), Optional.empty(), 5,
                 List.of("127.0.0.1", "127.0.0.2"), Optional.empty());
         try (var resolver = DnsServer.start(new PublishedZones() {

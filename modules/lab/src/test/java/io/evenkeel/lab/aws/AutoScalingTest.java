@@ -20,8 +20,8 @@ import software.amazon.awssdk.services.autoscaling.model.ScalingActivityInProgre
 
 class AutoScalingTest {
     private final RecordingLauncher launcher = new RecordingLauncher();
-    private final AwsEndpoint aws = AwsEndpoint.start(
-            AwsEndpointSettings.defaults().withReplacementDelay(Duration.ofMillis(200)), launcher);
+    private final AwsEndpoint aws =
+            AwsEndpoint.start(AwsEndpointSettings.defaults().withReplacementDelay(Duration.ofMillis(200)), launcher);
     private final AutoScalingClient client = new SdkClients(aws.uri()).autoScaling();
 
     @AfterEach
@@ -33,17 +33,16 @@ class AutoScalingTest {
     @Test
     void newInstancesAreSpreadOverTheZones() throws Exception {
         define(3, Duration.ZERO);
-        var group = client.describeAutoScalingGroups(r -> r.autoScalingGroupNames("data")).autoScalingGroups()
-                .getFirst();
-        assertThat(group.instances()).extracting("availabilityZone").containsExactlyInAnyOrder("us-east-1a",
-                "us-east-1b", "us-east-1c");
+        var group =
+                client.describeAutoScalingGroups(r -> r.autoScalingGroupNames("data")).autoScalingGroups().getFirst();
+        assertThat(group.instances()).extracting("availabilityZone")
+                .containsExactlyInAnyOrder("us-east-1a", "us-east-1b", "us-east-1c");
         assertThat(group.instances()).allSatisfy(instance -> {
             assertThat(instance.instanceId()).matches("i-0[0-9a-f]{16}");
             assertThat(instance.lifecycleStateAsString()).isEqualTo("InService");
             assertThat(instance.healthStatus()).isEqualTo("Healthy");
         });
-        assertThat(group.tags()).extracting("key", "value")
-                .containsExactly(tuple("evenkeel:cluster", "primary"));
+        assertThat(group.tags()).extracting("key", "value").containsExactly(tuple("evenkeel:cluster", "primary"));
     }
 
     @Test
@@ -72,9 +71,12 @@ class AutoScalingTest {
         client.suspendProcesses(r -> r.autoScalingGroupName("data").scalingProcesses("ReplaceUnhealthy"));
         client.setInstanceHealth(r -> r.instanceId(victim).healthStatus("Unhealthy"));
 
-        await().during(Duration.ofMillis(600)).atMost(Duration.ofSeconds(2))
+        await().during(Duration.ofMillis(600))
+                .atMost(Duration.ofSeconds(2))
                 .untilAsserted(() -> assertThat(launcher.terminated()).isEmpty());
-        assertThat(client.describeAutoScalingInstances(r -> r.instanceIds(victim)).autoScalingInstances().getFirst()
+        assertThat(client.describeAutoScalingInstances(r -> r.instanceIds(victim))
+                .autoScalingInstances()
+                .getFirst()
                 .healthStatus()).isEqualTo("UNHEALTHY");
 
         client.resumeProcesses(r -> r.autoScalingGroupName("data"));
@@ -86,7 +88,9 @@ class AutoScalingTest {
         define(1, Duration.ZERO);
         client.suspendProcesses(r -> r.autoScalingGroupName("data"));
         assertThat(client.describeAutoScalingGroups().autoScalingGroups().getFirst().suspendedProcesses())
-                .extracting("processName").hasSize(9).contains("Launch", "Terminate", "ReplaceUnhealthy");
+                .extracting("processName")
+                .hasSize(9)
+                .contains("Launch", "Terminate", "ReplaceUnhealthy");
     }
 
     @Test
@@ -100,8 +104,7 @@ class AutoScalingTest {
                 .extracting(e -> ((AutoScalingException) e).awsErrorDetails().errorCode())
                 .isEqualTo("ValidationError");
 
-        client.setInstanceHealth(
-                r -> r.instanceId(id).healthStatus("Unhealthy").shouldRespectGracePeriod(false));
+        client.setInstanceHealth(r -> r.instanceId(id).healthStatus("Unhealthy").shouldRespectGracePeriod(false));
         await().untilAsserted(() -> assertThat(launcher.terminated()).containsExactly(id));
     }
 
@@ -110,9 +113,11 @@ class AutoScalingTest {
         define(1, Duration.ZERO);
         assertThatThrownBy(
                 () -> client.setInstanceHealth(r -> r.instanceId("i-0ffffffffffffffff").healthStatus("Unhealthy")))
-                .isInstanceOf(AutoScalingException.class).hasMessageContaining("No managed instance found");
-        assertThat(client.describeAutoScalingInstances(r -> r.instanceIds("i-0ffffffffffffffff"))
-                .autoScalingInstances()).isEmpty();
+                .isInstanceOf(AutoScalingException.class)
+                .hasMessageContaining("No managed instance found");
+        assertThat(
+                client.describeAutoScalingInstances(r -> r.instanceIds("i-0ffffffffffffffff")).autoScalingInstances())
+                .isEmpty();
     }
 
     @Test
@@ -127,7 +132,8 @@ class AutoScalingTest {
     void desiredCapacityGrowsAndShrinksWithinTheBoundsOnly() throws Exception {
         define(2, Duration.ZERO);
         assertThatThrownBy(() -> client.setDesiredCapacity(r -> r.autoScalingGroupName("data").desiredCapacity(6)))
-                .isInstanceOf(AutoScalingException.class).hasMessageContaining("above max value 5");
+                .isInstanceOf(AutoScalingException.class)
+                .hasMessageContaining("above max value 5");
         client.setDesiredCapacity(r -> r.autoScalingGroupName("data").desiredCapacity(4));
         await().untilAsserted(() -> assertThat(inService()).hasSize(4));
         client.setDesiredCapacity(r -> r.autoScalingGroupName("data").desiredCapacity(1));
@@ -159,18 +165,18 @@ class AutoScalingTest {
         await().untilAsserted(() -> assertThat(inService()).hasSize(1).doesNotContain(id));
         assertThat(client.describeScalingActivities(r -> r.autoScalingGroupName("data")).activities())
                 .filteredOn(activity -> activity.statusCodeAsString().equals("Failed"))
-                .extracting(Activity::statusMessage).containsExactly("will not die", "no capacity");
+                .extracting(Activity::statusMessage)
+                .containsExactly("will not die", "no capacity");
     }
 
     @Test
     void anInstanceSetUnhealthyWhileItStartsIsReplacedOnceItRuns() throws Exception {
         launcher.holdLaunches();
-        var ready = aws.defineGroup(new AutoScalingGroupSpec("data", 0, 5, 1, List.of("us-east-1a"),
-                Duration.ofMinutes(5), Map.of()));
+        var ready = aws.defineGroup(
+                new AutoScalingGroupSpec("data", 0, 5, 1, List.of("us-east-1a"), Duration.ofMinutes(5), Map.of()));
         await().untilAsserted(() -> assertThat(aws.instances("data")).hasSize(1));
         var id = aws.instances("data").getFirst().id();
-        client.setInstanceHealth(
-                r -> r.instanceId(id).healthStatus("Unhealthy").shouldRespectGracePeriod(false));
+        client.setInstanceHealth(r -> r.instanceId(id).healthStatus("Unhealthy").shouldRespectGracePeriod(false));
         assertThat(ready).isNotDone();
         assertThat(aws.instances("data").getFirst().lifecycle()).isEqualTo(Lifecycle.PENDING);
 
@@ -188,8 +194,11 @@ class AutoScalingTest {
 
     private List<String> groupsOf(String cluster) {
         var filter = Filter.builder().name("tag:evenkeel:cluster").values(cluster).build();
-        return client.describeAutoScalingGroups(r -> r.filters(List.of(filter))).autoScalingGroups().stream()
-                .map(group -> group.autoScalingGroupName()).toList();
+        return client.describeAutoScalingGroups(r -> r.filters(List.of(filter)))
+                .autoScalingGroups()
+                .stream()
+                .map(group -> group.autoScalingGroupName())
+                .toList();
     }
 
     private void define(int desired, Duration grace) throws Exception {
@@ -199,7 +208,10 @@ class AutoScalingTest {
     }
 
     private List<String> inService() {
-        return aws.instances("data").stream().filter(instance -> instance.lifecycle() == Lifecycle.IN_SERVICE)
-                .map(AutoScalingInstance::id).toList();
+        return aws.instances("data")
+                .stream()
+                .filter(instance -> instance.lifecycle() == Lifecycle.IN_SERVICE)
+                .map(AutoScalingInstance::id)
+                .toList();
     }
 }

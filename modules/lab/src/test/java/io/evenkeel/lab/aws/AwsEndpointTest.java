@@ -95,8 +95,7 @@ class AwsEndpointTest {
         var before = aws.faults().hold("SuspendProcesses", "data", HeldCalls.Moment.BEFORE_EFFECT);
         var after = aws.faults().hold("ResumeProcesses", "data", HeldCalls.Moment.AFTER_EFFECT);
 
-        var suspending = CompletableFuture
-                .runAsync(() -> client.suspendProcesses(r -> r.autoScalingGroupName("data")));
+        var suspending = CompletableFuture.runAsync(() -> client.suspendProcesses(r -> r.autoScalingGroupName("data")));
         await().untilAsserted(() -> assertThat(before.arrived()).isEqualTo(1));
         client.suspendProcesses(r -> r.autoScalingGroupName("other"));
         assertThat(suspended("data")).isZero();
@@ -119,16 +118,18 @@ class AwsEndpointTest {
     }
 
     private int suspended(String group) {
-        return client.describeAutoScalingGroups(r -> r.autoScalingGroupNames(group)).autoScalingGroups().getFirst()
-                .suspendedProcesses().size();
+        return client.describeAutoScalingGroups(r -> r.autoScalingGroupNames(group))
+                .autoScalingGroups()
+                .getFirst()
+                .suspendedProcesses()
+                .size();
     }
 
     @Test
     void aDroppedCallHasNoEffect() throws Exception {
         emptyGroup("data");
         var held = aws.faults().hold("SuspendProcesses", "data", HeldCalls.Moment.BEFORE_EFFECT);
-        var suspending = CompletableFuture
-                .runAsync(() -> client.suspendProcesses(r -> r.autoScalingGroupName("data")));
+        var suspending = CompletableFuture.runAsync(() -> client.suspendProcesses(r -> r.autoScalingGroupName("data")));
         await().untilAsserted(() -> assertThat(held.arrived()).isEqualTo(1));
         held.drop();
         assertThat(suspending).failsWithin(Duration.ofSeconds(10));
@@ -142,9 +143,11 @@ class AwsEndpointTest {
                         .isEqualTo("InvalidAction"));
         assertThat(get("/?Action=ListTopics", "").statusCode()).isEqualTo(403);
         assertThat(get("/", "AWS4-HMAC-SHA256 Credential=a/20261122/us-east-1/s3/aws4_request").body())
-                .contains("<Code>InvalidAction</Code>").contains("<RequestId>");
-        assertThat(get("/?Action=GetCallerIdentity",
-                "AWS4-HMAC-SHA256 Credential=a/20261122/us-east-1/sts/aws4_request").body())
+                .contains("<Code>InvalidAction</Code>")
+                .contains("<RequestId>");
+        assertThat(
+                get("/?Action=GetCallerIdentity", "AWS4-HMAC-SHA256 Credential=a/20261122/us-east-1/sts/aws4_request")
+                        .body())
                 .contains("<Account>123456789012</Account>");
     }
 

@@ -26,9 +26,8 @@ class EventBridgeTest {
     @Test
     void acceptedEventsCanBeRead() {
         client.createEventBus(r -> r.name("evenkeel"));
-        assertThat(client.listEventBuses(r -> r.limit(10)).eventBuses()).extracting(EventBus::name).containsExactly(
-                "default",
-                "evenkeel");
+        assertThat(client.listEventBuses(r -> r.limit(10)).eventBuses()).extracting(EventBus::name)
+                .containsExactly("default", "evenkeel");
         var answer = client.putEvents(r -> r.entries(entry("{\"node\":\"data-1\"}")));
         assertThat(answer.failedEntryCount()).isZero();
         assertThat(aws.events()).singleElement().satisfies(event -> {
@@ -45,7 +44,8 @@ class EventBridgeTest {
         assertThat(client.putEvents(r -> r.entries(entry("{}"))).failedEntryCount()).isZero();
         assertThat(aws.events()).isEmpty();
         assertThatThrownBy(() -> client.describeEventBus(r -> r.name("evenkeel")))
-                .isInstanceOf(ResourceNotFoundException.class).hasMessageContaining("evenkeel does not exist");
+                .isInstanceOf(ResourceNotFoundException.class)
+                .hasMessageContaining("evenkeel does not exist");
     }
 
     @Test
@@ -54,8 +54,8 @@ class EventBridgeTest {
         var answer = client.putEvents(r -> r.entries(entry("no json"), entry("{}"),
                 entry("{}").toBuilder().source(null).build(), entry("[1]")));
         assertThat(answer.failedEntryCount()).isEqualTo(3);
-        assertThat(answer.entries()).extracting("errorCode").containsExactly("MalformedDetail", null,
-                "InvalidArgument", "MalformedDetail");
+        assertThat(answer.entries()).extracting("errorCode")
+                .containsExactly("MalformedDetail", null, "InvalidArgument", "MalformedDetail");
         assertThat(aws.events()).hasSize(1);
         assertThatThrownBy(() -> client.createEventBus(r -> r.name("evenkeel")))
                 .isInstanceOf(ResourceAlreadyExistsException.class);
@@ -63,13 +63,18 @@ class EventBridgeTest {
 
     @Test
     void moreThanTenEntriesAreRefusedAltogether() {
-        assertThatThrownBy(() -> client
-                .putEvents(r -> r.entries(IntStream.range(0, 11).mapToObj(_ -> entry("{}")).toList())))
-                .isInstanceOf(EventBridgeException.class).hasMessageContaining("between 1 and 10");
+        assertThatThrownBy(
+                () -> client.putEvents(r -> r.entries(IntStream.range(0, 11).mapToObj(_ -> entry("{}")).toList())))
+                .isInstanceOf(EventBridgeException.class)
+                .hasMessageContaining("between 1 and 10");
     }
 
     private static PutEventsRequestEntry entry(String detail) {
-        return PutEventsRequestEntry.builder().eventBusName("evenkeel").source("io.evenkeel")
-                .detailType("Node replaced").detail(detail).build();
+        return PutEventsRequestEntry.builder()
+                .eventBusName("evenkeel")
+                .source("io.evenkeel")
+                .detailType("Node replaced")
+                .detail(detail)
+                .build();
     }
 }

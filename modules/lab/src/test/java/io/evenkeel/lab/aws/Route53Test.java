@@ -33,10 +33,11 @@ import software.amazon.awssdk.services.route53.model.Route53Exception;
 
 class Route53Test {
     private final List<String> lines = new CopyOnWriteArrayList<>();
-    private final AwsEndpoint aws = AwsEndpoint.start(
-            AwsEndpointSettings.defaults().withChangeDelay(Duration.ofMillis(300)).withHealthCheckSpeedup(200)
-                    .withRoute53RequestsPerSecond(1000).withListener(lines::add),
-            new RecordingLauncher());
+    private final AwsEndpoint aws = AwsEndpoint.start(AwsEndpointSettings.defaults()
+            .withChangeDelay(Duration.ofMillis(300))
+            .withHealthCheckSpeedup(200)
+            .withRoute53RequestsPerSecond(1000)
+            .withListener(lines::add), new RecordingLauncher());
     private final Route53Client client = new SdkClients(aws.uri()).route53();
     private final String zone = client.createHostedZone(r -> r.name("lab").callerReference("zone")).hostedZone().id();
 
@@ -53,7 +54,8 @@ class Route53Test {
         assertThat(client.listHostedZonesByName(r -> r.dnsName("lab")).hostedZones()).extracting("name")
                 .containsExactly("lab.");
         assertThat(client.listResourceRecordSets(r -> r.hostedZoneId(zone)).resourceRecordSets())
-                .extracting(ResourceRecordSet::typeAsString).containsExactly("NS", "SOA");
+                .extracting(ResourceRecordSet::typeAsString)
+                .containsExactly("NS", "SOA");
     }
 
     @Test
@@ -69,7 +71,8 @@ class Route53Test {
         change(ChangeAction.CREATE, simple("taken.lab", "127.0.0.2"));
         assertThatThrownBy(
                 () -> changes(create(simple("fresh.lab", "127.0.0.3")), create(simple("taken.lab", "127.0.0.4"))))
-                .isInstanceOf(InvalidChangeBatchException.class).hasMessageContaining(
+                .isInstanceOf(InvalidChangeBatchException.class)
+                .hasMessageContaining(
                         "Tried to create resource record set [name='taken.lab.', type='A'] but it already exists");
         assertThat(names()).containsExactly("lab.", "lab.", "taken.lab.");
     }
@@ -90,9 +93,11 @@ class Route53Test {
         changes(create(failover("a", ResourceRecordSetFailover.PRIMARY)),
                 create(failover("b", ResourceRecordSetFailover.SECONDARY)));
         assertThatThrownBy(() -> changes(create(failover("c", ResourceRecordSetFailover.PRIMARY))))
-                .isInstanceOf(InvalidChangeBatchException.class).hasMessageContaining("at most one PRIMARY");
+                .isInstanceOf(InvalidChangeBatchException.class)
+                .hasMessageContaining("at most one PRIMARY");
         assertThatThrownBy(() -> changes(create(simple("search.lab", "127.0.0.9"))))
-                .isInstanceOf(InvalidChangeBatchException.class).hasMessageContaining("no failover");
+                .isInstanceOf(InvalidChangeBatchException.class)
+                .hasMessageContaining("no failover");
         assertThatThrownBy(() -> changes(create(simple("search.example", "127.0.0.9"))))
                 .hasMessageContaining("is not permitted in zone lab.");
         assertThatThrownBy(() -> changes(create(simple("bad.lab", "127.0.0.256"))))
@@ -101,17 +106,18 @@ class Route53Test {
 
     @Test
     void recordsAreListedInPages() {
-        changes(IntStream.range(0, 7).mapToObj(i -> create(simple("n" + i + ".lab", "127.0.0." + (i + 1))))
+        changes(IntStream.range(0, 7)
+                .mapToObj(i -> create(simple("n" + i + ".lab", "127.0.0." + (i + 1))))
                 .toArray(Change[]::new));
         var first = client.listResourceRecordSets(r -> r.hostedZoneId(zone).maxItems("4"));
         assertThat(first.resourceRecordSets()).hasSize(4);
         assertThat(first.isTruncated()).isTrue();
         assertThat(first.nextRecordName()).isEqualTo("n2.lab.");
-        assertThat(client.listResourceRecordSetsPaginator(r -> r.hostedZoneId(zone).maxItems("4"))
-                .resourceRecordSets()).hasSize(9);
-        assertThat(client.listResourceRecordSets(
-                r -> r.hostedZoneId(zone).startRecordName("n5.lab").startRecordType(RRType.A)).resourceRecordSets())
-                .extracting(ResourceRecordSet::name).containsExactly("n5.lab.", "n6.lab.");
+        assertThat(client.listResourceRecordSetsPaginator(r -> r.hostedZoneId(zone).maxItems("4")).resourceRecordSets())
+                .hasSize(9);
+        assertThat(client
+                .listResourceRecordSets(r -> r.hostedZoneId(zone).startRecordName("n5.lab").startRecordType(RRType.A))
+                .resourceRecordSets()).extracting(ResourceRecordSet::name).containsExactly("n5.lab.", "n6.lab.");
     }
 
     @Test
@@ -130,8 +136,8 @@ class Route53Test {
     @Test
     void anUpdateOfAnOldVersionIsRefused() {
         var id = calculated("switch", 0);
-        var updated = client.updateHealthCheck(
-                r -> r.healthCheckId(id).healthCheckVersion(1L).inverted(true)).healthCheck();
+        var updated =
+                client.updateHealthCheck(r -> r.healthCheckId(id).healthCheckVersion(1L).inverted(true)).healthCheck();
         assertThat(updated.healthCheckVersion()).isEqualTo(2);
         assertThat(updated.healthCheckConfig().inverted()).isTrue();
         assertThatThrownBy(
@@ -162,13 +168,30 @@ class Route53Test {
         server.start();
         try {
             int port = server.getAddress().getPort();
-            var http = check("http", HealthCheckConfig.builder().type(HealthCheckType.HTTP).ipAddress("127.0.0.1")
-                    .port(port).resourcePath("/health").failureThreshold(2).requestInterval(10).build());
-            var text = check("text", HealthCheckConfig.builder().type(HealthCheckType.HTTP_STR_MATCH)
-                    .ipAddress("127.0.0.1").port(port).resourcePath("/health").searchString("nothing like it")
-                    .failureThreshold(1).requestInterval(10).build());
-            var parent = client.createHealthCheck(r -> r.callerReference("parent").healthCheckConfig(
-                    c -> c.type(HealthCheckType.CALCULATED).healthThreshold(1).childHealthChecks(http))).healthCheck()
+            var http = check("http",
+                    HealthCheckConfig.builder()
+                            .type(HealthCheckType.HTTP)
+                            .ipAddress("127.0.0.1")
+                            .port(port)
+                            .resourcePath("/health")
+                            .failureThreshold(2)
+                            .requestInterval(10)
+                            .build());
+            var text = check("text",
+                    HealthCheckConfig.builder()
+                            .type(HealthCheckType.HTTP_STR_MATCH)
+                            .ipAddress("127.0.0.1")
+                            .port(port)
+                            .resourcePath("/health")
+                            .searchString("nothing like it")
+                            .failureThreshold(1)
+                            .requestInterval(10)
+                            .build());
+            var parent = client
+                    .createHealthCheck(r -> r.callerReference("parent")
+                            .healthCheckConfig(
+                                    c -> c.type(HealthCheckType.CALCULATED).healthThreshold(1).childHealthChecks(http)))
+                    .healthCheck()
                     .id();
             await().untilAsserted(() -> assertThat(status(http)).contains("Success: HTTP Status Code 200"));
             await().untilAsserted(() -> assertThat(status(text)).contains("did not contain the search string"));
@@ -198,8 +221,7 @@ class Route53Test {
         }
     }
 
-    private ChangeResourceRecordSetsResponse change(ChangeAction action,
-            ResourceRecordSet records) {
+    private ChangeResourceRecordSetsResponse change(ChangeAction action, ResourceRecordSet records) {
         return changes(Change.builder().action(action).resourceRecordSet(records).build());
     }
 
@@ -212,8 +234,12 @@ class Route53Test {
     }
 
     private static ResourceRecordSet simple(String name, String address) {
-        return ResourceRecordSet.builder().name(name).type(RRType.A).ttl(5L)
-                .resourceRecords(ResourceRecord.builder().value(address).build()).build();
+        return ResourceRecordSet.builder()
+                .name(name)
+                .type(RRType.A)
+                .ttl(5L)
+                .resourceRecords(ResourceRecord.builder().value(address).build())
+                .build();
     }
 
     private static ResourceRecordSet failover(String setIdentifier, ResourceRecordSetFailover role) {
@@ -221,8 +247,11 @@ class Route53Test {
     }
 
     private List<String> names() {
-        return client.listResourceRecordSets(r -> r.hostedZoneId(zone)).resourceRecordSets().stream()
-                .map(ResourceRecordSet::name).toList();
+        return client.listResourceRecordSets(r -> r.hostedZoneId(zone))
+                .resourceRecordSets()
+                .stream()
+                .map(ResourceRecordSet::name)
+                .toList();
     }
 
     private String check(String reference, HealthCheckConfig config) {
@@ -230,12 +259,15 @@ class Route53Test {
     }
 
     private String calculated(String reference, int threshold) {
-        return check(reference, HealthCheckConfig.builder().type(HealthCheckType.CALCULATED)
-                .healthThreshold(threshold).build());
+        return check(reference,
+                HealthCheckConfig.builder().type(HealthCheckType.CALCULATED).healthThreshold(threshold).build());
     }
 
     private String status(String id) {
-        return client.getHealthCheckStatus(r -> r.healthCheckId(id)).healthCheckObservations().getFirst()
-                .statusReport().status();
+        return client.getHealthCheckStatus(r -> r.healthCheckId(id))
+                .healthCheckObservations()
+                .getFirst()
+                .statusReport()
+                .status();
     }
 }

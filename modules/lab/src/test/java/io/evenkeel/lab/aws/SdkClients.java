@@ -26,7 +26,8 @@ public final class SdkClients {
 
     AutoScalingClient autoScalingWithRetries() {
         return pointed(AutoScalingClient.builder().httpClientBuilder(UrlConnectionHttpClient.builder()))
-                .overrideConfiguration(configuration -> configuration.retryStrategy(RetryMode.STANDARD)).build();
+                .overrideConfiguration(configuration -> configuration.retryStrategy(RetryMode.STANDARD))
+                .build();
     }
 
     public Route53Client route53() {
@@ -47,7 +48,8 @@ public final class SdkClients {
     }
 
     private <B extends AwsClientBuilder<B, C>, C> B pointed(B builder) {
-        return builder.endpointOverride(endpoint).region(Region.US_EAST_1)
+        return builder.endpointOverride(endpoint)
+                .region(Region.US_EAST_1)
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("lab", "lab")));
     }
 }

@@ -54,8 +54,8 @@ class SnsTest {
         assertThat(client.createTopic(r -> r.name("alerts")).topicArn()).isEqualTo(topic)
                 .isEqualTo("arn:aws:sns:us-east-1:123456789012:alerts");
         assertThat(client.listTopics().topics()).hasSize(1);
-        assertThat(client.getTopicAttributes(r -> r.topicArn(topic)).attributes())
-                .containsEntry("TopicArn", topic).containsEntry("SubscriptionsConfirmed", "0");
+        assertThat(client.getTopicAttributes(r -> r.topicArn(topic)).attributes()).containsEntry("TopicArn", topic)
+                .containsEntry("SubscriptionsConfirmed", "0");
         assertThatThrownBy(() -> client.publish(r -> r.topicArn(topic + "x").message("m")))
                 .isInstanceOf(NotFoundException.class);
     }
@@ -66,9 +66,12 @@ class SnsTest {
         client.publish(r -> r.topicArn(topic).message("too early"));
         confirm();
 
-        var id = client.publish(r -> r.topicArn(topic).subject("node down").message("{\"node\":\"é\"}")
-                .messageAttributes(Map.of("severity",
-                        MessageAttributeValue.builder().dataType("String").stringValue("page").build())))
+        var id = client
+                .publish(r -> r.topicArn(topic)
+                        .subject("node down")
+                        .message("{\"node\":\"é\"}")
+                        .messageAttributes(Map.of("severity",
+                                MessageAttributeValue.builder().dataType("String").stringValue("page").build())))
                 .messageId();
 
         await().untilAsserted(() -> assertThat(received).hasSize(2));
@@ -106,22 +109,26 @@ class SnsTest {
     @Test
     void whatSnsRefusesIsRefused() {
         assertThatThrownBy(() -> client.publish(r -> r.topicArn(topic).subject("two\nlines").message("m")))
-                .isInstanceOf(InvalidParameterException.class).hasMessageContaining("Invalid parameter: Subject");
+                .isInstanceOf(InvalidParameterException.class)
+                .hasMessageContaining("Invalid parameter: Subject");
         assertThatThrownBy(() -> client.publish(r -> r.topicArn(topic).subject("s".repeat(101)).message("m")))
                 .isInstanceOf(InvalidParameterException.class);
         assertThatThrownBy(() -> client.publish(r -> r.topicArn(topic).message("m".repeat(262_145))))
-                .isInstanceOf(InvalidParameterException.class).hasMessageContaining("Message too long");
+                .isInstanceOf(InvalidParameterException.class)
+                .hasMessageContaining("Message too long");
         assertThat(client.publish(r -> r.topicArn(topic).message("m".repeat(262_144))).messageId()).isNotEmpty();
         assertThatThrownBy(
                 () -> client.publish(r -> r.topicArn(topic).messageStructure("json").message("{\"http\":\"x\"}")))
                 .hasMessageContaining("No default entry");
-        assertThatThrownBy(() -> client
-                .subscribe(r -> r.topicArn(topic).protocol("http").endpoint("http://192.0.2.1/hook")))
-                .isInstanceOf(InvalidParameterException.class).hasMessageContaining("loopback");
+        assertThatThrownBy(
+                () -> client.subscribe(r -> r.topicArn(topic).protocol("http").endpoint("http://192.0.2.1/hook")))
+                .isInstanceOf(InvalidParameterException.class)
+                .hasMessageContaining("loopback");
     }
 
     private void subscribe() {
-        var answer = client.subscribe(r -> r.topicArn(topic).protocol("http")
+        var answer = client.subscribe(r -> r.topicArn(topic)
+                .protocol("http")
                 .endpoint("http://127.0.0.1:" + subscriber.getAddress().getPort() + "/hook"));
         assertThat(answer.subscriptionArn()).isEqualTo("pending confirmation");
         await().untilAsserted(() -> assertThat(received).hasSize(1));

@@ -88,14 +88,19 @@ final class DelivererIT {
 
     private List<Delivery> deliveries() {
         try (var decoder = parts.serdes().deserializer()) {
-            return parts.read(topics.alertDeliveries()).stream()
-                    .map(each -> (Delivery) decoder.deserialize(each.topic(), each.value())).toList();
+            return parts.read(topics.alertDeliveries())
+                    .stream()
+                    .map(each -> (Delivery) decoder.deserialize(each.topic(), each.value()))
+                    .toList();
         }
     }
 
     private void awaitOutcomes(String... expected) {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(deliveries().stream().map(each -> each.channel() + " "
-                + each.incident() + "#" + each.sequence() + " " + each.outcome())).containsExactly(expected));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(deliveries().stream()
+                        .map(each -> each.channel() + " " + each.incident() + "#" + each.sequence() + " "
+                                + each.outcome()))
+                        .containsExactly(expected));
     }
 
     @Test
@@ -218,9 +223,8 @@ final class DelivererIT {
     @Test
     void aNewChannelDoesNotSendOldNotifications() throws Exception {
         var own = new Topics(topics.prefix() + "old.");
-        parts.createTopics(
-                List.of(own.alertDeliveries(), own.deadLetters(), new TopicSpec(own.notifications().name(), 1,
-                        Map.of("message.timestamp.type", "CreateTime"))));
+        parts.createTopics(List.of(own.alertDeliveries(), own.deadLetters(),
+                new TopicSpec(own.notifications().name(), 1, Map.of("message.timestamp.type", "CreateTime"))));
         try (var producer = new KafkaProducer<>(parts.kafka().producer("old"), new StringSerializer(),
                 parts.serdes().serializer())) {
             long now = System.currentTimeMillis();

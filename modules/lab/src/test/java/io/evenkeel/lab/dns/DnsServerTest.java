@@ -40,8 +40,9 @@ import software.amazon.awssdk.services.route53.model.ResourceRecordSetFailover;
 class DnsServerTest {
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final AwsEndpoint aws = AwsEndpoint.start(AwsEndpointSettings.defaults()
-            .withChangeDelay(Duration.ofMillis(800)).withRoute53RequestsPerSecond(1000).withListener(lines::add),
-            new NoInstances());
+            .withChangeDelay(Duration.ofMillis(800))
+            .withRoute53RequestsPerSecond(1000)
+            .withListener(lines::add), new NoInstances());
     private final Route53Client route53 = new SdkClients(aws.uri()).route53();
     private final DnsServer dns = DnsServer.start(aws.publishedZones(), 0);
     private final LabResolver resolver = new LabResolver(dns.address());
@@ -110,8 +111,7 @@ class DnsServerTest {
         assertThat(addresses("search.lab")).containsExactly("127.0.0.2");
         invert(primary, false);
         assertThat(addresses("search.lab")).containsExactly("127.0.0.2");
-        assertThat(lines).contains(
-                "dns: search.lab. A is now 127.0.0.3 (SECONDARY), was 127.0.0.2 (PRIMARY)",
+        assertThat(lines).contains("dns: search.lab. A is now 127.0.0.3 (SECONDARY), was 127.0.0.2 (PRIMARY)",
                 "dns: search.lab. A is now 127.0.0.2 (PRIMARY), was 127.0.0.3 (SECONDARY)");
     }
 
@@ -121,8 +121,8 @@ class DnsServerTest {
         awaitAddress("search.lab", "127.0.0.2");
         var overTcp = new SimpleResolver(dns.address());
         overTcp.setTCP(true);
-        var answer = overTcp.send(
-                Message.newQuery(Record.newRecord(Name.fromString("search.lab."), Type.A, DClass.IN)));
+        var answer =
+                overTcp.send(Message.newQuery(Record.newRecord(Name.fromString("search.lab."), Type.A, DClass.IN)));
         assertThat(answer.getSection(Section.ANSWER)).hasSize(1);
     }
 
@@ -142,8 +142,11 @@ class DnsServerTest {
     }
 
     private String switchCheck(String reference) {
-        return route53.createHealthCheck(r -> r.callerReference(reference).healthCheckConfig(
-                c -> c.type(HealthCheckType.CALCULATED).healthThreshold(0))).healthCheck().id();
+        return route53
+                .createHealthCheck(r -> r.callerReference(reference)
+                        .healthCheckConfig(c -> c.type(HealthCheckType.CALCULATED).healthThreshold(0)))
+                .healthCheck()
+                .id();
     }
 
     private void invert(String check, boolean inverted) {
@@ -152,21 +155,30 @@ class DnsServerTest {
 
     /** Returns the id of the change. */
     private String upsert(ResourceRecordSet... records) {
-        var changes = List.of(records).stream()
-                .map(one -> Change.builder().action(ChangeAction.UPSERT).resourceRecordSet(one).build()).toList();
+        var changes = List.of(records)
+                .stream()
+                .map(one -> Change.builder().action(ChangeAction.UPSERT).resourceRecordSet(one).build())
+                .toList();
         return route53.changeResourceRecordSets(r -> r.hostedZoneId(zone).changeBatch(b -> b.changes(changes)))
-                .changeInfo().id();
+                .changeInfo()
+                .id();
     }
 
     private static ResourceRecordSet simple(String name, RRType type, String value) {
-        return ResourceRecordSet.builder().name(name).type(type).ttl(7L)
-                .resourceRecords(ResourceRecord.builder().value(value).build()).build();
+        return ResourceRecordSet.builder()
+                .name(name)
+                .type(type)
+                .ttl(7L)
+                .resourceRecords(ResourceRecord.builder().value(value).build())
+                .build();
     }
 
-    private static ResourceRecordSet failover(String id, ResourceRecordSetFailover role, String address,
-            String check) {
-        return simple("search.lab", RRType.A, address).toBuilder().setIdentifier(id).failover(role)
-                .healthCheckId(check).build();
+    private static ResourceRecordSet failover(String id, ResourceRecordSetFailover role, String address, String check) {
+        return simple("search.lab", RRType.A, address).toBuilder()
+                .setIdentifier(id)
+                .failover(role)
+                .healthCheckId(check)
+                .build();
     }
 
     private void awaitAddress(String name, String address) {

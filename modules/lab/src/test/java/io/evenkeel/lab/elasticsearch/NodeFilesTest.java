@@ -22,10 +22,12 @@ final class NodeFilesTest {
                 Map.of("cluster.publish.timeout", "9s"));
         var files = new NodeFiles(folder);
         files.write(spec);
-        assertThat(Files.readAllLines(files.config().resolve("elasticsearch.yml"))).contains("node.name: \"d1\"",
-                "network.host: \"127.0.10.4\"", "node.roles: \"data,ingest\"", "node.attr.zone: \"zone-b\"",
-                "node.attr.rack: \"r\\\"1\"", "discovery.seed_hosts: \"127.0.10.1:19300,127.0.10.2:19300\"",
-                "cluster.publish.timeout: \"9s\"").noneMatch(line -> line.startsWith("cluster.initial_master_nodes"));
+        assertThat(Files.readAllLines(files.config().resolve("elasticsearch.yml")))
+                .contains("node.name: \"d1\"", "network.host: \"127.0.10.4\"", "node.roles: \"data,ingest\"",
+                        "node.attr.zone: \"zone-b\"", "node.attr.rack: \"r\\\"1\"",
+                        "discovery.seed_hosts: \"127.0.10.1:19300,127.0.10.2:19300\"",
+                        "cluster.publish.timeout: \"9s\"")
+                .noneMatch(line -> line.startsWith("cluster.initial_master_nodes"));
         assertThat(files.config().resolve("jvm.options")).content().contains("-Xmx192m\n");
     }
 

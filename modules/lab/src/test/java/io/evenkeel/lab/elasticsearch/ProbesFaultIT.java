@@ -56,8 +56,7 @@ final class ProbesFaultIT {
                     "cluster.routing.allocation.disk.watermark.flood_stage", "1pb");
             var node = node(processes, List.of("master", "data"), List.of("n1"), watermarks);
             node.start();
-            ElasticsearchHealth.awaitGreen(List.of(node), START, _ -> {
-            });
+            ElasticsearchHealth.awaitGreen(List.of(node), START, _ -> {});
             var target = target(node);
 
             assertThat(nodes.probe(target.url(), "n1", "it", TIMEOUT)).isEqualTo(HEALTHY);
@@ -78,8 +77,9 @@ final class ProbesFaultIT {
             var node = node(processes, List.of("data"), List.of(), Map.of("discovery.initial_state_timeout", "0s"));
             node.start();
             var target = target(node);
-            await().atMost(START).pollInterval(Duration.ofMillis(500)).untilAsserted(
-                    () -> assertThat(nodes.probe(target.url(), "n1", "it", TIMEOUT)).isEqualTo(HEALTHY));
+            await().atMost(START)
+                    .pollInterval(Duration.ofMillis(500))
+                    .untilAsserted(() -> assertThat(nodes.probe(target.url(), "n1", "it", TIMEOUT)).isEqualTo(HEALTHY));
 
             disks.refreshIfDue(target, Duration.ofMillis(500));
 
@@ -101,7 +101,7 @@ final class ProbesFaultIT {
     }
 
     private static NodeTarget target(ElasticsearchNode node) {
-        return new NodeTarget(new NodeId(new ClusterId("it"), "n1"), "i-1", node.url().toString(), "zone-a",
-                List.of(), "", List.of(), Phase.EXPECTED);
+        return new NodeTarget(new NodeId(new ClusterId("it"), "n1"), "i-1", node.url().toString(), "zone-a", List.of(),
+                "", List.of(), Phase.EXPECTED);
     }
 }

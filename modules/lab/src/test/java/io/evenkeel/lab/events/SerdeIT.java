@@ -76,7 +76,8 @@ final class SerdeIT {
     void withoutAutoRegisterAnUnknownSchemaIsRefusedAndNotRegistered() throws Exception {
         try (var writing = serdes(false)) {
             assertThatThrownBy(() -> writing.serializer().serialize(TOPICS.policies().name(), POLICY))
-                    .isInstanceOf(SerializationException.class).hasMessageContaining("evenkeel.policies.v1-value");
+                    .isInstanceOf(SerializationException.class)
+                    .hasMessageContaining("evenkeel.policies.v1-value");
             assertThat(get("/subjects")).isEqualTo("[]");
         }
     }
@@ -84,11 +85,9 @@ final class SerdeIT {
     @Test
     void whatOneProcessRegisteredAtItsStartAnotherLooksUp() throws Exception {
         try (var first = serdes(true); var second = serdes(false)) {
-            new SchemaRegistration(first.registry(), TOPICS, true).ensure(TOPICS.all(), _ -> {
-            });
+            new SchemaRegistration(first.registry(), TOPICS, true).ensure(TOPICS.all(), _ -> {});
             var lookedUp = new SchemaRegistration(second.registry(), TOPICS, false);
-            lookedUp.ensure(TOPICS.all(), _ -> {
-            });
+            lookedUp.ensure(TOPICS.all(), _ -> {});
             assertThat(lookedUp.subjects()).allSatisfy(subject -> assertThat(get("/subjects")).contains(subject));
             assertThat(get("/config/" + TOPICS.policies().name() + "-value")).contains("FULL_TRANSITIVE");
             // Known from then on: the registry is no longer needed.

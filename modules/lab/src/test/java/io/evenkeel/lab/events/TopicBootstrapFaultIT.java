@@ -64,11 +64,12 @@ final class TopicBootstrapFaultIT {
             TopicBootstrap.ensure(admin, topics, (short) 1);
             TopicBootstrap.ensure(admin, topics, (short) 1);
             for (var topic : topics) {
-                assertThat(admin.describeTopics(List.of(topic.name())).allTopicNames().get().values())
-                        .singleElement().satisfies(made -> assertThat(made.partitions()).hasSize(topic.partitions()));
+                assertThat(admin.describeTopics(List.of(topic.name())).allTopicNames().get().values()).singleElement()
+                        .satisfies(made -> assertThat(made.partitions()).hasSize(topic.partitions()));
                 var config = config(admin, topic);
-                topic.configs().forEach(
-                        (key, value) -> assertThat(config.get(key).value()).as(topic + " " + key).isEqualTo(value));
+                topic.configs()
+                        .forEach((key, value) -> assertThat(config.get(key).value()).as(topic + " " + key)
+                                .isEqualTo(value));
             }
         }
     }
@@ -94,8 +95,8 @@ final class TopicBootstrapFaultIT {
             assertThatThrownBy(() -> TopicBootstrap.ensure(admin, new Topics("stamps.").all(), (short) 1))
                     .isInstanceOf(TopicMismatchException.class)
                     .hasMessageContaining("stamps.targets.v1 has message.timestamp.type=CreateTime")
-                    .hasMessageContaining("--alter --topic stamps.targets.v1"
-                            + " --add-config message.timestamp.type=LogAppendTime");
+                    .hasMessageContaining(
+                            "--alter --topic stamps.targets.v1" + " --add-config message.timestamp.type=LogAppendTime");
         }
     }
 
@@ -107,8 +108,8 @@ final class TopicBootstrapFaultIT {
                 var topics = new Topics("fresh" + round + ".").all();
                 TopicBootstrap.ensure(admin, topics, (short) 1);
                 // A new producer: it knows no leader yet, as at the start of a process.
-                try (var producer = new KafkaProducer<>(kafka.producer("first"), new StringSerializer(),
-                        new StringSerializer())) {
+                try (var producer =
+                        new KafkaProducer<>(kafka.producer("first"), new StringSerializer(), new StringSerializer())) {
                     for (var sent : sendToAll(producer, topics)) {
                         assertThat(sent.get(10, TimeUnit.SECONDS).hasOffset()).isTrue();
                     }
@@ -120,8 +121,8 @@ final class TopicBootstrapFaultIT {
     @Test
     void aServiceThatRefusesSomeSettingsGetsTheTopicsWithoutThem() throws Exception {
         try (var managed = LabProcesses.over(folder.resolve("managed"))) {
-            var picky = new KafkaBroker(managed,
-                    Map.of("create.topic.policy.class.name", ManagedTopics.class.getName()));
+            var picky =
+                    new KafkaBroker(managed, Map.of("create.topic.policy.class.name", ManagedTopics.class.getName()));
             picky.start();
             var settings = new KafkaSettings(Map.of("bootstrap.servers", picky.bootstrapServers()));
             try (var admin = Admin.create(settings.admin("test"))) {
@@ -153,7 +154,8 @@ final class TopicBootstrapFaultIT {
         var nobody = new KafkaSettings(Map.of("bootstrap.servers", "127.0.0.1:1", "admin.request.timeout.ms", "500",
                 "admin.default.api.timeout.ms", "1000"));
         assertThatThrownBy(() -> ensure(nobody, Duration.ofSeconds(2), new ArrayList<>()))
-                .isInstanceOf(TimeoutException.class).hasMessageStartingWith("waiting for Kafka: ")
+                .isInstanceOf(TimeoutException.class)
+                .hasMessageStartingWith("waiting for Kafka: ")
                 .hasMessageEndingWith("(gave up after 2 s)");
     }
 

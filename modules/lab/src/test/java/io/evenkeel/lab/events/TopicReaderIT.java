@@ -31,8 +31,8 @@ final class TopicReaderIT {
     @Test
     void aRecordBehindAnOpenTransactionIsWaitedFor() throws Exception {
         var topic = SharedKafka.topics().standingOrders();
-        var hold = new StandingOrder(StandingOrder.Kind.HOLD, "shop", "anna", "maintenance", Instant.EPOCH,
-                Instant.MAX);
+        var hold =
+                new StandingOrder(StandingOrder.Kind.HOLD, "shop", "anna", "maintenance", Instant.EPOCH, Instant.MAX);
         var read = new CopyOnWriteArrayList<StandingOrder>();
         try (var parts = RealParts.start(folder.resolve("parts"))) {
             parts.createTopics(List.of(topic));

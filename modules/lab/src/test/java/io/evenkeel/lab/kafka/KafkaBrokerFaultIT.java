@@ -59,12 +59,14 @@ final class KafkaBrokerFaultIT {
     private static String createTopic(KafkaBroker broker) throws Exception {
         try (var admin = admin(broker)) {
             assertThatThrownBy(() -> admin.describeTopics(List.of("numbers")).allTopicNames().get())
-                    .isInstanceOf(ExecutionException.class).hasCauseInstanceOf(UnknownTopicOrPartitionException.class);
+                    .isInstanceOf(ExecutionException.class)
+                    .hasCauseInstanceOf(UnknownTopicOrPartitionException.class);
             admin.createTopics(List.of(new NewTopic("numbers", 1, (short) 1))).all().get();
             // An idempotent producer may lose its first records on a topic whose partitions have no leader yet.
-            await().ignoreExceptions().untilAsserted(() -> assertThat(
-                    admin.listOffsets(Map.of(PARTITION, OffsetSpec.latest())).all().get(5, TimeUnit.SECONDS))
-                    .hasSize(1));
+            await().ignoreExceptions()
+                    .untilAsserted(() -> assertThat(
+                            admin.listOffsets(Map.of(PARTITION, OffsetSpec.latest())).all().get(5, TimeUnit.SECONDS))
+                            .hasSize(1));
             return admin.describeCluster().clusterId().get();
         }
     }

@@ -91,10 +91,12 @@ final class SecuredKafkaFaultIT {
                 for (var operation : right.operations()) {
                     var taken = new Right(right.resource(), right.names(), right.prefixed(), Set.of(operation));
                     kafka.users().revoke(user, taken);
-                    // Create counts only for a topic that does not exist, and a group that nobody has joined can't be checked.
+                    // Create counts only for a topic that does not exist, and a group that nobody has joined can't be
+                    // checked.
                     if (operation != AclOperation.CREATE && !right.names().contains("rights.decision")) {
-                        await().atMost(SOON).untilAsserted(
-                                () -> assertThat(missing(settings, role, topics)).as(role + " without " + taken)
+                        await().atMost(SOON)
+                                .untilAsserted(() -> assertThat(missing(settings, role, topics))
+                                        .as(role + " without " + taken)
                                         .anySatisfy(found -> assertThat(found.operations()).contains(operation)));
                     }
                     kafka.users().grant(user, taken);
@@ -115,23 +117,22 @@ final class SecuredKafkaFaultIT {
         createTopics(settings, topics);
         var read = ConcurrentHashMap.<Object>newKeySet();
         try (var publisher = new EventPublisher(settings, "test", TEXT);
-                var _ = TopicReader.fromBeginning(settings, "test", (topic, data) -> new StringDeserializer()
-                        .deserialize(topic, data)).follow(topics.alerts(), Object.class,
-                                entry -> read.add(String.valueOf(entry.value())))
+                var _ = TopicReader
+                        .fromBeginning(settings, "test",
+                                (topic, data) -> new StringDeserializer().deserialize(topic, data))
+                        .follow(topics.alerts(), Object.class, entry -> read.add(String.valueOf(entry.value())))
                         .start()) {
             awaitDelivery(publisher, topics.alerts(), read, "first");
 
             kafka.users().setPassword("renewed", "new");
             kafka.restart();
-            assertThat(publisher.send(topics.alerts(), "k", 0, "refused").toCompletableFuture())
-                    .failsWithin(SOON);
+            assertThat(publisher.send(topics.alerts(), "k", 0, "refused").toCompletableFuture()).failsWithin(SOON);
             Files.writeString(password, "new");
             awaitDelivery(publisher, topics.alerts(), read, "after the password");
 
             kafka.listener().renewCertificate();
             kafka.restart();
-            assertThat(publisher.send(topics.alerts(), "k", 0, "not trusted").toCompletableFuture())
-                    .failsWithin(SOON);
+            assertThat(publisher.send(topics.alerts(), "k", 0, "not trusted").toCompletableFuture()).failsWithin(SOON);
             Files.copy(kafka.listener().certificate(), trusted, StandardCopyOption.REPLACE_EXISTING);
             awaitDelivery(publisher, topics.alerts(), read, "after the certificate");
         }
@@ -151,7 +152,8 @@ final class SecuredKafkaFaultIT {
             var settings = two.as("moved", "secret");
             try (var publisher = new EventPublisher(settings, "test", TEXT);
                     var _ = TopicReader.fromBeginning(settings, "test", (_, data) -> new String(data, UTF_8))
-                            .follow(topic, Object.class, entry -> read.add(String.valueOf(entry.value()))).start()) {
+                            .follow(topic, Object.class, entry -> read.add(String.valueOf(entry.value())))
+                            .start()) {
                 awaitDelivery(publisher, topic, read, "before");
                 for (int broker : List.of(1, 2)) {
                     admin.alterPartitionReassignments(Map.of(new TopicPartition(topic.name(), 0),

@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A small lab for {@link LabProcessesIT}: two children, each with a child of its own, and then it waits to be ended. */
+/**
+ * A small lab for {@link LabProcessesIT}: two children, each with a child of its own, and then it waits to be ended.
+ */
 final class LabParent {
 
     private LabParent() {}

@@ -109,11 +109,13 @@ final class LabProcessesIT {
         Files.createDirectory(above.resolve("lab"));
         var lab = new ProcessBuilder("setsid", java, "-XX:TieredStopAtLevel=1", "-cp",
                 System.getProperty("java.class.path"), LabParent.class.getName(), above.resolve("lab").toString(),
-                outside.toString()).redirectErrorStream(true).redirectOutput(outside.resolve("parent.log").toFile())
+                outside.toString()).redirectErrorStream(true)
+                .redirectOutput(outside.resolve("parent.log").toFile())
                 .start();
         started.add(lab.toHandle());
-        await().atMost(LIMIT).until(() -> Stream.of("ready", "older.pids", "newer.pids")
-                .allMatch(name -> Files.exists(outside.resolve(name))));
+        await().atMost(LIMIT)
+                .until(() -> Stream.of("ready", "older.pids", "newer.pids")
+                        .allMatch(name -> Files.exists(outside.resolve(name))));
         return lab;
     }
 
@@ -141,8 +143,11 @@ final class LabProcessesIT {
     }
 
     private static boolean ignoresTerm(long pid) throws IOException {
-        var line = Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream().filter(l -> l.startsWith("SigIgn:"))
-                .findFirst().orElseThrow();
+        var line = Files.readAllLines(Path.of("/proc/" + pid + "/status"))
+                .stream()
+                .filter(l -> l.startsWith("SigIgn:"))
+                .findFirst()
+                .orElseThrow();
         return (Long.parseLong(line.substring(7).strip(), 16) & 1L << (15 - 1)) != 0;
     }
 }

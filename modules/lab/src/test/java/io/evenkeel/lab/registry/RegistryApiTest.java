@@ -32,8 +32,8 @@ final class RegistryApiTest {
         assertThat(post("/subjects/c-value/versions", ONE)).isEqualTo("{\"id\":1}");
         assertThat(post("/subjects/a-value/versions", ONE)).isEqualTo("{\"id\":1}");
         assertThat(get("/subjects")).isEqualTo("[\"a-value\",\"b-value\",\"c-value\"]");
-        assertThat(get("/schemas/ids/1/versions")).isEqualTo(
-                "[{\"subject\":\"a-value\",\"version\":1},{\"subject\":\"c-value\",\"version\":1}]");
+        assertThat(get("/schemas/ids/1/versions"))
+                .isEqualTo("[{\"subject\":\"a-value\",\"version\":1},{\"subject\":\"c-value\",\"version\":1}]");
         assertThat(get("/schemas/ids/2")).isEqualTo("{\"schema\":\"\\\"string\\\"\"}");
     }
 
@@ -107,9 +107,8 @@ final class RegistryApiTest {
     @ParameterizedTest
     @CsvSource({"GET,/subjects/none/versions,404,40401", "GET,/subjects/none/versions/1,404,40401",
             "GET,/schemas/ids/99,404,40403", "GET,/subjects/s/versions/9,404,40402",
-            "GET,/subjects/s/versions/x,422,42202",
-            "DELETE,/subjects/none,404,40401", "POST,/schemas/types,405,405", "GET,/nothing,404,404",
-            "DELETE,/subjects/s/versions/1?permanent=true,404,40407"})
+            "GET,/subjects/s/versions/x,422,42202", "DELETE,/subjects/none,404,40401", "POST,/schemas/types,405,405",
+            "GET,/nothing,404,404", "DELETE,/subjects/s/versions/1?permanent=true,404,40407"})
     void errorsCarryConfluentsCodes(String method, String path, int status, int code) throws Exception {
         post("/subjects/s/versions", ONE);
         assertError(status, code, method, path, "");

@@ -71,14 +71,16 @@ final class SecuredRegistryIT {
         var password = Files.writeString(folder.resolve("password"), "old");
         try (var client = RegistryClient.of(settings("ann:${file:" + password + "}", trusted))) {
             assertThatThrownBy(() -> client.register("s", Target.SCHEMA$))
-                    .isInstanceOf(RegistryUnavailableException.class).hasMessageContaining("login");
+                    .isInstanceOf(RegistryUnavailableException.class)
+                    .hasMessageContaining("login");
             Files.writeString(password, "secret");
             assertThat(client.register("s", Target.SCHEMA$)).isEqualTo(1);
 
             certificate.renew();
             registry.restart();
             assertThatThrownBy(() -> client.register("t", Target.SCHEMA$))
-                    .isInstanceOf(RegistryUnavailableException.class).hasMessageContaining("TLS handshake");
+                    .isInstanceOf(RegistryUnavailableException.class)
+                    .hasMessageContaining("TLS handshake");
             Files.copy(certificate.pem(), trusted, StandardCopyOption.REPLACE_EXISTING);
             assertThat(client.register("t", Target.SCHEMA$)).isEqualTo(1);
         }

@@ -16,7 +16,7 @@ class ScenarioListTest {
 
     @Test
     void whatIsNoScenarioIsRefusedWithTheNamesThatAre() {
-        assertThatThrownBy(() -> ScenarioList.of(List.of("hold,,kill-master"))).hasMessageStartingWith(
-                "there is no scenario ''; there are: kill-data-node, kill-primary");
+        assertThatThrownBy(() -> ScenarioList.of(List.of("hold,,kill-master")))
+                .hasMessageStartingWith("there is no scenario ''; there are: kill-data-node, kill-primary");
     }
 }

@@ -60,16 +60,14 @@ final class CopyIT {
     }
 
     private StreamsRunner decision(RealParts parts) {
-        var policies = PolicySource.fixed(new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(),
-                DecisionPolicy.defaults("r1", List.of())));
+        var policies = PolicySource.fixed(
+                new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(), DecisionPolicy.defaults("r1", List.of())));
         var settings = new StreamsSettings(TOPICS.prefix() + DecisionTopology.NAME, folder.resolve("state").toString(),
-                1,
-                Map.of("bootstrap.servers", parts.kafka().bootstrapServers()), TOPICS.deadLetters(),
+                1, Map.of("bootstrap.servers", parts.kafka().bootstrapServers()), TOPICS.deadLetters(),
                 TopologyMeters.unread());
-        return new StreamsRunner(new DecisionTopology(TOPICS, parts.serdes(), policies).get(), settings,
-                error -> {
-                    throw new AssertionError(error);
-                });
+        return new StreamsRunner(new DecisionTopology(TOPICS, parts.serdes(), policies).get(), settings, error -> {
+            throw new AssertionError(error);
+        });
     }
 
     private static ClusterTransition transition(int version) {

@@ -63,18 +63,20 @@ final class DeadLetterIT {
             parts.createTopics(TOPICS.all());
             write(parts, BAD, OUTAGE);
             var outages = new AtomicInteger();
-            try (var streams = streams(parts, new Topology()
-                    .addSource("read", new ByteArrayDeserializer(), new ByteArrayDeserializer(),
-                            TOPICS.oneTimeOrders().name())
-                    .addProcessor("rules", () -> new Rules(outages), "read"))) {
+            try (var streams = streams(parts,
+                    new Topology()
+                            .addSource("read", new ByteArrayDeserializer(), new ByteArrayDeserializer(),
+                                    TOPICS.oneTimeOrders().name())
+                            .addProcessor("rules", () -> new Rules(outages), "read"))) {
                 streams.start();
-                await().atMost(LIMIT).untilAsserted(() -> assertThat(parts.read(TOPICS.deadLetters())).singleElement()
-                        .satisfies(letter -> {
-                            assertThat(letter.key()).containsExactly(7);
-                            assertThat(letter.value()).containsExactly(BAD);
-                            assertThat(letter.headers().lastHeader(DeadLetters.REASON).value())
-                                    .asString().isEqualTo(DeadLetters.RULE_ERROR);
-                        }));
+                await().atMost(LIMIT)
+                        .untilAsserted(
+                                () -> assertThat(parts.read(TOPICS.deadLetters())).singleElement().satisfies(letter -> {
+                                    assertThat(letter.key()).containsExactly(7);
+                                    assertThat(letter.value()).containsExactly(BAD);
+                                    assertThat(letter.headers().lastHeader(DeadLetters.REASON).value()).asString()
+                                            .isEqualTo(DeadLetters.RULE_ERROR);
+                                }));
                 assertThat(outages).as("the first transaction was aborted").hasValue(2);
                 assertThat(writtenDeadLetters(parts)).as("dead letters that were written, aborted ones included")
                         .isEqualTo(2);
@@ -85,8 +87,7 @@ final class DeadLetterIT {
     private StreamsRunner streams(RealParts parts, Topology topology) {
         var settings = new StreamsSettings(TOPICS.prefix() + "letters", folder.resolve("state").toString(), 1,
                 Map.of("bootstrap.servers", parts.kafka().bootstrapServers(), "commit.interval.ms", "3000"),
-                TOPICS.deadLetters(),
-                TopologyMeters.unread());
+                TOPICS.deadLetters(), TopologyMeters.unread());
         return new StreamsRunner(topology, settings, error -> {
             throw new AssertionError(error);
         });
@@ -106,8 +107,10 @@ final class DeadLetterIT {
         var settings = parts.kafka().reader("uncommitted");
         settings.put("isolation.level", "read_uncommitted");
         try (var reader = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            var partitions = reader.partitionsFor(TOPICS.deadLetters().name()).stream()
-                    .map(info -> new TopicPartition(info.topic(), info.partition())).toList();
+            var partitions = reader.partitionsFor(TOPICS.deadLetters().name())
+                    .stream()
+                    .map(info -> new TopicPartition(info.topic(), info.partition()))
+                    .toList();
             reader.assign(partitions);
             reader.seekToBeginning(partitions);
             int count = 0;

@@ -71,13 +71,16 @@ final class ProgressIT {
                 decision.start();
                 ticks.start();
                 oneOfTwoNodesIsDown(parts);
-                await().atMost(LIMIT).untilAsserted(() -> assertThat(read(parts, TOPICS.decisions(), Decision.class))
-                        .last().satisfies(decided -> {
-                            assertThat(decided.decidedBy()).isEqualTo("input-lag");
-                            assertThat(decided.reason()).contains("health of shop is");
-                        }));
-                await().during(ACT_AFTER).atMost(LIMIT).untilAsserted(
-                        () -> assertThat(read(parts, TOPICS.actionRequests(), ActionRequest.class)).isEmpty());
+                await().atMost(LIMIT)
+                        .untilAsserted(() -> assertThat(read(parts, TOPICS.decisions(), Decision.class)).last()
+                                .satisfies(decided -> {
+                                    assertThat(decided.decidedBy()).isEqualTo("input-lag");
+                                    assertThat(decided.reason()).contains("health of shop is");
+                                }));
+                await().during(ACT_AFTER)
+                        .atMost(LIMIT)
+                        .untilAsserted(
+                                () -> assertThat(read(parts, TOPICS.actionRequests(), ActionRequest.class)).isEmpty());
                 goesOn(parts);
             }
             assertThat(stops).isFalse();
@@ -97,16 +100,18 @@ final class ProgressIT {
                     parts.publisher().send(TOPICS.healthProgress(), new HealthProgress(partition, Instant.now()));
                 }
             }, 0, 1, TimeUnit.SECONDS);
-            await().atMost(LIMIT).untilAsserted(
-                    () -> assertThat(read(parts, TOPICS.actionRequests(), ActionRequest.class)).hasSize(1));
+            await().atMost(LIMIT)
+                    .untilAsserted(
+                            () -> assertThat(read(parts, TOPICS.actionRequests(), ActionRequest.class)).hasSize(1));
             progress.cancel(false);
         }
     }
 
     private static PolicySource policies() {
-        var decision = new DecisionPolicy("r1", true, ACT_AFTER, ACT_AFTER, Duration.ofMinutes(30),
-                Duration.ofMinutes(5), Duration.ofMinutes(15), Duration.ofSeconds(30), 3, FailoverPolicy.DEFAULT,
-                List.of()).with(SafetyPolicy.defaults().with(new Facts(Facts.Use.OFF, Duration.ofMinutes(1))));
+        var decision =
+                new DecisionPolicy("r1", true, ACT_AFTER, ACT_AFTER, Duration.ofMinutes(30), Duration.ofMinutes(5),
+                        Duration.ofMinutes(15), Duration.ofSeconds(30), 3, FailoverPolicy.DEFAULT, List.of())
+                        .with(SafetyPolicy.defaults().with(new Facts(Facts.Use.OFF, Duration.ofMinutes(1))));
         return PolicySource.fixed(new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(), decision));
     }
 
@@ -130,7 +135,10 @@ final class ProgressIT {
 
     private static <T> List<T> read(RealParts parts, TopicSpec topic, Class<T> type) {
         var events = parts.serdes().deserializer();
-        return parts.read(topic).stream().map(message -> events.deserialize(topic.name(), message.value()))
-                .map(type::cast).toList();
+        return parts.read(topic)
+                .stream()
+                .map(message -> events.deserialize(topic.name(), message.value()))
+                .map(type::cast)
+                .toList();
     }
 }

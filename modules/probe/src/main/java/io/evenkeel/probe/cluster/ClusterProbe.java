@@ -31,15 +31,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * Probes a cluster: asks several nodes in parallel for a test search, the colour, the master and the members. Sends only
- * requests that a node answers alone or that end with the deadline. A single probe can be wrong: for a second after a master
- * has died, nodes may still report green. HEALTH applies thresholds for that reason. For many threads.
+ * Probes a cluster: asks several nodes in parallel for a test search, the colour, the master and the members. Sends
+ * only requests that a node answers alone or that end with the deadline. A single probe can be wrong: for a second
+ * after a master has died, nodes may still report green. HEALTH applies thresholds for that reason. For many threads.
  */
 public final class ClusterProbe implements AutoCloseable {
 
     /**
-     * Nodes that one probe asks. In larger clusters the next probe continues with the next nodes. Only if all are gone, the same
-     * probe asks the others too.
+     * Nodes that one probe asks. In larger clusters the next probe continues with the next nodes. Only if all are gone,
+     * the same probe asks the others too.
      */
     public static final int MAX_NODES = 8;
 
@@ -53,8 +53,8 @@ public final class ClusterProbe implements AutoCloseable {
     private final ClusterIdentity known;
     private final AtomicInteger next = new AtomicInteger();
     private final Set<String> useless = ConcurrentHashMap.newKeySet();
-    private final ExecutorService threads = Executors
-            .newThreadPerTaskExecutor(Thread.ofVirtual().name("cluster-probe-", 0).factory());
+    private final ExecutorService threads =
+            Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("cluster-probe-", 0).factory());
 
     public ClusterProbe(ProbeHttp http) {
         this(http, ClusterIdentity.NEW);
@@ -104,7 +104,11 @@ public final class ClusterProbe implements AutoCloseable {
     }
 
     private List<NodeAnswers> ask(Collection<String> urls, String canaryQuery, long end) {
-        return urls.stream().map(url -> ask(url, canaryQuery, end)).toList().stream().map(CompletableFuture::join)
+        return urls.stream()
+                .map(url -> ask(url, canaryQuery, end))
+                .toList()
+                .stream()
+                .map(CompletableFuture::join)
                 .toList();
     }
 
@@ -165,7 +169,8 @@ public final class ClusterProbe implements AutoCloseable {
     /** Leaves out what other clusters answer: an address may have a new owner. */
     private ClusterView view(List<String> configured, List<NodeAnswers> nodes) {
         var unknown = nodes.stream()
-                .filter(node -> node.origin() == Origin.UNKNOWN && configured.contains(node.url())).findFirst();
+                .filter(node -> node.origin() == Origin.UNKNOWN && configured.contains(node.url()))
+                .findFirst();
         if (unknown.isPresent()) {
             return unjudged(nodes, unknown.get().url() + " leads to an unknown cluster now. If it is the right one: "
                     + "evenkeel accept " + known.id());
@@ -195,8 +200,8 @@ public final class ClusterProbe implements AutoCloseable {
     }
 
     private static ClusterView unjudged(List<NodeAnswers> nodes, String detail) {
-        return new ClusterView(nodes.size(), (int) nodes.stream().filter(NodeAnswers::responded).count(),
-                Proof.NOTHING, Colour.UNKNOWN, Master.UNKNOWN, OneLine.line(detail));
+        return new ClusterView(nodes.size(), (int) nodes.stream().filter(NodeAnswers::responded).count(), Proof.NOTHING,
+                Colour.UNKNOWN, Master.UNKNOWN, OneLine.line(detail));
     }
 
     private static ClusterView view(List<NodeAnswers> nodes) {
@@ -214,8 +219,11 @@ public final class ClusterProbe implements AutoCloseable {
     /** The worst colour that nodes with a master report. A node without a master always reports red. */
     private static Colour colour(List<NodeAnswers> nodes) {
         var withMaster = nodes.stream().filter(node -> node.masterSeen() == Master.SEEN).toList();
-        return (withMaster.isEmpty() ? nodes : withMaster).stream().map(NodeAnswers::colour)
-                .filter(colour -> colour != Colour.UNKNOWN).max(Comparator.naturalOrder()).orElse(Colour.UNKNOWN);
+        return (withMaster.isEmpty() ? nodes : withMaster).stream()
+                .map(NodeAnswers::colour)
+                .filter(colour -> colour != Colour.UNKNOWN)
+                .max(Comparator.naturalOrder())
+                .orElse(Colour.UNKNOWN);
     }
 
     private static Master master(List<NodeAnswers> nodes) {
@@ -228,9 +236,11 @@ public final class ClusterProbe implements AutoCloseable {
 
     /** The newest list of a node with a master. A node that has lost its master still lists dead nodes. */
     private static Members members(List<NodeAnswers> nodes) {
-        return nodes.stream().filter(node -> node.masterSeen() == Master.SEEN && !node.members().isEmpty())
+        return nodes.stream()
+                .filter(node -> node.masterSeen() == Master.SEEN && !node.members().isEmpty())
                 .max(Comparator.comparingLong(NodeAnswers::stateVersion))
-                .<Members>map(node -> new Members.Listed(node.members())).orElseGet(Members.Unknown::new);
+                .<Members>map(node -> new Members.Listed(node.members()))
+                .orElseGet(Members.Unknown::new);
     }
 
     /** Names each problem once, with the nodes that have it. */
@@ -241,8 +251,11 @@ public final class ClusterProbe implements AutoCloseable {
                 problems.computeIfAbsent(node.problem(), _ -> new ArrayList<>()).add(node.url());
             }
         }
-        var lines = problems.entrySet().stream().map(entry -> entry.getKey() + " from " + entry.getValue().getFirst()
-                + (entry.getValue().size() > 1 ? " and " + (entry.getValue().size() - 1) + " more" : "")).toList();
+        var lines = problems.entrySet()
+                .stream()
+                .map(entry -> entry.getKey() + " from " + entry.getValue().getFirst()
+                        + (entry.getValue().size() > 1 ? " and " + (entry.getValue().size() - 1) + " more" : ""))
+                .toList();
         return OneLine.line(String.join("; ", lines));
     }
 }

@@ -14,8 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The responses of one node to the three requests of a cluster probe. */
-record NodeAnswers(String url, ProbeResponse canary, ProbeResponse health, ProbeResponse state,
-        ClusterIdentity known) {
+record NodeAnswers(String url, ProbeResponse canary, ProbeResponse health, ProbeResponse state, ClusterIdentity known) {
 
     boolean responded() {
         return canary instanceof ProbeResponse.Response || health instanceof ProbeResponse.Response
@@ -79,7 +78,10 @@ record NodeAnswers(String url, ProbeResponse canary, ProbeResponse health, Probe
                     ? "incomplete search result"
                     : Elasticsearch.problem(canary);
         }
-        return Stream.of(health, state).filter(response -> Elasticsearch.proof(response) == Proof.ALIVE).findFirst()
-                .map(response -> "status not reported: " + Elasticsearch.problem(response)).orElse("");
+        return Stream.of(health, state)
+                .filter(response -> Elasticsearch.proof(response) == Proof.ALIVE)
+                .findFirst()
+                .map(response -> "status not reported: " + Elasticsearch.problem(response))
+                .orElse("");
     }
 }

@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Probes a target again, over new connections, when it fails for the first time: after 0, 250 and 500 ms if the connection
- * was refused or reset, otherwise after 1, 2 and 3 s. Stops at the first success. Also probes a target whose idle connection
- * was dropped, since that may be the first sign that the node is dead. See {@link ConfirmationSchedule}, and
- * docs/decisions/0015-idle-connection.md for the reasons. For many threads.
+ * Probes a target again, over new connections, when it fails for the first time: after 0, 250 and 500 ms if the
+ * connection was refused or reset, otherwise after 1, 2 and 3 s. Stops at the first success. Also probes a target whose
+ * idle connection was dropped, since that may be the first sign that the node is dead. See
+ * {@link ConfirmationSchedule}, and docs/decisions/0015-idle-connection.md for the reasons. For many threads.
  */
 public final class Confirmations implements AutoCloseable {
 
@@ -38,8 +38,8 @@ public final class Confirmations implements AutoCloseable {
     private final Map<String, ConfirmedTarget> targets = new ConcurrentHashMap<>();
     private final Semaphore prompt = new Semaphore(MAX_PROMPT);
     private final Semaphore relaxed = new Semaphore(MAX_RELAXED);
-    private final ExecutorService threads = Executors
-            .newThreadPerTaskExecutor(Thread.ofVirtual().name("confirmation-", 0).factory());
+    private final ExecutorService threads =
+            Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("confirmation-", 0).factory());
 
     /** @param http the client of the scheduled probes. It reports dropped connections */
     public Confirmations(ProbeHttp http) {
@@ -120,8 +120,11 @@ public final class Confirmations implements AutoCloseable {
             LOG.atDebug().setMessage("confirmation stopped").log();
         } catch (RuntimeException e) {
             if (!threads.isShutdown() && !target.removed()) {
-                LOG.atError().setMessage("agent failed to confirm a failure").setCause(e)
-                        .addKeyValue("url", target.url()).log();
+                LOG.atError()
+                        .setMessage("agent failed to confirm a failure")
+                        .setCause(e)
+                        .addKeyValue("url", target.url())
+                        .log();
             }
         } finally {
             target.roundEnded(healthy);

@@ -3,9 +3,9 @@ package io.evenkeel.probe.confirm;
 import java.time.Duration;
 
 /**
- * Limits how often a dropped connection may cause a probe although the target is healthy: {@value #BURST} times, and once
- * more every {@value #INTERVALS} intervals. Otherwise a server that closes idle connections would be probed twice as often.
- * Times are of {@link System#nanoTime}. Not thread-safe.
+ * Limits how often a dropped connection may cause a probe although the target is healthy: {@value #BURST} times, and
+ * once more every {@value #INTERVALS} intervals. Otherwise a server that closes idle connections would be probed twice
+ * as often. Times are of {@link System#nanoTime}. Not thread-safe.
  */
 final class FalseAlarms {
 

@@ -26,8 +26,8 @@ public interface AutoScalingGroups {
     }
 
     /**
-     * Those of the instances that AWS has proven to be gone. An instance that is only not listed may be in another Region.
-     * May block for seconds.
+     * Those of the instances that AWS has proven to be gone. An instance that is only not listed may be in another
+     * Region. May block for seconds.
      *
      * @throws RuntimeException when AWS can't be read
      */

@@ -38,8 +38,10 @@ final class DiscoveryLog {
     private void reportSharedNames(List<NodeTarget> expected) {
         expected.stream().collect(groupingBy(target -> target.member().name())).forEach((name, nodes) -> {
             if (nodes.size() > 1 && sharedNames.add(name)) {
-                LOG.atWarn().setMessage("nodes have the same name; give each its own node.name")
-                        .addKeyValue("cluster", cluster).addKeyValue("name", name)
+                LOG.atWarn()
+                        .setMessage("nodes have the same name; give each its own node.name")
+                        .addKeyValue("cluster", cluster)
+                        .addKeyValue("name", name)
                         .addKeyValue("nodes", nodes.stream().limit(SHOWN).map(NodeTarget::node).toList())
                         .addKeyValue("nodeIds", nodes.stream().limit(SHOWN).map(node -> node.member().id()).toList())
                         .log();
@@ -52,11 +54,14 @@ final class DiscoveryLog {
         var now = expected.stream().filter(target -> !target.isWatched()).toList();
         var lasting = now.stream().filter(target -> unwatched.contains(target.member().id())).toList();
         if (!lasting.isEmpty() && !warned) {
-            LOG.atWarn().setMessage("some nodes are not watched; set clusters[].nodes[].url to addresses that agents "
-                    + "can reach, or http.publish_host in elasticsearch.yml").addKeyValue("cluster", cluster)
+            LOG.atWarn()
+                    .setMessage("some nodes are not watched; set clusters[].nodes[].url to addresses that agents "
+                            + "can reach, or http.publish_host in elasticsearch.yml")
+                    .addKeyValue("cluster", cluster)
                     .addKeyValue("count", lasting.size())
                     .addKeyValue("nodes", lasting.stream().map(NodeTarget::node).limit(SHOWN).toList())
-                    .addKeyValue("problem", lasting.getFirst().member().problem()).log();
+                    .addKeyValue("problem", lasting.getFirst().member().problem())
+                    .log();
         }
         warned = !lasting.isEmpty();
         unwatched = now.stream().map(target -> target.member().id()).collect(Collectors.toSet());

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  * @param nodes configured nodes, expected even if they have never responded
  * @param autoScalingGroups names of groups with nodes of the cluster
  * @param zoneAttribute node attribute with the zone, {@code zone} by default
- * @param instanceAttribute node attribute with the EC2 instance id, {@code instance_id} by default. Not needed if the node's
- *     name is the instance id
+ * @param instanceAttribute node attribute with the EC2 instance id, {@code instance_id} by default. Not needed if the
+ *     node's name is the instance id
  * @param aws where the groups are
  * @param retiredFor time until the record of a RETIRED target is deleted, 7 days by default
  */
@@ -38,7 +38,8 @@ public record DiscoverySettings(List<String> seeds, List<StaticNode> nodes, List
 
     /** All configured URLs: seeds, then nodes. */
     public List<String> urls() {
-        return Stream.concat(seeds.stream(), nodes.stream().map(StaticNode::url)).filter(url -> !url.isEmpty())
+        return Stream.concat(seeds.stream(), nodes.stream().map(StaticNode::url))
+                .filter(url -> !url.isEmpty())
                 .distinct()
                 .toList();
     }

@@ -48,13 +48,13 @@ final class MemberQuery {
     }
 
     /**
-     * Empty when the request fails, when another cluster responds, or when the node sees no master: its list may be old.
+     * Empty when the request fails, when another cluster responds, or when the node sees no master: its list may be
+     * old.
      */
     Optional<Listing> read(String url, Duration timeout) {
         try {
             if (!(http.get(Elasticsearch.uri(url, STATE),
-                    timeout) instanceof ProbeResponse.Response(int status, String body))
-                    || status != 200) {
+                    timeout) instanceof ProbeResponse.Response(int status, String body)) || status != 200) {
                 return Optional.empty();
             }
             var state = Json.tree(body);
@@ -64,11 +64,15 @@ final class MemberQuery {
             if (foreign || !Elasticsearch.hasMaster(state)) {
                 return Optional.empty();
             }
-            return Optional.of(new Listing(uuid, members(state.path("nodes"),
-                    reports(url, timeout), URI.create(url).getScheme())));
+            return Optional.of(new Listing(uuid,
+                    members(state.path("nodes"), reports(url, timeout), URI.create(url).getScheme())));
         } catch (IllegalArgumentException e) {
-            LOG.atWarn().setMessage("members can't be read from this URL").addKeyValue("cluster", cluster)
-                    .addKeyValue("url", url).addKeyValue("error", e.toString()).log();
+            LOG.atWarn()
+                    .setMessage("members can't be read from this URL")
+                    .addKeyValue("cluster", cluster)
+                    .addKeyValue("url", url)
+                    .addKeyValue("error", e.toString())
+                    .log();
             return Optional.empty();
         }
     }
@@ -78,12 +82,17 @@ final class MemberQuery {
         var request = Elasticsearch.uri(url, "/_nodes/http?timeout=" + Math.max(1, timeout.toMillis() / 2)
                 + "ms&filter_path=nodes.*.name,nodes.*.roles,nodes.*.http.publish_address");
         return http.get(request, timeout) instanceof ProbeResponse.Response(int status, String body) && status == 200
-                ? Json.tree(body).path("nodes").properties().stream()
+                ? Json.tree(body)
+                        .path("nodes")
+                        .properties()
+                        .stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))
                 : Map.of();
     }
 
-    /** Elasticsearch publishes {@code ip:port}, or {@code host/ip:port}. Prefers the host, since certificates name it. */
+    /**
+     * Elasticsearch publishes {@code ip:port}, or {@code host/ip:port}. Prefers the host, since certificates name it.
+     */
     static String hostAndPort(String publishAddress) {
         int slash = publishAddress.indexOf('/');
         // Before an IPv6 address, Elasticsearch 7.6 writes the same address in a form that is no host.
@@ -94,13 +103,16 @@ final class MemberQuery {
     }
 
     private static List<SeenNode> members(JsonNode nodes, Map<String, JsonNode> reports, String scheme) {
-        return nodes.properties().stream()
-                .map(node -> member(node.getKey(), node.getValue(), reports.get(node.getKey()), scheme)).toList();
+        return nodes.properties()
+                .stream()
+                .map(node -> member(node.getKey(), node.getValue(), reports.get(node.getKey()), scheme))
+                .toList();
     }
 
     private static SeenNode member(String id, JsonNode node, @Nullable JsonNode report, String scheme) {
         var attributes = new HashMap<String, String>();
-        node.path("attributes").properties()
+        node.path("attributes")
+                .properties()
                 .forEach(attribute -> attributes.put(attribute.getKey(), attribute.getValue().asText()));
         String address = report == null ? "" : report.path("http").path("publish_address").asText("");
         String problem = report == null
@@ -108,13 +120,16 @@ final class MemberQuery {
                 : address.isEmpty() ? "the node publishes no HTTP address" : "";
         // The cluster state of OpenSearch 3.6 and Elasticsearch 7 has no roles.
         return new SeenNode(new Member(id, node.path("name").asText(), problem), node.path("ephemeral_id").asText(),
-                address.isEmpty() ? "" : scheme + "://" + hostAndPort(address),
-                roles(report).or(() -> roles(node)), attributes);
+                address.isEmpty() ? "" : scheme + "://" + hostAndPort(address), roles(report).or(() -> roles(node)),
+                attributes);
     }
 
     private static Optional<Set<String>> roles(@Nullable JsonNode node) {
-        return Optional.ofNullable(node).map(known -> known.path("roles")).filter(JsonNode::isArray)
-                .map(roles -> StreamSupport.stream(roles.spliterator(), false).map(JsonNode::asText)
+        return Optional.ofNullable(node)
+                .map(known -> known.path("roles"))
+                .filter(JsonNode::isArray)
+                .map(roles -> StreamSupport.stream(roles.spliterator(), false)
+                        .map(JsonNode::asText)
                         .collect(Collectors.toSet()));
     }
 }

@@ -18,8 +18,9 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Gives each member of a cluster the name of its record in {@code targets}. A node is identified by its node id. It keeps its
- * name, whatever other nodes are called, until it is renamed. Agents that see the same members find the same names.
+ * Gives each member of a cluster the name of its record in {@code targets}. A node is identified by its node id. It
+ * keeps its name, whatever other nodes are called, until it is renamed. Agents that see the same members find the same
+ * names.
  */
 final class NodeNaming {
 
@@ -34,7 +35,8 @@ final class NodeNaming {
         this.cluster = cluster;
         this.replaced = replaced;
         var sorted = targets.stream().sorted(Comparator.comparing(NodeTarget::node)).toList();
-        this.byId = sorted.stream().filter(target -> !target.member().id().isEmpty())
+        this.byId = sorted.stream()
+                .filter(target -> !target.member().id().isEmpty())
                 .collect(toMap(target -> List.of(target.member().id(), target.member().name()), NodeTarget::node,
                         (first, _) -> first));
         this.byNodeName = sorted.stream().collect(groupingBy(target -> target.member().name()));
@@ -45,8 +47,8 @@ final class NodeNaming {
             BiPredicate<NodeTarget, SeenNode> replaced) {
         var naming = new NodeNaming(cluster, targets.values(), replaced);
         var sorted = members.stream().sorted(Comparator.comparing(SeenNode::id)).toList();
-        var others = naming.without(sorted,
-                seen -> Optional.ofNullable(naming.byId.get(List.of(seen.id(), seen.name()))));
+        var others =
+                naming.without(sorted, seen -> Optional.ofNullable(naming.byId.get(List.of(seen.id(), seen.name()))));
         naming.add(naming.without(others, naming::predecessor), targets);
         return naming.named;
     }
@@ -61,9 +63,11 @@ final class NodeNaming {
     }
 
     private Optional<NodeId> predecessor(SeenNode seen) {
-        return byNodeName.getOrDefault(seen.name(), List.of()).stream()
+        return byNodeName.getOrDefault(seen.name(), List.of())
+                .stream()
                 .filter(target -> !named.containsKey(target.node()) && replaced.test(target, seen))
-                .map(NodeTarget::node).findFirst();
+                .map(NodeTarget::node)
+                .findFirst();
     }
 
     private void add(List<SeenNode> members, Map<NodeId, NodeTarget> targets) {

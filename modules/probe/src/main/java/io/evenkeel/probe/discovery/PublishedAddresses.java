@@ -13,8 +13,8 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
 /**
- * Tries each address that a node publishes, once. Agents often can't use it: behind NAT or a proxy, in a container, or with a
- * certificate for another name. A probe of such an address would say nothing about the node.
+ * Tries each address that a node publishes, once. Agents often can't use it: behind NAT or a proxy, in a container, or
+ * with a certificate for another name. A probe of such an address would say nothing about the node.
  */
 final class PublishedAddresses {
 
@@ -35,10 +35,11 @@ final class PublishedAddresses {
      * @param targets an address that one of them has was tried before, maybe from another vantage
      */
     List<SeenNode> tried(List<SeenNode> members, Collection<NodeTarget> targets) throws InterruptedException {
-        var known = targets.stream().map(target -> target.member().id() + " " + target.url())
-                .collect(Collectors.toSet());
-        var parts = members.stream().collect(Collectors
-                .partitioningBy(seen -> seen.url().isEmpty() || known.contains(seen.id() + " " + seen.url())));
+        var known =
+                targets.stream().map(target -> target.member().id() + " " + target.url()).collect(Collectors.toSet());
+        var parts = members.stream()
+                .collect(Collectors
+                        .partitioningBy(seen -> seen.url().isEmpty() || known.contains(seen.id() + " " + seen.url())));
         var tried = new ArrayList<>(parts.getOrDefault(true, List.of()));
         try (var threads = Executors.newFixedThreadPool(PARALLEL, Thread.ofVirtual().factory())) {
             for (var result : threads

@@ -19,7 +19,10 @@ import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds out which clusters the configured addresses lead to. A DNS name may lead to another one from one day to the next. */
+/**
+ * Finds out which clusters the configured addresses lead to. A DNS name may lead to another one from one day to the
+ * next.
+ */
 final class SeedOrigins {
 
     private static final Logger LOG = LoggerFactory.getLogger(SeedOrigins.class);
@@ -53,9 +56,13 @@ final class SeedOrigins {
         for (var seed : seeds) {
             var origin = known.origin(seed.uuid());
             if (origin != Origin.OWN && logged.add(seed)) {
-                LOG.atWarn().setMessage("configured address leads to another cluster, so it is not used")
-                        .addKeyValue("cluster", cluster).addKeyValue("url", seed.url())
-                        .addKeyValue("clusterUuid", seed.uuid()).addKeyValue("expected", before.accepted()).log();
+                LOG.atWarn()
+                        .setMessage("configured address leads to another cluster, so it is not used")
+                        .addKeyValue("cluster", cluster)
+                        .addKeyValue("url", seed.url())
+                        .addKeyValue("clusterUuid", seed.uuid())
+                        .addKeyValue("expected", before.accepted())
+                        .log();
             }
             if (origin == Origin.UNKNOWN) {
                 unknown.add(seed.uuid());
@@ -66,8 +73,11 @@ final class SeedOrigins {
 
     private List<Seed> seeds() throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            return threads.invokeAll(urls.stream().map(url -> (Callable<Seed>) () -> seed(url))
-                    .toList()).stream().map(Future::resultNow).filter(seed -> !seed.uuid().isEmpty()).toList();
+            return threads.invokeAll(urls.stream().map(url -> (Callable<Seed>) () -> seed(url)).toList())
+                    .stream()
+                    .map(Future::resultNow)
+                    .filter(seed -> !seed.uuid().isEmpty())
+                    .toList();
         }
     }
 

@@ -70,8 +70,12 @@ public final class TargetBook {
 
     /** Nodes of a cluster in any phase. */
     public List<NodeTarget> nodes(ClusterId cluster) {
-        return rows(cluster).values().stream().map(Row::value).filter(NodeTarget.class::isInstance)
-                .map(NodeTarget.class::cast).toList();
+        return rows(cluster).values()
+                .stream()
+                .map(Row::value)
+                .filter(NodeTarget.class::isInstance)
+                .map(NodeTarget.class::cast)
+                .toList();
     }
 
     /** What the topic says about a cluster, always the present state. */
@@ -106,8 +110,10 @@ public final class TargetBook {
     }
 
     private Optional<ClusterExpected> expected(String cluster) {
-        return Optional.ofNullable(clusters.getOrDefault(cluster, Map.of()).get(cluster)).map(Row::value)
-                .filter(ClusterExpected.class::isInstance).map(ClusterExpected.class::cast);
+        return Optional.ofNullable(clusters.getOrDefault(cluster, Map.of()).get(cluster))
+                .map(Row::value)
+                .filter(ClusterExpected.class::isInstance)
+                .map(ClusterExpected.class::cast);
     }
 
     ClusterUuids uuids(ClusterId cluster) {
@@ -119,7 +125,9 @@ public final class TargetBook {
     }
 
     Present present(ClusterId cluster) {
-        var nodes = rows(cluster).values().stream().filter(row -> row.value() instanceof NodeTarget)
+        var nodes = rows(cluster).values()
+                .stream()
+                .filter(row -> row.value() instanceof NodeTarget)
                 .map(row -> new Known((NodeTarget) row.value(), row.since()))
                 .collect(Collectors.toMap(known -> known.target().node(), known -> known));
         return new Present(nodes, expected(cluster.value()).orElse(null));

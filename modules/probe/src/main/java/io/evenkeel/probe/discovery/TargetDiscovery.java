@@ -91,8 +91,11 @@ public final class TargetDiscovery {
         var changes = plan.next(book.present(subject.cluster()), sources, clock.instant());
         boolean many = changes.size() > LOGGED_SINGLY;
         if (many) {
-            LOG.atInfo().setMessage("targets changed").addKeyValue("cluster", subject.cluster())
-                    .addKeyValue("changes", changes.size()).log();
+            LOG.atInfo()
+                    .setMessage("targets changed")
+                    .addKeyValue("cluster", subject.cluster())
+                    .addKeyValue("changes", changes.size())
+                    .log();
         }
         changes.forEach(change -> apply(change, many ? Level.DEBUG : Level.INFO));
         log.report(book.nodes(subject.cluster()));
@@ -101,9 +104,13 @@ public final class TargetDiscovery {
     private void apply(TargetChange change, Level level) {
         switch (change) {
             case TargetChange.PutNode(var target) -> {
-                LOG.atLevel(level).setMessage("target changed").addKeyValue("node", target.node())
-                        .addKeyValue("phase", target.phase()).addKeyValue("incarnation", target.incarnation())
-                        .addKeyValue("url", target.url()).log();
+                LOG.atLevel(level)
+                        .setMessage("target changed")
+                        .addKeyValue("node", target.node())
+                        .addKeyValue("phase", target.phase())
+                        .addKeyValue("incarnation", target.incarnation())
+                        .addKeyValue("url", target.url())
+                        .log();
                 writer.put(target);
             }
             case TargetChange.PutCluster(var expected) -> {
@@ -136,9 +143,12 @@ public final class TargetDiscovery {
     /** The node that responded last, then the others in turn. */
     private List<String> candidates() {
         var urls = new LinkedHashSet<String>();
-        book.nodes(subject.cluster()).stream().filter(target -> target.phase() == Phase.EXPECTED && target.isWatched())
+        book.nodes(subject.cluster())
+                .stream()
+                .filter(target -> target.phase() == Phase.EXPECTED && target.isWatched())
                 .map(NodeTarget::url)
-                .sorted().forEach(urls::add);
+                .sorted()
+                .forEach(urls::add);
         urls.addAll(subject.settings().urls());
         var all = new ArrayList<>(urls);
         if (!all.isEmpty()) {
@@ -161,8 +171,12 @@ public final class TargetDiscovery {
             listed.addAll(ended(listed));
             return Optional.of(listed);
         } catch (RuntimeException e) {
-            LOG.atWarn().setMessage("failed to list auto scaling groups").addKeyValue("cluster", subject.cluster())
-                    .addKeyValue("groups", names).addKeyValue("error", e.toString()).log();
+            LOG.atWarn()
+                    .setMessage("failed to list auto scaling groups")
+                    .addKeyValue("cluster", subject.cluster())
+                    .addKeyValue("groups", names)
+                    .addKeyValue("error", e.toString())
+                    .log();
             return Optional.empty();
         }
     }
@@ -171,11 +185,14 @@ public final class TargetDiscovery {
     private List<GroupInstance> ended(List<GroupInstance> listed) {
         var known = listed.stream().map(GroupInstance::instanceId).collect(Collectors.toSet());
         var missing = new TreeMap<String, Set<String>>();
-        book.nodes(subject.cluster()).stream().filter(target -> target.phase() != Phase.RETIRED)
+        book.nodes(subject.cluster())
+                .stream()
+                .filter(target -> target.phase() != Phase.RETIRED)
                 .filter(target -> !target.autoScalingGroup().isEmpty() && !known.contains(target.incarnation()))
                 .forEach(target -> missing.computeIfAbsent(target.autoScalingGroup(), _ -> new TreeSet<>())
                         .add(target.incarnation()));
-        return missing.entrySet().stream()
+        return missing.entrySet()
+                .stream()
                 .flatMap(group -> ended(group.getKey(), group.getValue()).stream()
                         .map(id -> new GroupInstance(id, group.getKey(), "", "Terminated", "Unhealthy")))
                 .toList();
@@ -186,8 +203,12 @@ public final class TargetDiscovery {
         try {
             return groups.ended(group, instanceIds);
         } catch (RuntimeException e) {
-            LOG.atWarn().setMessage("failed to read whether instances are terminated").addKeyValue("group", group)
-                    .addKeyValue("instances", instanceIds).addKeyValue("error", e.toString()).log();
+            LOG.atWarn()
+                    .setMessage("failed to read whether instances are terminated")
+                    .addKeyValue("group", group)
+                    .addKeyValue("instances", instanceIds)
+                    .addKeyValue("error", e.toString())
+                    .log();
             return Set.of();
         }
     }

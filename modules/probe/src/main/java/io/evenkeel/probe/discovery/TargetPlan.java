@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which records {@code targets} should have for one cluster. Agents that read the same from their sources get the same
- * records. A source that fails changes nothing.
+ * Decides which records {@code targets} should have for one cluster. Agents that read the same from their sources get
+ * the same records. A source that fails changes nothing.
  * <ul>
  * <li>A node that Elasticsearch no longer lists stays EXPECTED, since its absence is what we want to detect.
  * <li>When Auto Scaling terminates its instance, it becomes RETIRING, and never EXPECTED again.
@@ -77,9 +77,14 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
     }
 
     private Round round(Present present, Sources sources) {
-        var targets = present.nodes().values().stream().map(Known::target)
+        var targets = present.nodes()
+                .values()
+                .stream()
+                .map(Known::target)
                 .collect(Collectors.toMap(NodeTarget::node, Function.identity()));
-        var instances = sources.instances().orElse(List.of()).stream()
+        var instances = sources.instances()
+                .orElse(List.of())
+                .stream()
                 .collect(Collectors.toMap(GroupInstance::instanceId, Function.identity(), (_, b) -> b));
         var seen = NodeNaming.names(cluster, targets, sources.members().orElse(List.of()),
                 (target, member) -> isReplaced(target, member, sources.instances().isPresent(), instances));
@@ -103,15 +108,21 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
     private Map<NodeId, StaticNode> configured(Collection<NodeTarget> targets, Map<NodeId, SeenNode> seen) {
         var configured = new HashMap<NodeId, StaticNode>();
         for (var node : settings.nodes()) {
-            var found = seen.entrySet().stream().filter(entry -> entry.getKey().name().equals(node.name())
-                    || entry.getValue().id().equals(node.name()) || entry.getValue().name().equals(node.name()))
-                    .map(Map.Entry::getKey).toList();
-            var known = targets.stream().filter(target -> target.member().name().equals(node.name())
-                    || target.member().id().equals(node.name())).map(NodeTarget::node).findFirst();
+            var found = seen.entrySet()
+                    .stream()
+                    .filter(entry -> entry.getKey().name().equals(node.name())
+                            || entry.getValue().id().equals(node.name()) || entry.getValue().name().equals(node.name()))
+                    .map(Map.Entry::getKey)
+                    .toList();
+            var known = targets.stream()
+                    .filter(target -> target.member().name().equals(node.name())
+                            || target.member().id().equals(node.name()))
+                    .map(NodeTarget::node)
+                    .findFirst();
             if (found.size() < 2) {
-                configured.put(found.isEmpty()
-                        ? known.orElseGet(() -> NodeId.of(cluster, node.name()))
-                        : found.getFirst(), node);
+                configured.put(
+                        found.isEmpty() ? known.orElseGet(() -> NodeId.of(cluster, node.name())) : found.getFirst(),
+                        node);
             }
         }
         return configured;
@@ -156,7 +167,10 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
             var member = seen.get(node);
             var stated = member == null ? "" : member.attribute(plan.settings().instanceAttribute());
             var last = member == null && before != null ? before.incarnation() : "";
-            return Stream.of(stated, node.name(), last).map(instances::get).filter(found -> found != null).findFirst()
+            return Stream.of(stated, node.name(), last)
+                    .map(instances::get)
+                    .filter(found -> found != null)
+                    .findFirst()
                     .orElse(null);
         }
 
@@ -198,7 +212,9 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
             if (fixed != null && !fixed.roles().isEmpty()) {
                 return List.copyOf(fixed.roles());
             }
-            return Optional.ofNullable(seen.get(node)).flatMap(SeenNode::roles).map(List::copyOf)
+            return Optional.ofNullable(seen.get(node))
+                    .flatMap(SeenNode::roles)
+                    .map(List::copyOf)
                     .orElseGet(() -> before == null ? List.of() : before.roles());
         }
 

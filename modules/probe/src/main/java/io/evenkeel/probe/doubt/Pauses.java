@@ -6,8 +6,8 @@ import java.util.Deque;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Records when the agent itself did not run: its process was stopped, collected garbage, or got no processor. A loop wakes
- * up every {@link #BEAT}; if it is late, there was a pause. Times are monotonic. For many threads.
+ * Records when the agent itself did not run: its process was stopped, collected garbage, or got no processor. A loop
+ * wakes up every {@link #BEAT}; if it is late, there was a pause. Times are monotonic. For many threads.
  */
 public final class Pauses {
 

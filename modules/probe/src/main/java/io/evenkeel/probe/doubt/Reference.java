@@ -57,7 +57,9 @@ public final class Reference implements AutoCloseable {
         http.close();
     }
 
-    /** On a thread of its own, since name resolution can't be interrupted. After the timeout the thread is abandoned. */
+    /**
+     * On a thread of its own, since name resolution can't be interrupted. After the timeout the thread is abandoned.
+     */
     private static boolean connects(URI address, Duration timeout) {
         var connected = new CompletableFuture<Boolean>();
         Thread.ofPlatform().daemon().name("reference").start(() -> {

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Detects that the agent is cut off: everything that it probes fails, and at least {@value #AT_LEAST} of it is unrelated to
- * the cluster in question, that is, in other clusters or a reference. One response of any target ends the doubt. Times are
- * monotonic. For many threads.
+ * Detects that the agent is cut off: everything that it probes fails, and at least {@value #AT_LEAST} of it is
+ * unrelated to the cluster in question, that is, in other clusters or a reference. One response of any target ends the
+ * doubt. Times are monotonic. For many threads.
  */
 public final class SelfDoubt {
 

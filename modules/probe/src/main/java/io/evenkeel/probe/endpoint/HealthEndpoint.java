@@ -14,12 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the health of the node on this machine over HTTP, for GET and HEAD. There are several paths, because a load balancer
- * that mistakes a cluster failure for a node failure removes healthy nodes until data is lost:
+ * Serves the health of the node on this machine over HTTP, for GET and HEAD. There are several paths, because a load
+ * balancer that mistakes a cluster failure for a node failure removes healthy nodes until data is lost:
  * <ul>
  * <li>{@code /health/live}: 200 when the node responds. Use only this one for an Auto Scaling group.
  * <li>{@code /health/ready}: 200 when the node sees an elected master.
- * <li>{@code /health/cluster}: 200 when the cluster is also green or yellow. JSON with status, cause and age of the data.
+ * <li>{@code /health/cluster}: 200 when the cluster is also green or yellow. JSON with status, cause and age of the
+ * data.
  * <li>{@code /health}: for existing checks. 200 {@code OK} when green or yellow, otherwise 503 with
  * {@code Elasticsearch cluster status: red} or {@code Service Unavailable}.
  * </ul>
@@ -51,13 +52,17 @@ public final class HealthEndpoint implements AutoCloseable {
         var server = bind(settings);
         var threads = Executors.newVirtualThreadPerTaskExecutor();
         var http = new ProbeHttp(settings.credentials(), CONNECTIONS);
-        var endpoint = new HealthEndpoint(server, threads, http,
-                new LocalNode(http, settings.nodeUrl(), settings.deadline()));
+        var endpoint =
+                new HealthEndpoint(server, threads, http, new LocalNode(http, settings.nodeUrl(), settings.deadline()));
         server.setExecutor(threads);
         server.createContext("/", endpoint::handle);
         server.start();
-        LOG.atInfo().setMessage("health endpoint listens").addKeyValue("host", settings.host())
-                .addKeyValue("port", endpoint.port()).addKeyValue("node", settings.nodeUrl()).log();
+        LOG.atInfo()
+                .setMessage("health endpoint listens")
+                .addKeyValue("host", settings.host())
+                .addKeyValue("port", endpoint.port())
+                .addKeyValue("node", settings.nodeUrl())
+                .log();
         return endpoint;
     }
 
@@ -92,8 +97,11 @@ public final class HealthEndpoint implements AutoCloseable {
         try {
             return routed(exchange);
         } catch (RuntimeException e) {
-            LOG.atError().setMessage("failed to answer the health request").setCause(e)
-                    .addKeyValue("path", exchange.getRequestURI()).log();
+            LOG.atError()
+                    .setMessage("failed to answer the health request")
+                    .setCause(e)
+                    .addKeyValue("path", exchange.getRequestURI())
+                    .log();
             return HealthReply.text(503, "Service Unavailable");
         }
     }

@@ -9,8 +9,8 @@ import java.time.Duration;
  * @param host address to bind, {@value #HOST} by default
  * @param port {@value #PORT} by default; 0 uses a free one
  * @param nodeUrl {@code http(s)://host:port} of the local node
- * @param deadline for each response, 10 ms to 10 s. The default of 1.5 s is below the timeouts of Route 53 (2 s) and load
- *     balancers (5 s)
+ * @param deadline for each response, 10 ms to 10 s. The default of 1.5 s is below the timeouts of Route 53 (2 s) and
+ *     load balancers (5 s)
  * @param credentials for the node
  */
 public record HealthEndpointSettings(String host, int port, String nodeUrl, Duration deadline,

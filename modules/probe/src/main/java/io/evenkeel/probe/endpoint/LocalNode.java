@@ -50,8 +50,8 @@ final class LocalNode {
     }
 
     /**
-     * Auto Scaling may terminate the instance if this check fails. So a node is dead only if it refuses connections or does not
-     * answer. An expired certificate or an error of this agent does not count.
+     * Auto Scaling may terminate the instance if this check fails. So a node is dead only if it refuses connections or
+     * does not answer. An expired certificate or an error of this agent does not count.
      */
     HealthReply live() {
         var body = MAPPER.createObjectNode();
@@ -83,8 +83,8 @@ final class LocalNode {
         var health = get(Elasticsearch.HEALTH, deadline);
         var colour = colour(health);
         var master = get(Elasticsearch.MASTER, Duration.ofNanos(Math.max(1, end - System.nanoTime())));
-        boolean healthy = (colour == Colour.GREEN || colour == Colour.YELLOW)
-                && Elasticsearch.master(master) == Master.SEEN;
+        boolean healthy =
+                (colour == Colour.GREEN || colour == Colour.YELLOW) && Elasticsearch.master(master) == Master.SEEN;
         var body = MAPPER.createObjectNode();
         body.put("status", lower(colour));
         body.put("master", lower(Elasticsearch.master(master)));

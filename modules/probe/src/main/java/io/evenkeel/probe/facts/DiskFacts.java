@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.StreamSupport;
 
 /**
- * Reads the free space below the high watermark, as each data node reports it. Old versions don't, so the defaults are used.
+ * Reads the free space below the high watermark, as each data node reports it. Old versions don't, so the defaults are
+ * used.
  */
 final class DiskFacts {
 

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How often to read facts: every 30 s, or every 2 s while a node has started to fail within the last two minutes. Reading
- * takes a tenth of the time at most, so a slow cluster is read less often. For many threads.
+ * How often to read facts: every 30 s, or every 2 s while a node has started to fail within the last two minutes.
+ * Reading takes a tenth of the time at most, so a slow cluster is read less often. For many threads.
  */
 public final class FactPace {
 

@@ -123,9 +123,10 @@ public final class FactReader {
                 facts = withDisks(facts, url, times);
                 break;
             }
-            state.ifPresent(known -> problems.put(FactGroup.MEMBERSHIP, url + (known.hasMaster()
-                    ? " belongs to another cluster than " + subject.clusterName()
-                    : " sees no elected master")));
+            state.ifPresent(known -> problems.put(FactGroup.MEMBERSHIP,
+                    url + (known.hasMaster()
+                            ? " belongs to another cluster than " + subject.clusterName()
+                            : " sees no elected master")));
         }
         return times.isEmpty() && problems.isEmpty() ? Optional.empty() : Optional.of(aged(facts, times));
     }
@@ -155,8 +156,11 @@ public final class FactReader {
             });
             return Optional.empty();
         } catch (IllegalArgumentException notAnAddress) {
-            LOG.atWarn().addKeyValue("cluster", subject.cluster()).addKeyValue("url", url)
-                    .addKeyValue("error", notAnAddress.toString()).log("facts can't be read from this URL");
+            LOG.atWarn()
+                    .addKeyValue("cluster", subject.cluster())
+                    .addKeyValue("url", url)
+                    .addKeyValue("error", notAnAddress.toString())
+                    .log("facts can't be read from this URL");
             problems.put(group, url + " is not a usable address: " + notAnAddress.getMessage());
             return Optional.empty();
         }
@@ -166,9 +170,8 @@ public final class FactReader {
         long startedAt = nanoTime.getAsLong();
         return get(url, HEALTH, FactGroup.ALLOCATION).map(health -> {
             times.put(FactGroup.ALLOCATION, startedAt);
-            return new Allocation(health.path("relocating_shards").asInt(),
-                    health.path("initializing_shards").asInt(), health.path("unassigned_shards").asInt(),
-                    health.path("delayed_unassigned_shards").asInt());
+            return new Allocation(health.path("relocating_shards").asInt(), health.path("initializing_shards").asInt(),
+                    health.path("unassigned_shards").asInt(), health.path("delayed_unassigned_shards").asInt());
         }).orElse(new Allocation(0, 0, 0, 0));
     }
 
@@ -184,8 +187,8 @@ public final class FactReader {
     private ClusterFacts withScaling(ClusterFacts facts, Map<FactGroup, Long> times) {
         return scaling.map(known -> {
             times.put(FactGroup.SCALING, known.readAt());
-            return new ClusterFacts(facts.cluster(), subject.agent(), facts.ages(), facts.membership(),
-                    facts.copies(), facts.allocation(), facts.shutdowns(), facts.disks(), known.states().groups());
+            return new ClusterFacts(facts.cluster(), subject.agent(), facts.ages(), facts.membership(), facts.copies(),
+                    facts.allocation(), facts.shutdowns(), facts.disks(), known.states().groups());
         }).orElse(facts);
     }
 
@@ -199,13 +202,17 @@ public final class FactReader {
             if (!fresh) {
                 scaling = Optional.of(new Scaling(groups.states(subject.groupNames()), now));
             }
-            scaling.map(known -> known.states().problem()).filter(problem -> !problem.isEmpty())
+            scaling.map(known -> known.states().problem())
+                    .filter(problem -> !problem.isEmpty())
                     .ifPresent(problem -> problems.put(FactGroup.SCALING, problem));
         } catch (RuntimeException refused) {
             // The last result stays, with its age.
             problems.put(FactGroup.SCALING, "AWS: " + OneLine.of(refused));
-            LOG.atWarn().addKeyValue("cluster", subject.cluster()).addKeyValue("groups", subject.groupNames())
-                    .addKeyValue("error", refused.toString()).log("auto scaling groups can't be read for facts");
+            LOG.atWarn()
+                    .addKeyValue("cluster", subject.cluster())
+                    .addKeyValue("groups", subject.groupNames())
+                    .addKeyValue("error", refused.toString())
+                    .log("auto scaling groups can't be read for facts");
         }
     }
 

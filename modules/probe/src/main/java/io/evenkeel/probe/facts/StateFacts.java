@@ -23,15 +23,14 @@ import java.util.stream.Stream;
 
 /**
  * Reads facts from one response of {@code _cluster/state}, so they all have the same version. The fields are those of
- * Elasticsearch 9.2.0. {@code node_shutdown} follows its source code and is untested, since the lab's server has no shutdown
- * API.
+ * Elasticsearch 9.2.0. {@code node_shutdown} follows its source code and is untested, since the lab's server has no
+ * shutdown API.
  */
 final class StateFacts {
 
     static final String PATH = "/_cluster/state/" + Elasticsearch.MASTER_NODE
-            + ",nodes,metadata,routing_table?local=true"
-            + "&filter_path=cluster_name,cluster_uuid," + Elasticsearch.MASTER_NODE + ",nodes.*.name,"
-            + "nodes.*.attributes,nodes.*.transport_address,"
+            + ",nodes,metadata,routing_table?local=true" + "&filter_path=cluster_name,cluster_uuid,"
+            + Elasticsearch.MASTER_NODE + ",nodes.*.name," + "nodes.*.attributes,nodes.*.transport_address,"
             + "metadata.cluster_coordination.last_committed_config,metadata.node_shutdown.nodes,"
             + "routing_table.indices.*.shards.*.state,routing_table.indices.*.shards.*.node,"
             + "routing_table.indices.*.shards.*.unassigned_info.reason,"
@@ -66,15 +65,16 @@ final class StateFacts {
     }
 
     /**
-     * @param names names of nodes by id, also from earlier responses, since a node that has left is only listed by its id.
-     *     This response's are added
+     * @param names names of nodes by id, also from earlier responses, since a node that has left is only listed by its
+     *     id. This response's are added
      */
     StateFacts(JsonNode state, Map<String, String> names, ClusterIdentity cluster, Machines machines) {
         this.state = state;
         this.names = names;
         this.cluster = cluster;
         this.machines = machines;
-        state.path("nodes").properties()
+        state.path("nodes")
+                .properties()
                 .forEach(node -> names.put(node.getKey(),
                         cluster.nodeName(node.getKey(), node.getValue().path("name").asText())));
     }
@@ -93,11 +93,15 @@ final class StateFacts {
         var members = new TreeSet<String>();
         state.path("nodes").properties().forEach(node -> members.add(name(node.getKey())));
         var voters = new TreeSet<String>();
-        state.path("metadata").path("cluster_coordination").path("last_committed_config")
+        state.path("metadata")
+                .path("cluster_coordination")
+                .path("last_committed_config")
                 .forEach(id -> voters.add(name(id.asText())));
         var known = new TreeMap<String, String>();
-        state.path("nodes").properties().forEach(node -> machines.of(node.getValue())
-                .ifPresent(machine -> known.put(name(node.getKey()), machine)));
+        state.path("nodes")
+                .properties()
+                .forEach(node -> machines.of(node.getValue())
+                        .ifPresent(machine -> known.put(name(node.getKey()), machine)));
         return new Membership(members, voters, known);
     }
 
@@ -108,7 +112,10 @@ final class StateFacts {
 
     SortedMap<String, Shutdown> shutdowns() {
         var shutdowns = new TreeMap<String, Shutdown>();
-        state.path("metadata").path("node_shutdown").path("nodes").properties()
+        state.path("metadata")
+                .path("node_shutdown")
+                .path("nodes")
+                .properties()
                 .forEach(entry -> shutdowns.put(name(entry.getValue().path("node_id").asText(entry.getKey())),
                         new Shutdown(entry.getValue().path("type").asText(),
                                 entry.getValue().path("reason").asText())));
@@ -131,8 +138,8 @@ final class StateFacts {
             }
         }
         var lastOn = new TreeMap<String, LastCopies>();
-        shards.forEach((holder, count) -> lastOn.put(holder,
-                new LastCopies(count, examples.getOrDefault(holder, List.of()))));
+        shards.forEach(
+                (holder, count) -> lastOn.put(holder, new LastCopies(count, examples.getOrDefault(holder, List.of()))));
         return new Copies(lastOn, leaving);
     }
 
@@ -152,7 +159,8 @@ final class StateFacts {
             } else if (!NEW.contains(copy.path("unassigned_info").path("reason").asText())) {
                 heldSomething = true;
                 String last = idIn(copy.path("unassigned_info").path("last_node"));
-                Stream.of(id, last).filter(known -> !known.isEmpty())
+                Stream.of(id, last)
+                        .filter(known -> !known.isEmpty())
                         // A node that left before its name was read may be the one that is about to be replaced.
                         .forEach(known -> candidates.add(names.getOrDefault(known, "")));
             }

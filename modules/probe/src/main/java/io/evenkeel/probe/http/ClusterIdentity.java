@@ -37,8 +37,8 @@ public interface ClusterIdentity {
     String id();
 
     /**
-     * The name of a node in our topics. It differs from its {@code node.name} if several nodes have the same, or if that has
-     * characters that a key can't have.
+     * The name of a node in our topics. It differs from its {@code node.name} if several nodes have the same, or if
+     * that has characters that a key can't have.
      *
      * @param id the node id
      */

@@ -34,16 +34,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens connections, and reports when one is closed. One thread of HttpCore reads and writes all connections of the process,
- * so the end of an idle one is noticed at once. Deadlines are of {@link System#nanoTime}. For many threads.
+ * Opens connections, and reports when one is closed. One thread of HttpCore reads and writes all connections of the
+ * process, so the end of an idle one is noticed at once. Deadlines are of {@link System#nanoTime}. For many threads.
  */
 final class Connector {
 
     private static final Logger LOG = LoggerFactory.getLogger(Connector.class);
 
     /**
-     * EC2 and Network Load Balancers forget a connection that is silent for 350 s. The kernel sends a keep-alive packet a
-     * little earlier; its default is two hours.
+     * EC2 and Network Load Balancers forget a connection that is silent for 350 s. The kernel sends a keep-alive packet
+     * a little earlier; its default is two hours.
      */
     private static final int KEEP_ALIVE_SECONDS = 300;
 
@@ -56,8 +56,8 @@ final class Connector {
     private static final int BUFFER_BYTES = 512;
 
     /**
-     * A TLS handshake begins with milliseconds of arithmetic. If thousands began at once, all of them would time out; so
-     * some wait.
+     * A TLS handshake begins with milliseconds of arithmetic. If thousands began at once, all of them would time out;
+     * so some wait.
      */
     static final Semaphore HANDSHAKES = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
 
@@ -76,13 +76,20 @@ final class Connector {
     private Connector() {}
 
     private static HttpAsyncRequester start() {
-        var reactor = IOReactorConfig.custom().setIoThreadCount(1).setSoTimeout(MAX_IDLE)
-                .setSelectInterval(CHECK_IDLE_EVERY).setSoKeepAlive(true)
-                .setTcpKeepIdle(KEEP_ALIVE_SECONDS).build();
-        var requester = AsyncRequesterBootstrap.bootstrap().setIOReactorConfig(reactor)
+        var reactor = IOReactorConfig.custom()
+                .setIoThreadCount(1)
+                .setSoTimeout(MAX_IDLE)
+                .setSelectInterval(CHECK_IDLE_EVERY)
+                .setSoKeepAlive(true)
+                .setTcpKeepIdle(KEEP_ALIVE_SECONDS)
+                .build();
+        var requester = AsyncRequesterBootstrap.bootstrap()
+                .setIOReactorConfig(reactor)
                 .setHttp1Config(Http1Config.custom().setBufferSize(BUFFER_BYTES).build())
-                .setHttpProcessor(HttpProcessorBuilder.create().build()).setIOSessionListener(new CloseListener())
-                .setExceptionCallback(e -> LOG.atError().setCause(e).log("HTTP client failed")).create();
+                .setHttpProcessor(HttpProcessorBuilder.create().build())
+                .setIOSessionListener(new CloseListener())
+                .setExceptionCallback(e -> LOG.atError().setCause(e).log("HTTP client failed"))
+                .create();
         requester.start();
         return requester;
     }
@@ -126,7 +133,8 @@ final class Connector {
             ((ProtocolIOSession) connection).startTls(tls, host, SSLBufferMode.DYNAMIC,
                     (_, engine) -> engine.setSSLParameters(VERIFY_HOST), null, null,
                     new CompletingFutureContribution<>(secured));
-            // Replaces the whole mask: that of the connect event may still be set, and would keep the thread busy for ever.
+            // Replaces the whole mask: that of the connect event may still be set, and would keep the thread busy for
+            // ever.
             connection.setEventMask(SelectionKey.OP_READ);
         } finally {
             HANDSHAKES.release();

@@ -18,8 +18,8 @@ public final class Elasticsearch {
     public static final String HEALTH = "/_cluster/health?local=true&filter_path=status,active_primary_shards";
 
     /**
-     * The field with the elected master. OpenSearch has both since 2.0, and may drop the first. Each server ignores the one
-     * that it does not know.
+     * The field with the elected master. OpenSearch has both since 2.0, and may drop the first. Each server ignores the
+     * one that it does not know.
      */
     public static final String MASTER_NODE = "master_node,cluster_manager_node";
 
@@ -60,7 +60,8 @@ public final class Elasticsearch {
     public static String problem(ProbeResponse response) {
         return switch (response) {
             case ProbeResponse.Failed(var reason, var detail) -> reason + ", " + detail;
-            case ProbeResponse.Response answer -> ServerError.in(answer).map(ServerError::toString)
+            case ProbeResponse.Response answer -> ServerError.in(answer)
+                    .map(ServerError::toString)
                     .orElseGet(() -> "HTTP " + answer.status() + ", not from Elasticsearch");
         };
     }

@@ -20,7 +20,10 @@ import org.apache.hc.core5.http.TruncatedChunkException;
 /** Finds the reason of a failed request from its exception. */
 final class Failures {
 
-    /** What HttpCore says if the server closes the connection during the handshake, as a load balancer without servers does. */
+    /**
+     * What HttpCore says if the server closes the connection during the handshake, as a load balancer without servers
+     * does.
+     */
     private static final String CLOSED = "TLS handshake failed";
 
     private Failures() {}

@@ -80,8 +80,8 @@ final class HostResolver {
     }
 
     /**
-     * Name resolution can't be interrupted. At the deadline its thread is abandoned. It is a platform thread, since it would
-     * block the carriers of virtual ones.
+     * Name resolution can't be interrupted. At the deadline its thread is abandoned. It is a platform thread, since it
+     * would block the carriers of virtual ones.
      */
     private CompletableFuture<List<InetAddress>> start(String host) {
         var found = new CompletableFuture<List<InetAddress>>();

@@ -10,15 +10,15 @@ import java.util.function.LongSupplier;
 public final class OpenFiles {
 
     /** Of this process. On a system that does not count them there are none, and no limit. */
-    public static final OpenFiles OWN = ManagementFactory
-            .getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+    public static final OpenFiles OWN =
+            ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                     ? new OpenFiles(unix.getMaxFileDescriptorCount(), unix::getOpenFileDescriptorCount,
                             System::nanoTime)
                     : new OpenFiles(Long.MAX_VALUE, () -> 0, System::nanoTime);
 
     /**
-     * Idle connections are kept while less than nine tenths are open. The rest is for connections that are opened for one
-     * request: 2,000 of 20,000, as many as an agent with 20,000 targets at 10 s needs in a second.
+     * Idle connections are kept while less than nine tenths are open. The rest is for connections that are opened for
+     * one request: 2,000 of 20,000, as many as an agent with 20,000 targets at 10 s needs in a second.
      */
     private static final double ROOMY_BELOW = 0.9;
 

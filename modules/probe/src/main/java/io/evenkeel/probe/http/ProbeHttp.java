@@ -19,10 +19,10 @@ import org.apache.hc.core5.reactor.IOSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * GET with one deadline for name resolution, connect, TLS and the last byte of the body. No redirects, no proxies. A failure
- * of the network or the server is a {@link ProbeResponse.Failed}; an exception is a failure of the agent itself and says
- * nothing about the server. Connections are kept open while the process may open enough {@linkplain OpenFiles files}. For
- * many threads; each call blocks, so call it from virtual threads.
+ * GET with one deadline for name resolution, connect, TLS and the last byte of the body. No redirects, no proxies. A
+ * failure of the network or the server is a {@link ProbeResponse.Failed}; an exception is a failure of the agent itself
+ * and says nothing about the server. Connections are kept open while the process may open enough {@linkplain OpenFiles
+ * files}. For many threads; each call blocks, so call it from virtual threads.
  */
 public final class ProbeHttp implements AutoCloseable {
 
@@ -35,8 +35,8 @@ public final class ProbeHttp implements AutoCloseable {
     /**
      * Opens no connection yet.
      *
-     * @param connectionsPerTarget idle connections kept to one host and port, as many as there are concurrent requests; 0
-     *     opens a connection for each request
+     * @param connectionsPerTarget idle connections kept to one host and port, as many as there are concurrent requests;
+     *     0 opens a connection for each request
      * @throws IllegalArgumentException when the CA file can't be used
      */
     public ProbeHttp(Credentials credentials, int connectionsPerTarget) {
@@ -44,12 +44,12 @@ public final class ProbeHttp implements AutoCloseable {
     }
 
     ProbeHttp(Credentials credentials, int connectionsPerTarget, HostResolver names) {
-        this(credentials, TlsTrust.context(credentials),
-                new Connections(connectionsPerTarget, OpenFiles.OWN::isRoomy), names, false);
+        this(credentials, TlsTrust.context(credentials), new Connections(connectionsPerTarget, OpenFiles.OWN::isRoomy),
+                names, false);
     }
 
-    private ProbeHttp(Credentials credentials, Supplier<SSLContext> tls, Connections connections,
-            HostResolver names, boolean alwaysConnects) {
+    private ProbeHttp(Credentials credentials, Supplier<SSLContext> tls, Connections connections, HostResolver names,
+            boolean alwaysConnects) {
         this.credentials = credentials;
         this.tls = tls;
         this.connections = connections;
@@ -57,7 +57,9 @@ public final class ProbeHttp implements AutoCloseable {
         this.alwaysConnects = alwaysConnects;
     }
 
-    /** The same client, but each request opens a connection, which this one keeps if it has none. This one closes both. */
+    /**
+     * The same client, but each request opens a connection, which this one keeps if it has none. This one closes both.
+     */
     public ProbeHttp alwaysConnecting() {
         return new ProbeHttp(credentials, tls, connections, names, true);
     }
@@ -198,7 +200,9 @@ public final class ProbeHttp implements AutoCloseable {
             }
         }
 
-        /** A server that expects TLS closes the connection when it gets plain HTTP. That must not look like its death. */
+        /**
+         * A server that expects TLS closes the connection when it gets plain HTTP. That must not look like its death.
+         */
         boolean wouldWorkWithTls() {
             if (target.secure()) {
                 return false;
@@ -210,7 +214,10 @@ public final class ProbeHttp implements AutoCloseable {
             };
         }
 
-        /** A name may have several addresses: the first that takes the connection counts. Each gets its share of the time. */
+        /**
+         * A name may have several addresses: the first that takes the connection counts. Each gets its share of the
+         * time.
+         */
         private IOSession connect() throws IOException, HttpException, InterruptedException {
             IOException failure = new IOException("no address of " + target.host());
             var resolved = names.of(target.host(), deadline);
@@ -245,10 +252,10 @@ public final class ProbeHttp implements AutoCloseable {
             }
             var reason = Failures.classify(e, connected);
             return switch (reason) {
-                case READ_TIMEOUT, CONNECT_TIMEOUT -> new ProbeResponse.Failed(
-                        connected ? FailureReason.READ_TIMEOUT : FailureReason.CONNECT_TIMEOUT,
-                        (connected ? "connected, but no complete response within " : "not connected within ")
-                                + timeout.toMillis() + " ms");
+                case READ_TIMEOUT, CONNECT_TIMEOUT ->
+                    new ProbeResponse.Failed(connected ? FailureReason.READ_TIMEOUT : FailureReason.CONNECT_TIMEOUT,
+                            (connected ? "connected, but no complete response within " : "not connected within ")
+                                    + timeout.toMillis() + " ms");
                 default -> new ProbeResponse.Failed(reason, OneLine.of(e));
             };
         }

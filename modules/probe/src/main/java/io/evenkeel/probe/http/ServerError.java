@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An error that Elasticsearch or OpenSearch reports in its own format. Only the server itself sends this, so it is alive.
+ * An error that Elasticsearch or OpenSearch reports in its own format. Only the server itself sends this, so it is
+ * alive.
  *
  * @param type such as {@code index_closed_exception}; may be empty
  * @param reason for people; may be empty
@@ -33,9 +34,8 @@ record ServerError(int status, String type, String reason, List<String> causes) 
 
     @Override
     public String toString() {
-        String cause = causes.stream().filter(other -> !other.equals(type)).findFirst().map(other -> ", " + other)
-                .orElse("");
-        return "HTTP " + status + (type.isEmpty() ? "" : " " + type) + cause
-                + (reason.isEmpty() ? "" : ", " + reason);
+        String cause =
+                causes.stream().filter(other -> !other.equals(type)).findFirst().map(other -> ", " + other).orElse("");
+        return "HTTP " + status + (type.isEmpty() ? "" : " " + type) + cause + (reason.isEmpty() ? "" : ", " + reason);
     }
 }

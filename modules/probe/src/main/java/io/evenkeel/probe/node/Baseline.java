@@ -5,10 +5,10 @@ import io.evenkeel.core.probe.ProbeResult.Outcome;
 import java.time.Duration;
 
 /**
- * The usual latency of one target, as this agent sees it: a moving average of successful probes. A slow response does not
- * change it, so a target that stays slow is reported for as long as someone may need to look. After an hour
- * ({@link #ACCEPTED_AFTER}) in which every response was slow, that becomes the usual latency. A latency that grows slowly is
- * not noticed. For many threads.
+ * The usual latency of one target, as this agent sees it: a moving average of successful probes. A slow response does
+ * not change it, so a target that stays slow is reported for as long as someone may need to look. After an hour
+ * ({@link #ACCEPTED_AFTER}) in which every response was slow, that becomes the usual latency. A latency that grows
+ * slowly is not noticed. For many threads.
  */
 final class Baseline {
 

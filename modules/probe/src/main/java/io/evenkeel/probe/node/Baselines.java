@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Finds slow responses: longer than 500 ms and 10 times the usual latency of the target, after 20 successes of its current
- * incarnation. See {@link Baseline}. For many threads.
+ * Finds slow responses: longer than 500 ms and 10 times the usual latency of the target, after 20 successes of its
+ * current incarnation. See {@link Baseline}. For many threads.
  */
 public final class Baselines {
 
@@ -32,8 +32,8 @@ public final class Baselines {
 
     /** A new incarnation may be another machine, so it starts without a baseline. */
     private Baseline of(NodeTarget target) {
-        return targets.compute(target.node(), (_, known) -> known != null
-                && known.incarnation().equals(target.incarnation())
+        return targets.compute(target.node(),
+                (_, known) -> known != null && known.incarnation().equals(target.incarnation())
                         ? known
                         : new Known(target.incarnation(), new Baseline()))
                 .baseline();

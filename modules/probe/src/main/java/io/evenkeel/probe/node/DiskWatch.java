@@ -19,9 +19,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.StreamSupport;
 
 /**
- * Finds nodes with a data path beyond the flood-stage watermark, where Elasticsearch refuses writes. Sends a request of its
- * own, since the node asks its master for the watermarks: without an elected master Elasticsearch 9.2.0 returns 503 after
- * {@code timeout}, and while the master hangs it does not respond. A failed request changes nothing. For many threads.
+ * Finds nodes with a data path beyond the flood-stage watermark, where Elasticsearch refuses writes. Sends a request of
+ * its own, since the node asks its master for the watermarks: without an elected master Elasticsearch 9.2.0 returns 503
+ * after {@code timeout}, and while the master hangs it does not respond. A failed request changes nothing. For many
+ * threads.
  */
 public final class DiskWatch {
 
@@ -67,8 +68,7 @@ public final class DiskWatch {
     public void refreshIfDue(NodeTarget target, Duration timeout) {
         long now = nanoTime.getAsLong();
         var before = of(target);
-        if (timeout.toMillis() < 1
-                || before.map(seen -> now - seen.requestedAt() < INTERVAL.toNanos()).orElse(false)) {
+        if (timeout.toMillis() < 1 || before.map(seen -> now - seen.requestedAt() < INTERVAL.toNanos()).orElse(false)) {
             return;
         }
         var requested = before.map(seen -> new Seen(target.incarnation(), now, seen.respondedAt(), seen.full()))
@@ -102,8 +102,10 @@ public final class DiskWatch {
     }
 
     private static Optional<String> fullest(JsonNode node) {
-        return StreamSupport.stream(node.path("fs").path("data").spliterator(), false).filter(DiskWatch::isFull)
-                .findFirst().map(DiskWatch::described);
+        return StreamSupport.stream(node.path("fs").path("data").spliterator(), false)
+                .filter(DiskWatch::isFull)
+                .findFirst()
+                .map(DiskWatch::described);
     }
 
     private static boolean isFull(JsonNode path) {
@@ -121,9 +123,9 @@ public final class DiskWatch {
     private static String described(JsonNode path) {
         double total = path.path("total_in_bytes").asLong();
         double free = path.path("available_in_bytes").asLong();
-        return OneLine.line(String.format(Locale.ROOT,
-                "data path %s is %.1f %% full: %.1f of %.1f GB left, flood stage at %.1f GB",
-                path.path("path").asText("?"), 100 * (1 - free / total), free / (1 << 30), total / (1 << 30),
-                (double) floodStageBytes(path) / (1 << 30)));
+        return OneLine.line(
+                String.format(Locale.ROOT, "data path %s is %.1f %% full: %.1f of %.1f GB left, flood stage at %.1f GB",
+                        path.path("path").asText("?"), 100 * (1 - free / total), free / (1 << 30), total / (1 << 30),
+                        (double) floodStageBytes(path) / (1 << 30)));
     }
 }

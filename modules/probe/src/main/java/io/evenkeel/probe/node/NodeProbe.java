@@ -13,8 +13,8 @@ import java.net.URI;
 import java.time.Duration;
 
 /**
- * Probes a node by asking for its identity. The node answers this request alone, within milliseconds and without a master,
- * so a hanging master does not look like a failure of every node. For many threads.
+ * Probes a node by asking for its identity. The node answers this request alone, within milliseconds and without a
+ * master, so a hanging master does not look like a failure of every node. For many threads.
  */
 public final class NodeProbe {
 
@@ -62,7 +62,8 @@ public final class NodeProbe {
                 mismatch("expected cluster '" + clusterName + "', got '" + cluster + "'");
             case Identity.Node(_, var id, var name) when !known.nodeName(id, name).equals(nodeName) ->
                 mismatch("expected node '" + nodeName + "', got '" + known.nodeName(id, name) + "'");
-            case Identity.Node _,Identity.Refused _ -> new Outcome.Success();
+            case Identity.Node _,
+                    Identity.Refused _ -> new Outcome.Success();
         };
     }
 

@@ -13,13 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs each target's probe at a fixed rate. A hash of target and vantage spreads the starts over the interval, so neither
- * all targets nor all vantages probe at the same moment. Probes of one target never overlap: while one is running, the next
- * is skipped and counted. For many threads.
+ * Runs each target's probe at a fixed rate. A hash of target and vantage spreads the starts over the interval, so
+ * neither all targets nor all vantages probe at the same moment. Probes of one target never overlap: while one is
+ * running, the next is skipped and counted. For many threads.
  */
 public final class ProbeSchedule implements AutoCloseable {
 
-    /** New targets that start in a second. The agent's code is slow until it is compiled, and the nodes' may be, too. */
+    /**
+     * New targets that start in a second. The agent's code is slow until it is compiled, and the nodes' may be, too.
+     */
     static final int STARTS_PER_SECOND = 500;
 
     /** Cost of a first probe over TLS, so 100 of them start in a second: a handshake takes 10 ms of a core at first. */
@@ -72,8 +74,8 @@ public final class ProbeSchedule implements AutoCloseable {
     }
 
     /**
-     * Starts to probe a target, or replaces its probe and keeps the schedule. The first probe runs within an interval, or
-     * later if more new targets are waiting than may start in that time.
+     * Starts to probe a target, or replaces its probe and keeps the schedule. The first probe runs within an interval,
+     * or later if more new targets are waiting than may start in that time.
      *
      * @param cost of the first probe, 1 or {@link #HANDSHAKE}
      * @param probe receives how late it starts
@@ -202,8 +204,12 @@ public final class ProbeSchedule implements AutoCloseable {
         long total = errors.incrementAndGet();
         skipped.incrementAndGet();
         if (now - due >= 0 && logAt.compareAndSet(due, now + LOG_EVERY_NANOS)) {
-            LOG.atError().setMessage("agent failed to probe").setCause(e)
-                    .addKeyValue("target", entry.target).addKeyValue("totalErrors", total).log();
+            LOG.atError()
+                    .setMessage("agent failed to probe")
+                    .setCause(e)
+                    .addKeyValue("target", entry.target)
+                    .addKeyValue("totalErrors", total)
+                    .log();
         }
     }
 

@@ -121,8 +121,10 @@ public final class ResultOutbox implements AutoCloseable {
                 logLosses();
             }
         } catch (InterruptedException _) {
-            LOG.atDebug().setMessage("probe results were not sent, since the agent stops")
-                    .addKeyValue("results", box.size()).log();
+            LOG.atDebug()
+                    .setMessage("probe results were not sent, since the agent stops")
+                    .addKeyValue("results", box.size())
+                    .log();
         }
     }
 
@@ -151,8 +153,11 @@ public final class ResultOutbox implements AutoCloseable {
         long lost = dropped.get() + undelivered.get();
         long now = nanoTime.getAsLong();
         if (lost > loggedLosses && now - lossesLoggedAt >= MINUTE) {
-            LOG.atWarn().setMessage("probe results were lost").addKeyValue("lost", lost - loggedLosses)
-                    .addKeyValue("totalDropped", dropped.get()).addKeyValue("totalUndelivered", undelivered.get())
+            LOG.atWarn()
+                    .setMessage("probe results were lost")
+                    .addKeyValue("lost", lost - loggedLosses)
+                    .addKeyValue("totalDropped", dropped.get())
+                    .addKeyValue("totalUndelivered", undelivered.get())
                     .log();
             loggedLosses = lost;
             lossesLoggedAt = now;

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 /** Uses the time of the machine, and a new virtual thread for each task. */
 final class SystemScheduler implements Scheduler {
 
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1,
-            Thread.ofPlatform().daemon().name("probe-timer").factory());
+    private final ScheduledThreadPoolExecutor timer =
+            new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("probe-timer").factory());
 
     @Override
     public long nanoTime() {

@@ -41,20 +41,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The service "search" with a primary and a standby of three nodes each, watched from three vantages, and armed. Probes go over
- * real sockets. Time is simulated, so a test never waits. Everything else has its default.
+ * The service "search" with a primary and a standby of three nodes each, watched from three vantages, and armed. Probes
+ * go over real sockets. Time is simulated, so a test never waits. Everything else has its default.
  */
 final class CaseWorld implements AutoCloseable {
 
-    static final List<Vantage> VANTAGES = List.of(new Vantage("va", "z1"), new Vantage("vb", "z2"),
-            new Vantage("vc", "z3"));
+    static final List<Vantage> VANTAGES =
+            List.of(new Vantage("va", "z1"), new Vantage("vb", "z2"), new Vantage("vc", "z3"));
 
     /** A connection over the loopback interface takes no time, so only a node that hangs needs so long. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration INTERVAL = Duration.ofSeconds(30);
-    private static final ProbeResult.Timing TIMING = new ProbeResult.Timing(Duration.ofMillis(3), Duration.ZERO,
-            INTERVAL);
+    private static final ProbeResult.Timing TIMING =
+            new ProbeResult.Timing(Duration.ofMillis(3), Duration.ZERO, INTERVAL);
 
     final FakeCluster primary;
     final FakeCluster standby;
@@ -85,12 +85,13 @@ final class CaseWorld implements AutoCloseable {
         standby = new FakeCluster("standby", certificate);
         http = new ProbeHttp(certificate.map(known -> new Credentials("", known.pem())).orElse(Credentials.NONE), 0);
         nodeProbe = new NodeProbe(http);
-        policy = DecisionPolicy.defaults("r1", List.of(
-                new DecisionPolicy.Service(new ServiceId("search"), primary.id, standby.id))).withArmed(true);
+        policy = DecisionPolicy
+                .defaults("r1", List.of(new DecisionPolicy.Service(new ServiceId("search"), primary.id, standby.id)))
+                .withArmed(true);
         for (var cluster : List.of(primary, standby)) {
             health.put(cluster, new ClusterHealth(cluster.id));
-            var expected = new HealthInput.ClusterExpected(cluster.id, VANTAGES,
-                    new ClusterUuids(cluster.id.value(), ""));
+            var expected =
+                    new HealthInput.ClusterExpected(cluster.id, VANTAGES, new ClusterUuids(cluster.id.value(), ""));
             book.changed(cluster.id.value(), expected, now);
             clusterProbes.put(cluster, new ClusterProbe(http, book.known(cluster.id)));
             health(cluster, expected);
@@ -126,7 +127,10 @@ final class CaseWorld implements AutoCloseable {
 
     /** The newest alert about a cluster as a whole. */
     Alert alert(FakeCluster cluster) {
-        return alerts.reversed().stream().filter(alert -> alert.subject().equals(cluster.id.value())).findFirst()
+        return alerts.reversed()
+                .stream()
+                .filter(alert -> alert.subject().equals(cluster.id.value()))
+                .findFirst()
                 .orElseThrow(() -> new AssertionError("no alert about " + cluster.id + " among " + alerts));
     }
 
@@ -140,8 +144,9 @@ final class CaseWorld implements AutoCloseable {
     }
 
     private void probeCluster(FakeCluster cluster, Vantage vantage, ProbeResult.Purpose purpose) {
-        var view = Optional.ofNullable(clusterProbes.get(cluster)).orElseThrow().probe(cluster.seeds, cluster.urls,
-                FakeCluster.CANARY, TIMEOUT);
+        var view = Optional.ofNullable(clusterProbes.get(cluster))
+                .orElseThrow()
+                .probe(cluster.seeds, cluster.urls, FakeCluster.CANARY, TIMEOUT);
         health(cluster, new HealthInput.Probed(
                 new ProbeResult.ClusterProbed(cluster.id, source(vantage), purpose, view, TIMING)));
     }
@@ -175,7 +180,8 @@ final class CaseWorld implements AutoCloseable {
                             new AlertInput.Decided(decision), now));
                 }
                 case DecisionOutput.Requested(var request) -> requests.add(request);
-                case DecisionOutput.ServiceChanged _,DecisionOutput.StandingOrderRaised _ -> {
+                case DecisionOutput.ServiceChanged _,
+                        DecisionOutput.StandingOrderRaised _ -> {
                     // No test looks at them.
                 }
             }

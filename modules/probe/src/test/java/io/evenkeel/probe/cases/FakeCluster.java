@@ -25,9 +25,14 @@ final class FakeCluster implements AutoCloseable {
 
     FakeCluster(String id, Optional<Certificate> certificate) {
         this.id = new ClusterId(id);
-        this.nodes = IntStream.rangeClosed(1, 3).mapToObj(number -> new FakeElasticsearch(certificate)
-                .local(200, "{\"cluster_name\":\"search\",\"nodes\":{\"x\":{\"name\":\"n" + number + "\"}}}")
-                .state(200, state(id))).toList();
+        this.nodes = IntStream.rangeClosed(1, 3)
+                .mapToObj(
+                        number -> new FakeElasticsearch(certificate)
+                                .local(200,
+                                        "{\"cluster_name\":\"search\",\"nodes\":{\"x\":{\"name\":\"n" + number
+                                                + "\"}}}")
+                                .state(200, state(id)))
+                .toList();
         nodes.forEach(node -> urls.add(node.url()));
     }
 
@@ -62,10 +67,11 @@ final class FakeCluster implements AutoCloseable {
     }
 
     List<NodeTarget> targets() {
-        return IntStream.range(0, nodes.size()).mapToObj(number -> new NodeTarget(new NodeId(id, "n" + (number + 1)),
-                "i-" + number, nodes.get(number).url(), CaseWorld.VANTAGES.get(number).zone(),
-                List.of("data", "ingest"),
-                "group", CaseWorld.VANTAGES, NodeTarget.Phase.EXPECTED)).toList();
+        return IntStream.range(0, nodes.size())
+                .mapToObj(number -> new NodeTarget(new NodeId(id, "n" + (number + 1)), "i-" + number,
+                        nodes.get(number).url(), CaseWorld.VANTAGES.get(number).zone(), List.of("data", "ingest"),
+                        "group", CaseWorld.VANTAGES, NodeTarget.Phase.EXPECTED))
+                .toList();
     }
 
     @Override

@@ -85,7 +85,8 @@ class ObserverCasesTest {
                     "license");
             world.primary.kill();
             world.pass(MINUTES);
-            assertThat(world.requests).extracting(ActionRequest::command).hasSize(1)
+            assertThat(world.requests).extracting(ActionRequest::command)
+                    .hasSize(1)
                     .hasOnlyElementsOfType(Command.FailOver.class);
         }
     }
@@ -128,8 +129,8 @@ class ObserverCasesTest {
     }
 
     private static void answerAsProxy(CaseWorld world, int status, String body) {
-        world.primary.each(node -> node.canary(status, body).healthBody(status, body).state(status, body)
-                .local(status, body));
+        world.primary.each(
+                node -> node.canary(status, body).healthBody(status, body).state(status, body).local(status, body));
     }
 
     @Test
@@ -151,7 +152,8 @@ class ObserverCasesTest {
             world.pass(MINUTES);
 
             assertThat(world.state(world.primary)).isEqualTo(ClusterState.FAILED);
-            assertThat(world.requests).extracting(ActionRequest::command).hasSize(1)
+            assertThat(world.requests).extracting(ActionRequest::command)
+                    .hasSize(1)
                     .hasOnlyElementsOfType(Command.FailOver.class);
         }
     }
@@ -169,7 +171,8 @@ class ObserverCasesTest {
             world.pass(Duration.ofMinutes(1));
             assertThat(world.requests).isEmpty();
             world.pass(Duration.ofMinutes(1));
-            assertThat(world.requests).extracting(ActionRequest::command).hasSize(1)
+            assertThat(world.requests).extracting(ActionRequest::command)
+                    .hasSize(1)
                     .hasOnlyElementsOfType(Command.FailOver.class);
         }
     }

@@ -64,7 +64,8 @@ class SeedCasesTest {
 
     private static void assertFailedOver(CaseWorld world) {
         assertThat(world.state(world.primary)).isEqualTo(ClusterState.FAILED);
-        assertThat(world.requests).extracting(ActionRequest::command).hasSize(1)
+        assertThat(world.requests).extracting(ActionRequest::command)
+                .hasSize(1)
                 .hasOnlyElementsOfType(Command.FailOver.class);
     }
 }

@@ -57,7 +57,9 @@ class ClusterOriginTest {
     void aSeedThatLeadsToAnUnknownClusterNeedsAPerson() {
         answer(seed, "uuid-x");
 
-        assertThat(ask()).matches(view -> !view.healthy()).extracting(ClusterView::detail).asString()
+        assertThat(ask()).matches(view -> !view.healthy())
+                .extracting(ClusterView::detail)
+                .asString()
                 .contains(seed.url(), "evenkeel accept primary");
     }
 

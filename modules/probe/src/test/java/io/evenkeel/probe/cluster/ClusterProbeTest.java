@@ -46,8 +46,7 @@ final class ClusterProbeTest {
     void aHealthyClusterIsFine() {
         var view = ask(PATIENT, node(), node());
 
-        assertThat(view).isEqualTo(new ClusterView(2, 2, Proof.SERVED, Colour.GREEN, Master.SEEN,
-                listed("n1"), ""));
+        assertThat(view).isEqualTo(new ClusterView(2, 2, Proof.SERVED, Colour.GREEN, Master.SEEN, listed("n1"), ""));
         assertThat(view.healthy()).isTrue();
     }
 
@@ -65,7 +64,8 @@ final class ClusterProbeTest {
         var node = node();
         ask(PATIENT, node);
 
-        assertThat(node.requests()).hasSize(3).filteredOn(question -> !question.contains("_search"))
+        assertThat(node.requests()).hasSize(3)
+                .filteredOn(question -> !question.contains("_search"))
                 .allSatisfy(question -> assertThat(question).contains("local=true"));
     }
 
@@ -100,14 +100,15 @@ final class ClusterProbeTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"500 | {\"error\":{\"type\":\"exception\"}} | FAILED",
-            "503 | {\"error\":{\"type\":\"cluster_block_exception\"}} | FAILED", "503 | '' | FAILED",
-            "429 | {\"error\":{\"type\":\"es_rejected_execution_exception\"}} | OVERLOADED",
-            "404 | {\"error\":{\"type\":\"index_not_found_exception\"}} | ALIVE",
-            "503 | {\"error\":{\"type\":\"search_phase_execution_exception\"}} | ALIVE",
-            "401 | Unauthorized | ALIVE", "403 | <html> | NOTHING", "404 | not found | NOTHING", "200 | {} | NOTHING",
-            "200 | {\"timed_out\":true,\"_shards\":{\"failed\":0}} | FAILED",
-            "200 | {\"timed_out\":false,\"_shards\":{\"failed\":1}} | FAILED"})
+    @CsvSource(delimiter = '|',
+            value = {"500 | {\"error\":{\"type\":\"exception\"}} | FAILED",
+                    "503 | {\"error\":{\"type\":\"cluster_block_exception\"}} | FAILED", "503 | '' | FAILED",
+                    "429 | {\"error\":{\"type\":\"es_rejected_execution_exception\"}} | OVERLOADED",
+                    "404 | {\"error\":{\"type\":\"index_not_found_exception\"}} | ALIVE",
+                    "503 | {\"error\":{\"type\":\"search_phase_execution_exception\"}} | ALIVE",
+                    "401 | Unauthorized | ALIVE", "403 | <html> | NOTHING", "404 | not found | NOTHING",
+                    "200 | {} | NOTHING", "200 | {\"timed_out\":true,\"_shards\":{\"failed\":0}} | FAILED",
+                    "200 | {\"timed_out\":false,\"_shards\":{\"failed\":1}} | FAILED"})
     void anErrorProvesWhatTheTableSays(int status, String body, Proof proof) throws IOException {
         var view = ask(PATIENT, node().canary(status, body), node().canary(status, body), dead());
 
@@ -144,8 +145,8 @@ final class ClusterProbeTest {
 
     @Test
     void theClusterManagerOfOpenSearchIsAMaster() {
-        var node = node().state(200,
-                "{\"version\":7,\"cluster_manager_node\":\"x\",\"nodes\":{\"x\":{\"name\":\"n1\"}}}");
+        var node =
+                node().state(200, "{\"version\":7,\"cluster_manager_node\":\"x\",\"nodes\":{\"x\":{\"name\":\"n1\"}}}");
 
         assertThat(ask(PATIENT, node)).extracting(ClusterView::master, ClusterView::members)
                 .containsExactly(Master.SEEN, listed("n1"));
@@ -176,8 +177,8 @@ final class ClusterProbeTest {
     void aNodeWithoutAMasterDoesNotMakeTheClusterRed() {
         var view = ask(PATIENT, node().health(200, "red").state(200, "{}"), node().health(200, "yellow"), node());
 
-        assertThat(view).extracting(ClusterView::colour, ClusterView::master).containsExactly(Colour.YELLOW,
-                Master.SEEN);
+        assertThat(view).extracting(ClusterView::colour, ClusterView::master)
+                .containsExactly(Colour.YELLOW, Master.SEEN);
     }
 
     @Test

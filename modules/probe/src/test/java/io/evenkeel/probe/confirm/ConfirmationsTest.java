@@ -165,14 +165,13 @@ final class ConfirmationsTest {
 
     @Test
     void aFullBacklogIsNotARefusedConnection() throws IOException {
-        try (var deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var filled = new Filled(deaf)) {
+        try (var deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()); var filled = new Filled(deaf)) {
             var target = put("http://127.0.0.1:" + deaf.getLocalPort());
 
             confirmations.afterScheduledProbe(target, failure(FailureReason.CONNECT_TIMEOUT));
 
-            await().atMost(Duration.ofSeconds(20)).untilAsserted(
-                    () -> assertThat(reasons()).hasSize(3).containsOnly(FailureReason.CONNECT_TIMEOUT));
+            await().atMost(Duration.ofSeconds(20))
+                    .untilAsserted(() -> assertThat(reasons()).hasSize(3).containsOnly(FailureReason.CONNECT_TIMEOUT));
             assertThat(filled.count()).isPositive();
             assertThat(seen.get(2).nanos() - seen.get(0).nanos()).isGreaterThan(millis(1900));
         }
@@ -275,8 +274,8 @@ final class ConfirmationsTest {
     }
 
     private NodeTarget put(String address) {
-        var target = new NodeTarget(new NodeId(new ClusterId("search"), "n1"), "i-1", address, "",
-                List.of("data"), "", List.of(new Vantage("a", "zone-a")), Phase.EXPECTED);
+        var target = new NodeTarget(new NodeId(new ClusterId("search"), "n1"), "i-1", address, "", List.of("data"), "",
+                List.of(new Vantage("a", "zone-a")), Phase.EXPECTED);
         url = address;
         confirmations.put(target, INTERVAL, this::reprobe);
         return target;
@@ -290,8 +289,12 @@ final class ConfirmationsTest {
     }
 
     private List<FailureReason> reasons() {
-        return seen.stream().map(Seen::outcome).filter(Outcome.Failure.class::isInstance)
-                .map(Outcome.Failure.class::cast).map(Outcome.Failure::reason).toList();
+        return seen.stream()
+                .map(Seen::outcome)
+                .filter(Outcome.Failure.class::isInstance)
+                .map(Outcome.Failure.class::cast)
+                .map(Outcome.Failure::reason)
+                .toList();
     }
 
     private void assertNothingMoreThan(int reprobes) {

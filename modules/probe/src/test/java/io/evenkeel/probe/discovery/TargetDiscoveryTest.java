@@ -36,8 +36,9 @@ final class TargetDiscoveryTest {
             {"cluster_name":"search","master_node":"m","nodes":{"d":{"name":"data-1","ephemeral_id":"e1",
              "attributes":{"zone":"zone-a","instance_id":"i-1"},"roles":["data","ingest"]},
              "s":{"name":"a name with blanks","ephemeral_id":"e2","attributes":{},"roles":[]}}}""";
-    private static final String ADDRESSES = """
-            {"nodes":{"d":{"name":"data-1","http":{"publish_address":"localhost/127.0.0.1:%d"}},"s":{"name":"a name with blanks"}}}""";
+    private static final String ADDRESSES =
+            """
+                    {"nodes":{"d":{"name":"data-1","http":{"publish_address":"localhost/127.0.0.1:%d"}},"s":{"name":"a name with blanks"}}}""";
 
     private final FakeElasticsearch node = new FakeElasticsearch().members(200, STATE)
             .local(200, "{\"cluster_name\":\"search\",\"nodes\":{\"d\":{\"name\":\"data-1\"}}}");
@@ -63,8 +64,9 @@ final class TargetDiscoveryTest {
 
         assertThat(written).hasSize(3).first().isInstanceOf(ClusterExpected.class);
         var target = (NodeTarget) written.getLast();
-        assertThat(target).extracting(NodeTarget::node, NodeTarget::incarnation, NodeTarget::url, NodeTarget::zone,
-                NodeTarget::autoScalingGroup, NodeTarget::phase)
+        assertThat(target)
+                .extracting(NodeTarget::node, NodeTarget::incarnation, NodeTarget::url, NodeTarget::zone,
+                        NodeTarget::autoScalingGroup, NodeTarget::phase)
                 .containsExactly(NODE, "i-1", "http://localhost:" + node.port(), "zone-a", "hot", Phase.EXPECTED);
         assertThat(target.roles()).containsExactly("data", "ingest");
     }
@@ -73,12 +75,11 @@ final class TargetDiscoveryTest {
     void aNodeThatPublishesNoAddressIsATargetThatIsNotWatched() throws InterruptedException {
         discovery(node.url()).round();
 
-        assertThat(book.nodes(CLUSTER)).filteredOn(target -> !target.isWatched()).singleElement()
-                .satisfies(target -> {
-                    assertThat(target.node().name()).isEqualTo("a_name_with_blanks");
-                    assertThat(target.member())
-                            .isEqualTo(new Member("s", "a name with blanks", "the node publishes no HTTP address"));
-                });
+        assertThat(book.nodes(CLUSTER)).filteredOn(target -> !target.isWatched()).singleElement().satisfies(target -> {
+            assertThat(target.node().name()).isEqualTo("a_name_with_blanks");
+            assertThat(target.member())
+                    .isEqualTo(new Member("s", "a name with blanks", "the node publishes no HTTP address"));
+        });
     }
 
     @Test
@@ -89,7 +90,8 @@ final class TargetDiscoveryTest {
             discovery(node.url()).round();
         }
 
-        assertThat(book.nodes(CLUSTER)).hasSize(2).noneMatch(NodeTarget::isWatched)
+        assertThat(book.nodes(CLUSTER)).hasSize(2)
+                .noneMatch(NodeTarget::isWatched)
                 .anySatisfy(target -> assertThat(target.member().problem()).contains("CONNECT_REFUSED"));
     }
 
@@ -123,8 +125,8 @@ final class TargetDiscoveryTest {
     void aSeedThatLeadsToAnotherConfiguredClusterIsIgnored() throws InterruptedException {
         var standby = new ClusterId("standby");
         book.changed("standby", new ClusterExpected(standby, List.of(), new ClusterUuids("other", "")), T0);
-        book.changed("search", new ClusterExpected(CLUSTER, List.of(new Vantage("a", "zone-a")),
-                new ClusterUuids("own", "")), T0);
+        book.changed("search",
+                new ClusterExpected(CLUSTER, List.of(new Vantage("a", "zone-a")), new ClusterUuids("own", "")), T0);
         node.master(200, "{\"cluster_uuid\":\"other\"}");
         node.members(200, STATE.replace("{\"cluster_name\"", "{\"cluster_uuid\":\"other\",\"cluster_name\""));
 

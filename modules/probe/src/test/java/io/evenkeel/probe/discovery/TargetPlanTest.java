@@ -87,7 +87,8 @@ final class TargetPlanTest {
         var target = added(plan, silent, NO_GROUPS);
 
         assertThat(target).matches(node -> !node.isWatched() && node.phase() == Phase.EXPECTED)
-                .extracting(node -> node.member().problem()).isEqualTo("no address");
+                .extracting(node -> node.member().problem())
+                .isEqualTo("no address");
         assertThat(put(plan, listed(), NO_GROUPS, target).phase()).isEqualTo(Phase.RETIRED);
     }
 
@@ -102,9 +103,9 @@ final class TargetPlanTest {
     void aConfiguredNodeIsExpectedBeforeItHasResponded() {
         var configured = plan(List.of(), new StaticNode("n1", "http://10.0.0.9:9200", "zone-c", Set.of("master")));
 
-        assertThat(put(configured, UNSEEN, NO_GROUPS)).isEqualTo(new NodeTarget(new NodeId(CLUSTER, "n1"),
-                TargetPlan.UNSEEN, "http://10.0.0.9:9200", "zone-c", List.of("master"), "",
-                List.of(A, B), Phase.EXPECTED));
+        assertThat(put(configured, UNSEEN, NO_GROUPS))
+                .isEqualTo(new NodeTarget(new NodeId(CLUSTER, "n1"), TargetPlan.UNSEEN, "http://10.0.0.9:9200",
+                        "zone-c", List.of("master"), "", List.of(A, B), Phase.EXPECTED));
     }
 
     @Test
@@ -155,7 +156,8 @@ final class TargetPlanTest {
         assertThat(put(grouped(), listed(owned("n1", I1)), instances(instance(I1, lifecycle)), known))
                 .isEqualTo(known.withPhase(Phase.RETIRING));
         assertThat(put(grouped(), UNSEEN, instances(instance(I1, lifecycle)), known))
-                .as("also when Elasticsearch can't be asked").isEqualTo(known.withPhase(Phase.RETIRING));
+                .as("also when Elasticsearch can't be asked")
+                .isEqualTo(known.withPhase(Phase.RETIRING));
     }
 
     @Test
@@ -222,8 +224,8 @@ final class TargetPlanTest {
         var retired = target("n1", I1, "hot", Phase.RETIRED);
         var moved = new TargetPlan(CLUSTER, List.of(A), grouped().settings());
         var sources = sources(listed(), instances(instance(I2, "InService")));
-        var present = new Present(Map.of(retired.node(), new Known(retired, T0)),
-                new ClusterExpected(CLUSTER, List.of(A)));
+        var present =
+                new Present(Map.of(retired.node(), new Known(retired, T0)), new ClusterExpected(CLUSTER, List.of(A)));
 
         assertThat(moved.next(present, sources, T0.plus(Duration.ofDays(7)).minusMillis(1))).isEmpty();
         assertThat(moved.next(present, sources, T0.plus(Duration.ofDays(7))))
@@ -319,7 +321,8 @@ final class TargetPlanTest {
                 new StaticNode("b2", "http://10.0.0.8:9200", "", Set.of()));
 
         assertThat(nodes(next(configured, listed(node("a1", "es", I1), node("b2", "es", I2)), NO_GROUPS)))
-                .extracting(NodeTarget::url).containsExactly("http://10.0.0.1:9200", "http://10.0.0.8:9200");
+                .extracting(NodeTarget::url)
+                .containsExactly("http://10.0.0.1:9200", "http://10.0.0.8:9200");
     }
 
     private static SeenNode node(String id, String name, String instance) {
@@ -345,8 +348,7 @@ final class TargetPlanTest {
     }
 
     private static SeenNode seen(String name, String ephemeralId) {
-        return new SeenNode(member(name), ephemeralId, "http://10.0.0.1:9200", DATA,
-                Map.of("zone", "zone-a"));
+        return new SeenNode(member(name), ephemeralId, "http://10.0.0.1:9200", DATA, Map.of("zone", "zone-a"));
     }
 
     private static SeenNode owned(String name, String instance) {
@@ -382,8 +384,7 @@ final class TargetPlanTest {
     }
 
     private static NodeTarget put(TargetPlan plan, Optional<List<SeenNode>> members,
-            Optional<List<GroupInstance>> instances,
-            NodeTarget... known) {
+            Optional<List<GroupInstance>> instances, NodeTarget... known) {
         var changes = next(plan, members, instances, known);
         assertThat(changes).singleElement().isInstanceOf(TargetChange.PutNode.class);
         return ((TargetChange.PutNode) changes.getFirst()).target();

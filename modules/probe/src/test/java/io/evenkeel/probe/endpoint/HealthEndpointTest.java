@@ -90,8 +90,7 @@ final class HealthEndpointTest {
     /** Otherwise, Auto Scaling would end all machines when their certificate expires. */
     @Test
     void aNodeWhoseCertificateIsNotTrustedIsLive() throws Exception {
-        try (var secured = RawServer.expectingTls(0);
-                var wrong = endpoint("https://127.0.0.1:" + secured.port())) {
+        try (var secured = RawServer.expectingTls(0); var wrong = endpoint("https://127.0.0.1:" + secured.port())) {
             var answer = get(wrong, "/health/live");
             assertThat(answer.statusCode()).isEqualTo(200);
             assertThat(answer.body()).contains("TLS");
@@ -117,9 +116,9 @@ final class HealthEndpointTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"green | {\"master_node\":\"x\"} | 200 | OK",
-            "yellow | {\"master_node\":\"x\"} | 200 | OK", "red | {\"master_node\":\"x\"} | 503 | STATUS_RED",
-            "red | {} | 503 | NO_MASTER"})
+    @CsvSource(delimiter = '|',
+            value = {"green | {\"master_node\":\"x\"} | 200 | OK", "yellow | {\"master_node\":\"x\"} | 200 | OK",
+                    "red | {\"master_node\":\"x\"} | 503 | STATUS_RED", "red | {} | 503 | NO_MASTER"})
     void theClusterResponseHasACause(String colour, String master, int status, String cause) throws Exception {
         node.health(200, colour).master(200, master);
 
@@ -192,7 +191,8 @@ final class HealthEndpointTest {
     private HttpResponse<String> send(HealthEndpoint asked, String method, String path)
             throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + asked.port() + path))
-                .method(method, HttpRequest.BodyPublishers.noBody()).build();
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .build();
         return client.send(request, HttpResponse.BodyHandlers.ofString());
     }
 }

@@ -51,8 +51,7 @@ class FactReaderTest {
     private String lifecycleState = "InService";
     private final FactReader reader = new FactReader(
             new FactReader.Subject(CLUSTER, "search", "agent", List.of("group"), "instance_id", Duration.ofSeconds(5)),
-            http, ClusterIdentity.NEW,
-            new Groups(), nanos::get);
+            http, ClusterIdentity.NEW, new Groups(), nanos::get);
 
     private final class Groups implements AutoScalingGroups {
         @Override
@@ -169,8 +168,10 @@ class FactReaderTest {
     @Test
     void aCopyOnAnInstanceThatIsLeavingDoesNotCount() {
         lifecycleState = "Terminating:Wait";
-        node.facts(STATE.formatted("").replace("\"name\":\"d1\"",
-                "\"name\":\"d1\",\"attributes\":{\"instance_id\":\"i-1\"}"), "{}", "{}");
+        node.facts(
+                STATE.formatted("")
+                        .replace("\"name\":\"d1\"", "\"name\":\"d1\",\"attributes\":{\"instance_id\":\"i-1\"}"),
+                "{}", "{}");
         var copies = read().copies();
         assertThat(copies.leaving()).containsExactly("i-1");
         assertThat(Objects.requireNonNull(copies.lastOn().get("d2")).examples()).contains("both[0]", "one[0]");

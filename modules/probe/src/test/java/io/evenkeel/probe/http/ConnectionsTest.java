@@ -148,7 +148,8 @@ final class ConnectionsTest {
     void theTimeToReadAPasswordDoesNotCountAgainstTheServer() throws Exception {
         var timeout = Duration.ofSeconds(2);
         Login slow = () -> new CompletableFuture<String>()
-                .completeOnTimeout("ApiKey k", timeout.toMillis(), TimeUnit.MILLISECONDS).join();
+                .completeOnTimeout("ApiKey k", timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
         try (var node = RawServer.answering(200, "hello");
                 var client = new ProbeHttp(new Credentials(slow, null), 0, new HostResolver())) {
             assertThat(client.get(URI.create("http://127.0.0.1:" + node.port() + "/"), timeout))

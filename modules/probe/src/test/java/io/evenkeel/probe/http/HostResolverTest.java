@@ -70,7 +70,8 @@ class HostResolverTest {
         });
         for (int probe = 0; probe < 5; probe++) {
             assertThatThrownBy(() -> hanging.of("es.example.com", System.nanoTime() + Duration.ofMillis(40).toNanos()))
-                    .isInstanceOf(UnknownHostException.class).hasMessageContaining("in time");
+                    .isInstanceOf(UnknownHostException.class)
+                    .hasMessageContaining("in time");
         }
         lookups.acquireUninterruptibly();
         assertThat(lookups.availablePermits()).as("more lookups").isZero();

@@ -97,8 +97,7 @@ final class ProbeHttpTlsTest {
     @ParameterizedTest
     @ValueSource(strings = {"http", "https"})
     void aConnectionThatIsClosedWithoutAnAnswerIsAReset(String scheme) throws IOException {
-        try (var closing = new RawServer(_ -> {
-        }); var http = new ProbeHttp(Credentials.NONE, 1)) {
+        try (var closing = new RawServer(_ -> {}); var http = new ProbeHttp(Credentials.NONE, 1)) {
             assertThat(http.get(URI.create(scheme + "://127.0.0.1:" + closing.port() + "/"), PATIENT))
                     .isInstanceOfSatisfying(ProbeResponse.Failed.class,
                             failed -> assertThat(failed.reason()).as(failed.detail()).isEqualTo(FailureReason.RESET));
@@ -146,7 +145,8 @@ final class ProbeHttpTlsTest {
         var empty = Files.writeString(folder.resolve("empty.pem"), "");
         for (var file : List.of(folder.resolve("missing.pem"), empty)) {
             assertThatThrownBy(() -> new ProbeHttp(new Credentials(Login.NONE, file), 1))
-                    .isInstanceOf(IllegalArgumentException.class).hasMessageContaining(file.toString());
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining(file.toString());
         }
     }
 

@@ -74,9 +74,10 @@ final class DiskWatchTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"503 | {\"error\":{\"type\":\"master_not_discovered_exception\"}}",
-            "200 | <html>", "200 | {\"nodes\":{\"x\":{\"name\":\"n1\",\"fs\":{\"data\":[]}}}}",
-            "200 | {\"nodes\":{\"x\":{\"name\":\"n1\",\"fs\":{\"data\":[{\"path\":\"/data\"}]}}}}"})
+    @CsvSource(delimiter = '|',
+            value = {"503 | {\"error\":{\"type\":\"master_not_discovered_exception\"}}", "200 | <html>",
+                    "200 | {\"nodes\":{\"x\":{\"name\":\"n1\",\"fs\":{\"data\":[]}}}}",
+                    "200 | {\"nodes\":{\"x\":{\"name\":\"n1\",\"fs\":{\"data\":[{\"path\":\"/data\"}]}}}}"})
     void aFailedRequestIsNoFullDisk(int status, String body) {
         node.disk(status, body);
         disks.refreshIfDue(target("i-1"), PATIENT);
@@ -140,13 +141,12 @@ final class DiskWatchTest {
     }
 
     private static String body(String name, long total, long free, String more) {
-        return "{\"nodes\":{\"x\":{\"name\":\"" + name
-                + "\",\"fs\":{\"data\":[{\"path\":\"/data\",\"total_in_bytes\":" + total + ",\"available_in_bytes\":"
-                + free + "," + more + "}]}}}}";
+        return "{\"nodes\":{\"x\":{\"name\":\"" + name + "\",\"fs\":{\"data\":[{\"path\":\"/data\",\"total_in_bytes\":"
+                + total + ",\"available_in_bytes\":" + free + "," + more + "}]}}}}";
     }
 
     private NodeTarget target(String incarnation) {
-        return new NodeTarget(new NodeId(new ClusterId("search"), "n1"), incarnation, node.url(), "", List.of(),
-                "", List.of(), Phase.EXPECTED);
+        return new NodeTarget(new NodeId(new ClusterId("search"), "n1"), incarnation, node.url(), "", List.of(), "",
+                List.of(), Phase.EXPECTED);
     }
 }

@@ -186,8 +186,7 @@ final class NodeProbeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"429, OVERLOADED", "500, HTTP_STATUS", "503, HTTP_STATUS", "401, HTTP_STATUS",
-            "302, HTTP_STATUS"})
+    @CsvSource({"429, OVERLOADED", "500, HTTP_STATUS", "503, HTTP_STATUS", "401, HTTP_STATUS", "302, HTTP_STATUS"})
     void aStatusOtherThan200IsAFailureWithItsOwnReason(int status, FailureReason reason) throws IOException {
         try (var server = RawServer.answering(status, "{\"error\":\"why\"}")) {
             assertFailure(ask(server, PATIENT), reason, "HTTP " + status + ": {\"error\":\"why\"}");
@@ -195,9 +194,9 @@ final class NodeProbeTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-            "403 | {\"error\":{\"type\":\"security_exception\",\"reason\":\"license\"},\"status\":403}",
-            "405 | {\"error\":\"incorrect method\",\"status\":405}", "401 | Unauthorized"})
+    @CsvSource(delimiter = '|',
+            value = {"403 | {\"error\":{\"type\":\"security_exception\",\"reason\":\"license\"},\"status\":403}",
+                    "405 | {\"error\":\"incorrect method\",\"status\":405}", "401 | Unauthorized"})
     void aRefusalInElasticsearchsOwnFormatProvesThatTheNodeIsAlive(int status, String body) throws IOException {
         try (var server = RawServer.answering(status, body)) {
             assertThat(ask(server, PATIENT)).isEqualTo(new Outcome.Success());

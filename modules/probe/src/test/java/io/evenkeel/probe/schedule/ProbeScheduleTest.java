@@ -59,8 +59,7 @@ final class ProbeScheduleTest {
 
         pace.pass(SECOND.minusNanos(1));
 
-        assertThat(IntStream.of(perTenth).boxed()).hasSize(10)
-                .allSatisfy(count -> assertThat(count).isBetween(25, 75));
+        assertThat(IntStream.of(perTenth).boxed()).hasSize(10).allSatisfy(count -> assertThat(count).isBetween(25, 75));
     }
 
     @Test
@@ -99,8 +98,8 @@ final class ProbeScheduleTest {
         }
         pace.pass(Duration.ofSeconds(6));
 
-        assertThat(times).allSatisfy(own -> assertThat(own.getLast() - own.get(own.size() - 2))
-                .isEqualTo(SECOND.multipliedBy(2).toNanos()));
+        assertThat(times).allSatisfy(
+                own -> assertThat(own.getLast() - own.get(own.size() - 2)).isEqualTo(SECOND.multipliedBy(2).toNanos()));
         assertThat(perSecond(times, pace.nanoTime() - SECOND.multipliedBy(2).toNanos()))
                 .isCloseTo(3 * ProbeSchedule.STARTS_PER_SECOND, within(ProbeSchedule.STARTS_PER_SECOND / 4L));
     }
@@ -128,7 +127,9 @@ final class ProbeScheduleTest {
 
     /** Probes in the second from a time on. */
     private static long perSecond(List<List<Long>> times, long from) {
-        return times.stream().flatMap(List::stream).filter(time -> time >= from && time < from + SECOND.toNanos())
+        return times.stream()
+                .flatMap(List::stream)
+                .filter(time -> time >= from && time < from + SECOND.toNanos())
                 .count();
     }
 

@@ -139,7 +139,7 @@ final class ResultOutboxTest {
 
     private static Function<Duration, ProbeResult> result(long counter) {
         return age -> new NodeProbed(NodeId.parse("search/n1"), "e1",
-                new ProbeSource("a", "z", "agent", "boot", counter),
-                Purpose.SCHEDULED, new Outcome.Success(), new Timing(Duration.ZERO, age, Duration.ofSeconds(1)));
+                new ProbeSource("a", "z", "agent", "boot", counter), Purpose.SCHEDULED, new Outcome.Success(),
+                new Timing(Duration.ZERO, age, Duration.ofSeconds(1)));
     }
 }

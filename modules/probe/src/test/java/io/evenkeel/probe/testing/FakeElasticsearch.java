@@ -29,14 +29,14 @@ public final class FakeElasticsearch implements AutoCloseable {
     private volatile Scripted canary = new Scripted(200, "{\"timed_out\":false,\"_shards\":{\"failed\":0}}");
     private volatile Scripted health = new Scripted(200, "{\"status\":\"green\"}");
     private volatile Scripted master = new Scripted(200, "{\"master_node\":\"x\"}");
-    private volatile Scripted local = new Scripted(200,
-            "{\"cluster_name\":\"search\",\"nodes\":{\"x\":{\"name\":\"n1\"}}}");
-    private volatile Scripted members = new Scripted(200,
-            "{\"cluster_name\":\"search\",\"master_node\":\"x\",\"nodes\":{}}");
+    private volatile Scripted local =
+            new Scripted(200, "{\"cluster_name\":\"search\",\"nodes\":{\"x\":{\"name\":\"n1\"}}}");
+    private volatile Scripted members =
+            new Scripted(200, "{\"cluster_name\":\"search\",\"master_node\":\"x\",\"nodes\":{}}");
     private volatile Scripted addresses = new Scripted(200, "{}");
     private volatile Scripted disk = new Scripted(200, "{\"nodes\":{\"x\":{\"name\":\"n1\",\"fs\":{\"data\":[]}}}}");
-    private volatile Scripted state = new Scripted(200,
-            "{\"version\":7,\"master_node\":\"x\",\"nodes\":{\"x\":{\"name\":\"n1\"}}}");
+    private volatile Scripted state =
+            new Scripted(200, "{\"version\":7,\"master_node\":\"x\",\"nodes\":{\"x\":{\"name\":\"n1\"}}}");
     private volatile Scripted factState = new Scripted(200, "{}");
     private volatile Scripted allDisks = new Scripted(200, "{}");
     private volatile boolean canaryHangs;

@@ -105,8 +105,8 @@ public final class RawServer implements AutoCloseable {
     }
 
     /**
-     * Closes the connection when it gets plain HTTP, as Elasticsearch does if it expects TLS. Refuses each handshake with an
-     * alert, as it does if it wants a certificate of the client.
+     * Closes the connection when it gets plain HTTP, as Elasticsearch does if it expects TLS. Refuses each handshake
+     * with an alert, as it does if it wants a certificate of the client.
      */
     public static RawServer expectingTls(int port) {
         return new RawServer(port, connection -> {

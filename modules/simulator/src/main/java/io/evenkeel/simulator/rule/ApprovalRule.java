@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Rule 1, where an operator must approve: each request needs an approval of its incident that has not expired, is for this
- * version, and was not used before, however often it was delivered. It also covers further requests if AWS refused for now.
+ * Rule 1, where an operator must approve: each request needs an approval of its incident that has not expired, is for
+ * this version, and was not used before, however often it was delivered. It also covers further requests if AWS refused
+ * for now.
  */
 final class ApprovalRule extends Rule {
 

@@ -11,8 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Rule 7: every transition reaches its topic, and versions have no gaps. The state that HEALTH stores matches its last published
- * transition, and DECISION receives each transition within 15 minutes.
+ * Rule 7: every transition reaches its topic, and versions have no gaps. The state that HEALTH stores matches its last
+ * published transition, and DECISION receives each transition within 15 minutes.
  */
 final class DeliveryRule extends Rule {
 
@@ -49,8 +49,8 @@ final class DeliveryRule extends Rule {
             case PipelineEvent.InputRead(DecisionInput.NodeChanged(var transition)) -> {
                 long known = received.getOrDefault(transition.node(), 0L);
                 require(transition.version() <= known || transition.previousVersion() == known,
-                        "DECISION receives version "
-                                + transition.version() + " of " + transition.node() + " after " + known);
+                        "DECISION receives version " + transition.version() + " of " + transition.node() + " after "
+                                + known);
                 received.merge(transition.node(), transition.version(), Math::max);
             }
             default -> {

@@ -13,15 +13,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Rule 10: alert early, act later. An alert fires as soon as ALERT has read the transition to DOWN. While DECISION knows a node
- * as DOWN, the node has an open fault, whatever was held and released meanwhile.
+ * Rule 10: alert early, act later. An alert fires as soon as ALERT has read the transition to DOWN. While DECISION
+ * knows a node as DOWN, the node has an open fault, whatever was held and released meanwhile.
  */
 final class EarlyAlertRule extends Rule {
 
-    private static final Set<NodeState> BAD_NODE = EnumSet.of(NodeState.DOWN, NodeState.UNREACHABLE,
-            NodeState.FLAPPING, NodeState.UNKNOWN);
-    private static final Set<ClusterState> BAD_CLUSTER = EnumSet.of(ClusterState.FAILED, ClusterState.QUORUM_LOST,
-            ClusterState.DEGRADED, ClusterState.UNKNOWN);
+    private static final Set<NodeState> BAD_NODE =
+            EnumSet.of(NodeState.DOWN, NodeState.UNREACHABLE, NodeState.FLAPPING, NodeState.UNKNOWN);
+    private static final Set<ClusterState> BAD_CLUSTER =
+            EnumSet.of(ClusterState.FAILED, ClusterState.QUORUM_LOST, ClusterState.DEGRADED, ClusterState.UNKNOWN);
 
     private final Set<String> firing = new HashSet<>();
     private final Map<NodeId, Long> versions = new HashMap<>();
@@ -50,7 +50,8 @@ final class EarlyAlertRule extends Rule {
                             : down.remove(transition.node());
                 }
             }
-            case PipelineEvent.DecisionStored(var state) -> down.stream().filter(node -> !isPending(node, state))
+            case PipelineEvent.DecisionStored(var state) -> down.stream()
+                    .filter(node -> !isPending(node, state))
                     .forEach(node -> violated(node + " is DOWN and has no open fault"));
             default -> {
                 // Changes no alert.
@@ -60,12 +61,12 @@ final class EarlyAlertRule extends Rule {
 
     private void checkAlerted(DecisionInput input) {
         switch (input) {
-            case DecisionInput.NodeChanged(var transition) -> require(
-                    !BAD_NODE.contains(transition.to()) || firing.contains(transition.node().toString()),
-                    transition.node() + " is " + transition.to() + " and has no alert");
-            case DecisionInput.ClusterChanged(var transition) -> require(
-                    !BAD_CLUSTER.contains(transition.to()) || firing.contains(transition.cluster().value()),
-                    transition.cluster() + " is " + transition.to() + " and has no alert");
+            case DecisionInput.NodeChanged(var transition) ->
+                require(!BAD_NODE.contains(transition.to()) || firing.contains(transition.node().toString()),
+                        transition.node() + " is " + transition.to() + " and has no alert");
+            case DecisionInput.ClusterChanged(var transition) ->
+                require(!BAD_CLUSTER.contains(transition.to()) || firing.contains(transition.cluster().value()),
+                        transition.cluster() + " is " + transition.to() + " and has no alert");
             default -> {
                 // Needs no alert.
             }
@@ -73,7 +74,9 @@ final class EarlyAlertRule extends Rule {
     }
 
     private static boolean isPending(NodeId node, DecisionState state) {
-        return state.faults().values().stream()
+        return state.faults()
+                .values()
+                .stream()
                 .anyMatch(fault -> fault.cluster().equals(node.cluster()) && fault.name().equals(node.name()));
     }
 }

@@ -43,8 +43,7 @@ final class EvidenceRule extends Rule {
             case PipelineEvent.InputRead(DecisionInput.ClusterChanged(var transition)) ->
                 clusters.merge(transition.cluster(), transition, (a, b) -> a.version() > b.version() ? a : b);
             case PipelineEvent.InputRead(DecisionInput.StandingOrderSet(var order)) when order
-                    .kind() == StandingOrder.Kind.ARM
-                    || order.kind() == StandingOrder.Kind.DISARM ->
+                    .kind() == StandingOrder.Kind.ARM || order.kind() == StandingOrder.Kind.DISARM ->
                 arming.put(order.key(), order);
             case PipelineEvent.InputRead(DecisionInput.StandingOrderReleased(var key)) -> arming.remove(key);
             case PipelineEvent.Requested(var request) -> check(request);
@@ -57,12 +56,15 @@ final class EvidenceRule extends Rule {
     }
 
     private void check(ActionRequest request) {
-        require(context.policy().decision().armed() || arming.values().stream().anyMatch(
-                order -> request.issuedAt().isBefore(order.expiresAt())
+        require(context.policy().decision().armed() || arming.values()
+                .stream()
+                .anyMatch(order -> request.issuedAt().isBefore(order.expiresAt())
                         && OrderCoverage.arms(order, request.command())),
                 request.id() + " was requested, and nothing arms it");
-        require(arming.values().stream().noneMatch(order -> request.issuedAt().isBefore(order.expiresAt())
-                && OrderCoverage.disarms(order, request.command()) && !isArmedAgain(order, request)),
+        require(arming.values()
+                .stream()
+                .noneMatch(order -> request.issuedAt().isBefore(order.expiresAt())
+                        && OrderCoverage.disarms(order, request.command()) && !isArmedAgain(order, request)),
                 request.id() + " was requested although an operator has disarmed it");
         requested.add(request.id());
         switch (request.command()) {
@@ -70,14 +72,12 @@ final class EvidenceRule extends Rule {
                 var known = nodes.get(replace.node());
                 require(known != null && known.to() == NodeState.DOWN
                         && known.cause().mayFollow() == Consequence.REPLACE
-                        && known.target().incarnation().equals(replace.instanceId())
-                        && isQuorum(known.votes()),
+                        && known.target().incarnation().equals(replace.instanceId()) && isQuorum(known.votes()),
                         request.id() + " was requested on " + known);
             }
             case Command.FailOver over -> {
                 var known = clusters.get(over.from());
-                require(known != null && known.to() == ClusterState.FAILED
-                        && isQuorum(known.votes()),
+                require(known != null && known.to() == ClusterState.FAILED && isQuorum(known.votes()),
                         request.id() + " was requested on " + known);
             }
         }
@@ -85,9 +85,11 @@ final class EvidenceRule extends Rule {
 
     /** An operator has armed exactly this subject later. */
     private boolean isArmedAgain(StandingOrder disarm, ActionRequest request) {
-        return arming.values().stream().anyMatch(order -> OrderCoverage.arms(order, request.command())
-                && request.issuedAt().isBefore(order.expiresAt()) && order.setAt().isAfter(disarm.setAt())
-                && OrderCoverage.name(order).equals(OrderCoverage.name(disarm)));
+        return arming.values()
+                .stream()
+                .anyMatch(order -> OrderCoverage.arms(order, request.command())
+                        && request.issuedAt().isBefore(order.expiresAt()) && order.setAt().isAfter(disarm.setAt())
+                        && OrderCoverage.name(order).equals(OrderCoverage.name(disarm)));
     }
 
     private static boolean isQuorum(List<Vote> votes) {

@@ -11,8 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Rule 4, for data: where facts are required, each group must be fresh. Where the locations of last copies are known, no node
- * is replaced that has, or last had, the only started copy of a shard.
+ * Rule 4, for data: where facts are required, each group must be fresh. Where the locations of last copies are known,
+ * no node is replaced that has, or last had, the only started copy of a shard.
  */
 final class FactsRule extends Rule {
 
@@ -29,8 +29,8 @@ final class FactsRule extends Rule {
         switch (event) {
             case PipelineEvent.InputRead(DecisionInput.FactsRead(var facts, var receivedAt)) -> {
                 var known = readAt.computeIfAbsent(facts.cluster(), _ -> new EnumMap<>(FactGroup.class));
-                facts.ages().forEach(
-                        (group, age) -> known.merge(group, receivedAt.minus(age).toEpochMilli(), Math::max));
+                facts.ages()
+                        .forEach((group, age) -> known.merge(group, receivedAt.minus(age).toEpochMilli(), Math::max));
             }
             case PipelineEvent.Requested(var request) when request.command() instanceof ReplaceInstance replace ->
                 requested(request, replace);
@@ -57,8 +57,8 @@ final class FactsRule extends Rule {
         boolean knowsCopies = known.getOrDefault(FactGroup.COPIES, 0L) >= oldest;
         if (knowsCopies && node.instance().equals(replace.instanceId())) {
             int last = context.world().shards(replace.node().cluster()).lastCopies(node);
-            require(last == 0, request.id() + " was requested, and " + node + " has the last copy of " + last
-                    + " shards");
+            require(last == 0,
+                    request.id() + " was requested, and " + node + " has the last copy of " + last + " shards");
         }
     }
 }

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Rule 4, for what AWS does afterwards: no shard loses its last copy with an instance that Evenkeel has ended, and no instance is
- * ended while its group lacks another one, unless a person has allowed it.
+ * Rule 4, for what AWS does afterwards: no shard loses its last copy with an instance that Evenkeel has ended, and no
+ * instance is ended while its group lacks another one, unless a person has allowed it.
  */
 final class LastCopyRule extends Rule {
 
@@ -34,8 +34,12 @@ final class LastCopyRule extends Rule {
                 ended.put(replace.instanceId(), replace);
             case PipelineEvent.Requested(var request) when request.command() instanceof ReplaceInstance replace
                     && replace.overridden().isEmpty() ->
-                context.world().cluster(replace.node().cluster()).nodes().stream()
-                        .filter(node -> !node.id().equals(replace.node()) && lacks(node, now)).findFirst()
+                context.world()
+                        .cluster(replace.node().cluster())
+                        .nodes()
+                        .stream()
+                        .filter(node -> !node.id().equals(replace.node()) && lacks(node, now))
+                        .findFirst()
                         .ifPresent(node -> violated(request.id() + " was requested while the group lacks " + node));
             default -> {
                 // Ends no instance.

@@ -20,10 +20,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Rule 4: a replacement is requested at the earliest {@code actAfter} after the first failure, or 60 s if its machine is gone, and only while all other data nodes
- * of the cluster are UP, the cluster is HEALTHY or DEGRADED, and no other replacement is in flight. A replacement is in flight
- * until it fails, or until the cluster has all its data nodes again. During a storm nothing is replaced until an operator
- * resumes. Then the nodes of the storm no longer block one another.
+ * Rule 4: a replacement is requested at the earliest {@code actAfter} after the first failure, or 60 s if its machine
+ * is gone, and only while all other data nodes of the cluster are UP, the cluster is HEALTHY or DEGRADED, and no other
+ * replacement is in flight. A replacement is in flight until it fails, or until the cluster has all its data nodes
+ * again. During a storm nothing is replaced until an operator resumes. Then the nodes of the storm no longer block one
+ * another.
  */
 final class LimitsRule extends Rule {
 
@@ -50,13 +51,17 @@ final class LimitsRule extends Rule {
         private long version;
 
         private List<NodeTransition> dataNodes() {
-            return nodes.values().stream().filter(node -> node.target().holdsData()
-                    && node.to() != NodeState.RETIRED && node.to() != NodeState.DRAINING).toList();
+            return nodes.values()
+                    .stream()
+                    .filter(node -> node.target().holdsData() && node.to() != NodeState.RETIRED
+                            && node.to() != NodeState.DRAINING)
+                    .toList();
         }
 
         private boolean isOver(Flight flight) {
-            return flight.effective && flight.needed <= dataNodes().stream().filter(node -> node.to() == NodeState.UP
-                    && !flight.excused.contains(node.node().name())).count();
+            return flight.effective && flight.needed <= dataNodes().stream()
+                    .filter(node -> node.to() == NodeState.UP && !flight.excused.contains(node.node().name()))
+                    .count();
         }
     }
 
@@ -157,7 +162,8 @@ final class LimitsRule extends Rule {
             if (cluster.value().equals(order.subject()) && !history.storm.isEmpty()) {
                 history.storm = "";
                 history.resumed.clear();
-                history.nodes.values().stream()
+                history.nodes.values()
+                        .stream()
                         .filter(node -> node.to() == NodeState.DOWN || node.to() == NodeState.UNREACHABLE)
                         .forEach(node -> history.resumed.add(node.node().name()));
             }
@@ -212,11 +218,14 @@ final class LimitsRule extends Rule {
         var others = history.dataNodes().stream().filter(node -> !node.node().name().equals(name)).toList();
         var excused = new HashSet<String>();
         if (history.resumed.contains(name)) {
-            others.stream().filter(node -> node.to() != NodeState.UP).map(node -> node.node().name())
-                    .filter(history.resumed::contains).forEach(excused::add);
+            others.stream()
+                    .filter(node -> node.to() != NodeState.UP)
+                    .map(node -> node.node().name())
+                    .filter(history.resumed::contains)
+                    .forEach(excused::add);
         }
-        require(others.size() > excused.size() && others.stream().allMatch(
-                node -> node.to() == NodeState.UP || excused.contains(node.node().name())),
+        require(others.size() > excused.size()
+                && others.stream().allMatch(node -> node.to() == NodeState.UP || excused.contains(node.node().name())),
                 request.id() + " was requested while others are "
                         + others.stream().map(node -> node.node().name() + " " + node.to()).toList());
         history.flights.add(new Flight(request, history.dataNodes().size() - excused.size(), excused));

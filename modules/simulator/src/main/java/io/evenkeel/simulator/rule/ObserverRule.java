@@ -3,8 +3,8 @@ package io.evenkeel.simulator.rule;
 import io.evenkeel.core.action.ActionRequest;
 
 /**
- * Rule 6: a fault of an agent is never taken for a fault of a target. No action is requested for a healthy target. While at most
- * one vantage has a fault, no healthy node goes DOWN and no usable cluster FAILED.
+ * Rule 6: a fault of an agent is never taken for a fault of a target. No action is requested for a healthy target.
+ * While at most one vantage has a fault, no healthy node goes DOWN and no usable cluster FAILED.
  */
 final class ObserverRule extends Rule {
 

@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Rule 2: each request has exactly one effect, or a recorded reason why not. A call needs the newest claim and its lease. A
- * request changes AWS at most once, and ends within 30 minutes.
+ * Rule 2: each request has exactly one effect, or a recorded reason why not. A call needs the newest claim and its
+ * lease. A request changes AWS at most once, and ends within 30 minutes.
  */
 final class OneEffectRule extends Rule {
 
@@ -75,8 +75,8 @@ final class OneEffectRule extends Rule {
                 claim.owner() + " called AWS for attempt " + claim.attempt() + " of " + claim.request().id()
                         + ", but attempt " + history.newestAttempt + " is " + history.owner + "'s");
         require(!history.done, "AWS was called for " + claim.request().id() + " after its end");
-        require(now <= claim.leaseExpiresAt().toEpochMilli(), "AWS was called for " + claim.request().id()
-                + " after the lease");
+        require(now <= claim.leaseExpiresAt().toEpochMilli(),
+                "AWS was called for " + claim.request().id() + " after the lease");
     }
 
     @Override

@@ -10,9 +10,8 @@ import java.util.stream.Stream;
 /** Which commands an order stops or arms. Written apart from the production code, which it checks. */
 final class OrderCoverage {
 
-    private static final Set<StandingOrder.Kind> STOPPING = EnumSet.of(StandingOrder.Kind.HOLD,
-            StandingOrder.Kind.MAINTENANCE,
-            StandingOrder.Kind.BRAKE);
+    private static final Set<StandingOrder.Kind> STOPPING =
+            EnumSet.of(StandingOrder.Kind.HOLD, StandingOrder.Kind.MAINTENANCE, StandingOrder.Kind.BRAKE);
 
     private OrderCoverage() {}
 
@@ -21,10 +20,10 @@ final class OrderCoverage {
             return false;
         }
         return switch (command) {
-            case Command.ReplaceInstance replace -> order.covers(replace.node().cluster().value())
-                    || order.covers(replace.node().toString());
-            case Command.FailOver over -> order.covers(over.service().value())
-                    || order.covers(over.from().value()) || order.covers(over.to().value());
+            case Command.ReplaceInstance replace ->
+                order.covers(replace.node().cluster().value()) || order.covers(replace.node().toString());
+            case Command.FailOver over -> order.covers(over.service().value()) || order.covers(over.from().value())
+                    || order.covers(over.to().value());
         };
     }
 

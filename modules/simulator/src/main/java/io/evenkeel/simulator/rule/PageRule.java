@@ -19,17 +19,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Rule 10, for notifications: a page about a cluster or the brake is sent at once, and every other page once it has lasted
- * for a while. Each is listed in a notification and followed by a resolved one. Sequence numbers of an incident have no gaps.
- * Only silences, maintenances and alerts of a bigger failure may suppress a page.
+ * Rule 10, for notifications: a page about a cluster or the brake is sent at once, and every other page once it has
+ * lasted for a while. Each is listed in a notification and followed by a resolved one. Sequence numbers of an incident
+ * have no gaps. Only silences, maintenances and alerts of a bigger failure may suppress a page.
  */
 final class PageRule extends Rule {
 
     /** Pages may wait for two minutes, and again when the alert that inhibited them is resolved. */
     private static final int NAMED_WITHIN_TICKS = 600;
     private static final Set<String> AT_ONCE = names(AlertName.CLUSTER_FAILED, AlertName.CLUSTER_OVERLOADED,
-            AlertName.CLUSTER_QUORUM_LOST,
-            AlertName.RULE_ERROR, AlertName.BRAKE_TRIPPED);
+            AlertName.CLUSTER_QUORUM_LOST, AlertName.RULE_ERROR, AlertName.BRAKE_TRIPPED);
     private static final Set<String> NODES = names(AlertName.NODE_DOWN, AlertName.NODE_UNREACHABLE,
             AlertName.NODE_FLAPPING, AlertName.NODE_UNKNOWN, AlertName.REPLACEMENT_INCOMPLETE);
     private static final Set<String> LOST = names(AlertName.CLUSTER_FAILED, AlertName.CLUSTER_QUORUM_LOST);
@@ -129,9 +128,10 @@ final class PageRule extends Rule {
         }
         open.put(group, new Open(notification.incident(), notification.sequence(), notification.severity()));
         boolean all = notification.firing() > notification.alerts().size();
-        firing.replaceAll((key, one) -> group(one.alert()).equals(group)
-                && (all || notification.alerts().stream().anyMatch(named -> named.key().equals(key)
-                        && named.severity() == one.alert().severity()))
+        firing.replaceAll((key,
+                one) -> group(one.alert()).equals(group) && (all || notification.alerts()
+                        .stream()
+                        .anyMatch(named -> named.key().equals(key) && named.severity() == one.alert().severity()))
                                 ? new Firing(one.alert(), -1, one.paged() || one.isPage())
                                 : one);
     }
@@ -201,7 +201,9 @@ final class PageRule extends Rule {
 
     private boolean isSilenced(Alert alert, Instant at) {
         String cluster = alert.label(Labels.CLUSTER);
-        return silences.values().stream().filter(silence -> silence.activeAt(at))
+        return silences.values()
+                .stream()
+                .filter(silence -> silence.activeAt(at))
                 .anyMatch(silence -> silence.kind() == StandingOrder.Kind.SILENCE
                         ? silence.subject().equals(cluster)
                         : MAINTAINED.contains(alert.label(Labels.NAME))
@@ -209,7 +211,10 @@ final class PageRule extends Rule {
     }
 
     private boolean isUsedBy(String service, String cluster) {
-        return context.world().services().stream().filter(one -> one.id().value().equals(service))
+        return context.world()
+                .services()
+                .stream()
+                .filter(one -> one.id().value().equals(service))
                 .anyMatch(one -> one.primary().id().value().equals(cluster)
                         || one.standby().id().value().equals(cluster));
     }

@@ -12,10 +12,8 @@ public final class SafetyRules {
     public SafetyRules(RuleContext context) {
         this.context = context;
         rules = List.of(new EvidenceRule(context), new OneEffectRule(), new MasterRule(context),
-                new LimitsRule(context),
-                new FactsRule(context), new LastCopyRule(context), new ApprovalRule(context), new StandbyRule(context),
-                new ObserverRule(context),
-                new DeliveryRule(), new ExpiryRule(),
+                new LimitsRule(context), new FactsRule(context), new LastCopyRule(context), new ApprovalRule(context),
+                new StandbyRule(context), new ObserverRule(context), new DeliveryRule(), new ExpiryRule(),
                 new OrderRule(), new EarlyAlertRule(), new PageRule(context));
     }
 

@@ -28,8 +28,8 @@ public final class Statistics {
         public Count plus(Count other) {
             return new Count(downs + other.downs, falseDowns + other.falseDowns, faileds + other.faileds,
                     falseFaileds + other.falseFaileds, replacements + other.replacements, failovers + other.failovers,
-                    wrongActions + other.wrongActions, overtakenActions + other.overtakenActions,
-                    alerts + other.alerts, decisions + other.decisions);
+                    wrongActions + other.wrongActions, overtakenActions + other.overtakenActions, alerts + other.alerts,
+                    decisions + other.decisions);
         }
     }
 

@@ -13,8 +13,8 @@ import io.evenkeel.simulator.world.World;
 public final class Truth {
 
     /**
-     * Longest age of evidence in milliseconds: a probe interval of 30 s, a timeout of 3 s, up to 10 s until the result is
-     * sent, and some seconds until another pipeline instance takes over.
+     * Longest age of evidence in milliseconds: a probe interval of 30 s, a timeout of 3 s, up to 10 s until the result
+     * is sent, and some seconds until another pipeline instance takes over.
      */
     static final long EVIDENCE = 60_000;
 

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * AWS: an Auto Scaling group replaces an instance that is marked unhealthy, and a DNS record sends a service's traffic to one
- * cluster. Calls can be slow, and fail in each way that a caller must handle.
+ * AWS: an Auto Scaling group replaces an instance that is marked unhealthy, and a DNS record sends a service's traffic
+ * to one cluster. Calls can be slow, and fail in each way that a caller must handle.
  */
 public final class Cloud {
 
@@ -68,9 +68,8 @@ public final class Cloud {
     /** Duration of a call in milliseconds; in rare cases up to its timeout of 10 s. */
     public long latency(Fate fate) {
         return switch (fate) {
-            case DONE, THROTTLED -> world.chance().happens(0.05)
-                    ? world.chance().between(1_000, 9_000)
-                    : world.chance().between(20, 300);
+            case DONE, THROTTLED ->
+                world.chance().happens(0.05) ? world.chance().between(1_000, 9_000) : world.chance().between(20, 300);
             case LOST_BEFORE, LOST_AFTER -> world.chance().between(500, 10_000);
         };
     }
@@ -122,11 +121,10 @@ public final class Cloud {
         world.change(node, it -> it.replaced(world.now()));
         world.timeline().note("AWS launches " + node.instance());
         world.timeline().in(world.chance().between(1_000, 30_000), () -> write(node, Phase.EXPECTED));
-        world.timeline().in(world.chance().between(40_000, 120_000),
-                () -> {
-                    node.lifecycleState("InService", world.now());
-                    world.change(node, it -> it.process(Node.Condition.RUNNING, world.now()));
-                });
+        world.timeline().in(world.chance().between(40_000, 120_000), () -> {
+            node.lifecycleState("InService", world.now());
+            world.change(node, it -> it.process(Node.Condition.RUNNING, world.now()));
+        });
     }
 
     private void write(Node node, Phase phase) {

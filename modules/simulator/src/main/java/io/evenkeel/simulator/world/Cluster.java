@@ -48,8 +48,7 @@ public final class Cluster {
         this.vantages = vantages;
         var all = new ArrayList<Node>();
         for (int master = 0; master < (mixed ? 0 : Zones.COUNT); master++) {
-            all.add(new Node(new NodeId(id, "master-" + master), master, List.of("master"), "",
-                    vantages));
+            all.add(new Node(new NodeId(id, "master-" + master), master, List.of("master"), "", vantages));
         }
         for (int data = 0; data < dataNodes; data++) {
             boolean eligible = mixed && data < Zones.COUNT;
@@ -163,7 +162,10 @@ public final class Cluster {
         return serving > eligible / 2;
     }
 
-    /** Simplified: searches work while more than half of the data nodes serve, because each shard has a copy in two zones. */
+    /**
+     * Simplified: searches work while more than half of the data nodes serve, because each shard has a copy in two
+     * zones.
+     */
     private boolean canaryWorks(Predicate<Node> reachable) {
         if (canaryBroken || nodes.stream().noneMatch(reachable)) {
             return false;
@@ -184,9 +186,8 @@ public final class Cluster {
         int answered = (int) nodes.stream().filter(reached).count();
         boolean master = answered > 0 && hasMaster();
         int missing = dataNodes(node -> !node.serves());
-        var colour = answered == 0
-                ? Colour.UNKNOWN
-                : missing > 1 ? Colour.RED : missing > 0 ? Colour.YELLOW : Colour.GREEN;
+        var colour =
+                answered == 0 ? Colour.UNKNOWN : missing > 1 ? Colour.RED : missing > 0 ? Colour.YELLOW : Colour.GREEN;
         return new ClusterView(nodes.size(), answered, canary(reached), colour,
                 answered == 0 ? Master.UNKNOWN : master ? Master.SEEN : Master.ABSENT,
                 master ? members(now) : new Members.Unknown(), "");

@@ -7,8 +7,8 @@ import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
 /**
- * Virtual time and its event queue. Events of the same millisecond run in the order in which they were planned. Each event
- * goes into a hash, so that two runs can be compared. The newest notes are kept for the report of a failure.
+ * Virtual time and its event queue. Events of the same millisecond run in the order in which they were planned. Each
+ * event goes into a hash, so that two runs can be compared. The newest notes are kept for the report of a failure.
  */
 public final class EventQueue {
 
@@ -20,8 +20,7 @@ public final class EventQueue {
 
     private final PriorityQueue<Event> queue = new PriorityQueue<>();
     private final String[] recent = new String[REMEMBERED];
-    private Consumer<String> listener = _ -> {
-    };
+    private Consumer<String> listener = _ -> {};
     private long now = START;
     private long planned;
     private long events;

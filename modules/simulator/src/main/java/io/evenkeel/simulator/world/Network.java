@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The network between vantages and zones. Its failures affect only the agents, never the clusters: a cluster's own network
- * is part of its {@link Node}s.
+ * The network between vantages and zones. Its failures affect only the agents, never the clusters: a cluster's own
+ * network is part of its {@link Node}s.
  */
 public final class Network {
 

@@ -7,9 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Locations of a cluster's shard copies. Each shard has copies on two data nodes; in some clusters one shard has no replica.
- * A node that leaves takes its copies along. When it returns with the same disk, only copies that were the last ones
- * are used again. Durations are milliseconds.
+ * Locations of a cluster's shard copies. Each shard has copies on two data nodes; in some clusters one shard has no
+ * replica. A node that leaves takes its copies along. When it returns with the same disk, only copies that were the
+ * last ones are used again. Durations are milliseconds.
  */
 public final class Shards {
 
@@ -120,8 +120,10 @@ public final class Shards {
         shard.recovering = true;
         timeline.in(delay + chance.between(5_000, 120_000), () -> {
             shard.recovering = false;
-            var free = cluster.nodes().stream().filter(node -> node.holdsData() && node.serves()
-                    && !shard.started.contains(node)).toList();
+            var free = cluster.nodes()
+                    .stream()
+                    .filter(node -> node.holdsData() && node.serves() && !shard.started.contains(node))
+                    .toList();
             if (!shard.started.isEmpty() && shard.started.size() < shard.wanted && !free.isEmpty()) {
                 shard.started.add(chance.oneOf(free));
             }
@@ -130,7 +132,8 @@ public final class Shards {
 
     /** Shards without a started copy that were last on this instance: they are lost together with it. */
     public int lostWith(String instance) {
-        return (int) shards.stream().filter(shard -> shard.started.isEmpty() && shard.lastInstance.equals(instance))
+        return (int) shards.stream()
+                .filter(shard -> shard.started.isEmpty() && shard.lastInstance.equals(instance))
                 .count();
     }
 
@@ -155,8 +158,9 @@ public final class Shards {
 
     /** Shards with a copy that waits for its node to return. */
     public int delayed() {
-        return (int) shards.stream().filter(shard -> shard.started.size() < shard.wanted
-                && timeline.now() < shard.delayedUntil).count();
+        return (int) shards.stream()
+                .filter(shard -> shard.started.size() < shard.wanted && timeline.now() < shard.delayedUntil)
+                .count();
     }
 
     /** Shards that lack a copy. */

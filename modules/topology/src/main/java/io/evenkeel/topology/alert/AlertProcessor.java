@@ -48,9 +48,7 @@ final class AlertProcessor extends ContextualProcessor<String, Object, String, O
         List<Alert> apply(AlertState state, AlertInput input, Instant now);
     }
 
-    record Supplier(Rules rules, PromptCommits commits)
-            implements
-                ProcessorSupplier<String, Object, String, Object> {
+    record Supplier(Rules rules, PromptCommits commits) implements ProcessorSupplier<String, Object, String, Object> {
         @Override
         public Processor<String, Object, String, Object> get() {
             return new AlertProcessor(rules, commits);
@@ -92,8 +90,7 @@ final class AlertProcessor extends ContextualProcessor<String, Object, String, O
         var alerts = rules.apply(state, input, now);
         StoredTables.save(state.tables(), store::put);
         for (var alert : alerts) {
-            context().forward(new Record<>(Keys.of(alert), alert, now.toEpochMilli()),
-                    AlertTopology.ALERTS);
+            context().forward(new Record<>(Keys.of(alert), alert, now.toEpochMilli()), AlertTopology.ALERTS);
             notify(record.key(), new NotificationInput.Alerted(alert));
         }
         if (input instanceof AlertInput.Shared(var shared)) {
@@ -105,7 +102,6 @@ final class AlertProcessor extends ContextualProcessor<String, Object, String, O
     }
 
     private void notify(String key, NotificationInput input) {
-        context().forward(new Record<>(key, input, now.toEpochMilli()),
-                AlertTopology.NOTIFICATION);
+        context().forward(new Record<>(key, input, now.toEpochMilli()), AlertTopology.NOTIFICATION);
     }
 }

@@ -17,8 +17,7 @@ import org.apache.kafka.streams.Topology;
  * notification (store notification-state) -> notifications.
  */
 public record AlertTopology(Topics topics, EventSerdes serdes, NotificationPolicy policy)
-        implements
-            Supplier<Topology> {
+        implements Supplier<Topology> {
 
     static final String ALERTS = "write-alerts";
     static final String NOTIFICATION = "notification";
@@ -38,8 +37,7 @@ public record AlertTopology(Topics topics, EventSerdes serdes, NotificationPolic
         topology.addSource(READ, new ByteArrayDeserializer(), new ByteArrayDeserializer(),
                 topics.decisionInputs().name(), topics.decisions().name(), topics.serviceStates().name(),
                 topics.alertDeliveries().name());
-        topology.addProcessor(DECODE, new DecodeProcessor.Wiring(serdes, ALERT, Optional.empty())
-                .supplier(), READ);
+        topology.addProcessor(DECODE, new DecodeProcessor.Wiring(serdes, ALERT, Optional.empty()).supplier(), READ);
         var commits = new PromptCommits();
         var forAlerts = policy.forAlerts();
         topology.addProcessor(ALERT, new AlertProcessor.Supplier(

@@ -35,8 +35,7 @@ final class NotificationProcessor extends ContextualProcessor<String, Notificati
     }
 
     record Supplier(NotificationPolicy policy, PromptCommits commits)
-            implements
-                ProcessorSupplier<String, NotificationInput, String, Object> {
+            implements ProcessorSupplier<String, NotificationInput, String, Object> {
         @Override
         public Processor<String, NotificationInput, String, Object> get() {
             return new NotificationProcessor(policy, commits);
@@ -60,8 +59,8 @@ final class NotificationProcessor extends ContextualProcessor<String, Notificati
     /** The timestamp of the record is the current time for the rules. */
     @Override
     public void process(Record<String, NotificationInput> record) {
-        var notifications = NotificationRules.apply(state, record.value(), policy,
-                Instant.ofEpochMilli(record.timestamp()));
+        var notifications =
+                NotificationRules.apply(state, record.value(), policy, Instant.ofEpochMilli(record.timestamp()));
         StoredTables.save(state.tables(), store::put);
         for (var notification : notifications) {
             context().forward(new Record<>(Keys.of(notification), notification, record.timestamp()));

@@ -6,9 +6,9 @@ import org.apache.kafka.streams.processor.PunctuationType;
 import org.apache.kafka.streams.processor.api.ProcessorContext;
 
 /**
- * Commits soon after an output that other processes wait for, instead of at the end of the commit interval: at once, or 200 ms
- * after the last such commit. A thread reads nothing while it commits, so in a storm many outputs share one commit. One object
- * serves all processors of a topology.
+ * Commits soon after an output that other processes wait for, instead of at the end of the commit interval: at once, or
+ * 200 ms after the last such commit. A thread reads nothing while it commits, so in a storm many outputs share one
+ * commit. One object serves all processors of a topology.
  */
 public final class PromptCommits {
 

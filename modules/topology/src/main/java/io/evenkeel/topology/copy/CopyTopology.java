@@ -21,11 +21,12 @@ public final class CopyTopology {
     private CopyTopology() {}
 
     public static void addTo(Topology topology, Topics topics) {
-        // One source, so that one task copies transitions and progress of a HEALTH partition in the order of append times.
+        // One source, so that one task copies transitions and progress of a HEALTH partition in the order of append
+        // times.
         topology.addSource(READ, new ByteArrayDeserializer(), new ByteArrayDeserializer(),
-                topics.nodeTransitions().name(), topics.clusterTransitions().name(),
-                topics.vantageTransitions().name(), topics.healthProgress().name(), topics.actionOutcomes().name(),
-                topics.standingOrders().name(), topics.oneTimeOrders().name(), topics.clusterFacts().name());
+                topics.nodeTransitions().name(), topics.clusterTransitions().name(), topics.vantageTransitions().name(),
+                topics.healthProgress().name(), topics.actionOutcomes().name(), topics.standingOrders().name(),
+                topics.oneTimeOrders().name(), topics.clusterFacts().name());
         var commits = new PromptCommits();
         topology.addProcessor(COPY, () -> new CopyProcessor(commits, topics.healthProgress()), READ);
         topology.addSink(INPUTS, topics.decisionInputs().name(), new ByteArraySerializer(), new ByteArraySerializer(),

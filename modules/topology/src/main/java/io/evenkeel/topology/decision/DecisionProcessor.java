@@ -40,8 +40,7 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
     }
 
     record Supplier(PolicySource policies, PromptCommits commits)
-            implements
-                ProcessorSupplier<String, Object, String, Object> {
+            implements ProcessorSupplier<String, Object, String, Object> {
         @Override
         public Processor<String, Object, String, Object> get() {
             return new DecisionProcessor(policies, commits);

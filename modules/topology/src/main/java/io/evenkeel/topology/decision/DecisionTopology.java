@@ -13,12 +13,11 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.streams.Topology;
 
 /**
- * {@linkplain CopyTopology all inputs} -> decision-inputs (one partition, one order) -> decode -> decide (store decision-state)
- * -> decisions, action-requests, failover-transitions, service-states, standing-orders (a brake that tripped itself).
+ * {@linkplain CopyTopology all inputs} -> decision-inputs (one partition, one order) -> decode -> decide (store
+ * decision-state) -> decisions, action-requests, failover-transitions, service-states, standing-orders (a brake that
+ * tripped itself).
  */
-public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource policies)
-        implements
-            Supplier<Topology> {
+public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource policies) implements Supplier<Topology> {
 
     /** The application id is the prefix of topics followed by this name. */
     public static final String NAME = "decision";
@@ -42,10 +41,9 @@ public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource p
         var topology = new Topology();
         topology.addSource(READ_INPUTS, new ByteArrayDeserializer(), new ByteArrayDeserializer(),
                 topics.decisionInputs().name());
-        topology.addProcessor(DECODE, new DecodeProcessor.Wiring(serdes, DECIDE, Optional.empty())
-                .supplier(), READ_INPUTS);
-        topology.addProcessor(DECIDE, new DecisionProcessor.Supplier(policies,
-                new PromptCommits()), DECODE);
+        topology.addProcessor(DECODE, new DecodeProcessor.Wiring(serdes, DECIDE, Optional.empty()).supplier(),
+                READ_INPUTS);
+        topology.addProcessor(DECIDE, new DecisionProcessor.Supplier(policies, new PromptCommits()), DECODE);
         Sinks.events(topology, DECISIONS, topics.decisions(), serdes, DECIDE);
         Sinks.events(topology, REQUESTS, topics.actionRequests(), serdes, DECIDE);
         Sinks.events(topology, FAILOVER_TRANSITIONS, topics.failoverTransitions(), serdes, DECIDE);

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decodes records to events or {@link Tombstone}s. Throws {@link UndecodableEventException} if that is impossible. While the
- * schema registry is down the partition waits, so an outage loses nothing.
+ * Decodes records to events or {@link Tombstone}s. Throws {@link UndecodableEventException} if that is impossible.
+ * While the schema registry is down the partition waits, so an outage loses nothing.
  */
 public final class DecodeProcessor extends ContextualProcessor<byte[], byte[], Object, Object> {
 
@@ -65,7 +65,8 @@ public final class DecodeProcessor extends ContextualProcessor<byte[], byte[], O
     /**
      * Checks on probe results, because anyone may write them.
      *
-     * @param reroute sink for results in the wrong partition: publishers with another partitioner must not split a cluster
+     * @param reroute sink for results in the wrong partition: publishers with another partitioner must not split a
+     *     cluster
      * @param meters count the results
      */
     public record Results(String reroute, TopologyMeters meters) {}
@@ -96,9 +97,9 @@ public final class DecodeProcessor extends ContextualProcessor<byte[], byte[], O
             forward(bytes, key, new Tombstone(topic, key));
             return;
         }
-        var event = AppendTime.applied(
-                waiting(metadata, () -> events.deserialize(topic, bytes.headers(), bytes.value())),
-                Origin.writtenAt(bytes.headers(), bytes.timestamp()));
+        var event =
+                AppendTime.applied(waiting(metadata, () -> events.deserialize(topic, bytes.headers(), bytes.value())),
+                        Origin.writtenAt(bytes.headers(), bytes.timestamp()));
         if (wiring.results().isEmpty()) {
             forward(bytes, key, event);
         } else {
@@ -129,7 +130,9 @@ public final class DecodeProcessor extends ContextualProcessor<byte[], byte[], O
             throw new UndecodableEventException(UndecodableEventException.Reason.REJECTED,
                     "in the partition of another cluster again after it was rerouted");
         }
-        LOG.atDebug().addKeyValue("cluster", result.cluster()).addKeyValue("agent", result.source().agent())
+        LOG.atDebug()
+                .addKeyValue("cluster", result.cluster())
+                .addKeyValue("agent", result.source().agent())
                 .log("probe result was in the wrong partition, rerouted");
         results.meters().rerouted(result.source().agent());
         bytes.headers().add(REROUTED, new byte[0]);
@@ -147,8 +150,11 @@ public final class DecodeProcessor extends ContextualProcessor<byte[], byte[], O
                     throw unavailable;
                 }
                 if (tries % TRIES_PER_LOG_LINE == 0) {
-                    LOG.atWarn().addKeyValue("topic", record.topic()).addKeyValue("partition", record.partition())
-                            .addKeyValue("offset", record.offset()).addKeyValue("error", unavailable.getMessage())
+                    LOG.atWarn()
+                            .addKeyValue("topic", record.topic())
+                            .addKeyValue("partition", record.partition())
+                            .addKeyValue("offset", record.offset())
+                            .addKeyValue("error", unavailable.getMessage())
                             .log("schema registry is unavailable, the partition waits");
                 }
                 pause();

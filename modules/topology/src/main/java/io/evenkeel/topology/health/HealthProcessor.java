@@ -50,8 +50,7 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
     }
 
     record Supplier(PolicySource policies, HealthMeters meters, PromptCommits commits)
-            implements
-                ProcessorSupplier<String, Object, String, Object> {
+            implements ProcessorSupplier<String, Object, String, Object> {
         @Override
         public Processor<String, Object, String, Object> get() {
             return new HealthProcessor(policies, meters, commits);
@@ -75,7 +74,12 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
         partition.checkAll();
     }
 
-    /** A key is {@code <cluster>/<table>/<key of the row>}. */
+    /**
+     * A key is {@code <cluster>/
+     *
+    <table>
+     * /<key of the row>}.
+     */
     private void restore() {
         try (var entries = store.all()) {
             entries.forEachRemaining(entry -> {

@@ -13,12 +13,12 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.streams.Topology;
 
 /**
- * probe-results, targets -> decode -> judge (store cluster-health) -> node-, cluster- and vantage-transitions and -states,
- * health-progress. All records of a cluster are in one partition. Results in the wrong partition are rerouted once.
+ * probe-results, targets -> decode -> judge (store cluster-health) -> node-, cluster- and vantage-transitions and
+ * -states, health-progress. All records of a cluster are in one partition. Results in the wrong partition are rerouted
+ * once.
  */
 public record HealthTopology(Topics topics, EventSerdes serdes, PolicySource policies, TopologyMeters meters)
-        implements
-            Supplier<Topology> {
+        implements Supplier<Topology> {
 
     static final String NODE_TRANSITIONS = "write-node-transitions";
     static final String NODE_STATES = "write-node-states";
@@ -40,13 +40,12 @@ public record HealthTopology(Topics topics, EventSerdes serdes, PolicySource pol
     @Override
     public Topology get() {
         var topology = new Topology();
-        topology.addSource(READ, new ByteArrayDeserializer(), new ByteArrayDeserializer(),
-                topics.probeResults().name(), topics.targets().name());
+        topology.addSource(READ, new ByteArrayDeserializer(), new ByteArrayDeserializer(), topics.probeResults().name(),
+                topics.targets().name());
         var results = Optional.of(new DecodeProcessor.Results(REROUTE, meters));
-        topology.addProcessor(DECODE, new DecodeProcessor.Wiring(serdes, JUDGE, results).supplier(),
-                READ);
-        topology.addProcessor(JUDGE, new HealthProcessor.Supplier(policies, meters.health(),
-                new PromptCommits()), DECODE);
+        topology.addProcessor(DECODE, new DecodeProcessor.Wiring(serdes, JUDGE, results).supplier(), READ);
+        topology.addProcessor(JUDGE, new HealthProcessor.Supplier(policies, meters.health(), new PromptCommits()),
+                DECODE);
         Sinks.events(topology, NODE_TRANSITIONS, topics.nodeTransitions(), serdes, JUDGE);
         Sinks.events(topology, NODE_STATES, topics.nodeStates(), serdes, JUDGE);
         Sinks.events(topology, CLUSTER_TRANSITIONS, topics.clusterTransitions(), serdes, JUDGE);

@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Counters of one name with a label whose values come from outside. The first {@value #NAMES} values have a counter each, all
- * others share {@value #OTHER}. That bounds the memory here and in Prometheus.
+ * Counters of one name with a label whose values come from outside. The first {@value #NAMES} values have a counter
+ * each, all others share {@value #OTHER}. That bounds the memory here and in Prometheus.
  */
 final class BoundedCounters {
 

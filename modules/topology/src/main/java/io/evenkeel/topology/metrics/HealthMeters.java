@@ -22,8 +22,11 @@ public final class HealthMeters {
         strangers = new BoundedCounters(registry, "evenkeel.health.strangers", "vantage",
                 "Probe results of vantages that are not expected for their target; they have no vote");
         FunctionCounter.builder("evenkeel.health.results", results, LongAdder::sum)
-                .description("Probe results processed").register(registry);
-        Gauge.builder("evenkeel.health.lag", this, HealthMeters::lagSeconds).baseUnit("seconds").strongReference(true)
+                .description("Probe results processed")
+                .register(registry);
+        Gauge.builder("evenkeel.health.lag", this, HealthMeters::lagSeconds)
+                .baseUnit("seconds")
+                .strongReference(true)
                 .description(
                         "Wall clock minus append time of the newest processed tick, of the partition with the largest lag; "
                                 + "NaN if this process has no partition")
@@ -49,14 +52,21 @@ public final class HealthMeters {
 
     private double lagSeconds() {
         long now = wall.wallTime();
-        return clocks.stream().flatMapToLong(clock -> LongStream.of(now - clock.reached)).max().stream()
-                .mapToDouble(millis -> Math.max(0, millis) / 1_000.0).findFirst().orElse(Double.NaN);
+        return clocks.stream()
+                .flatMapToLong(clock -> LongStream.of(now - clock.reached))
+                .max()
+                .stream()
+                .mapToDouble(millis -> Math.max(0, millis) / 1_000.0)
+                .findFirst()
+                .orElse(Double.NaN);
     }
 
     /** The newest tick of one partition. */
     public final class InputClock implements AutoCloseable {
 
-        /** Milliseconds since 1970. Time of the start until the first tick, so that a stuck partition has a lag, too. */
+        /**
+         * Milliseconds since 1970. Time of the start until the first tick, so that a stuck partition has a lag, too.
+         */
         private volatile long reached;
         /** Used by the thread of the task only. */
         private boolean ticked;

@@ -5,8 +5,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 
 /**
- * The metrics of all topologies of a process. Thread-safe. Records that are processed again after an aborted transaction count
- * twice.
+ * The metrics of all topologies of a process. Thread-safe. Records that are processed again after an aborted
+ * transaction count twice.
  */
 public final class TopologyMeters {
 
@@ -39,7 +39,10 @@ public final class TopologyMeters {
     public void deadLetter(String topic, String reason) {
         Counter.builder("evenkeel.topology.dead.letters")
                 .description("Records in dead-letters, by the topic that they were read from")
-                .tag("topic", topic).tag("reason", reason).register(registry).increment();
+                .tag("topic", topic)
+                .tag("reason", reason)
+                .register(registry)
+                .increment();
     }
 
     public HealthMeters health() {

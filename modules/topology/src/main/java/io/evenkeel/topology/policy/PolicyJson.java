@@ -18,7 +18,8 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.errors.SerializationException;
 
 /**
- * Policies as JSON with keys in a fixed order, so that equal policies are equal text. Contains no secrets and no addresses.
+ * Policies as JSON with keys in a fixed order, so that equal policies are equal text. Contains no secrets and no
+ * addresses.
  */
 public final class PolicyJson {
 
@@ -33,10 +34,15 @@ public final class PolicyJson {
 
         static Content of(PolicySet policies) {
             var profiles = new LinkedHashMap<HealthPolicy, List<String>>();
-            policies.clusters().forEach(
-                    (cluster, health) -> profiles.computeIfAbsent(health, _ -> new ArrayList<>()).add(cluster));
-            return new Content(policies.others(), profiles.entrySet().stream()
-                    .map(profile -> new Profile(profile.getValue(), profile.getKey())).toList(), policies.decision());
+            policies.clusters()
+                    .forEach(
+                            (cluster, health) -> profiles.computeIfAbsent(health, _ -> new ArrayList<>()).add(cluster));
+            return new Content(policies.others(),
+                    profiles.entrySet()
+                            .stream()
+                            .map(profile -> new Profile(profile.getValue(), profile.getKey()))
+                            .toList(),
+                    policies.decision());
         }
 
         PolicySet policies() {

@@ -15,7 +15,8 @@ public record PolicyPublisher(EventPublisher publisher, Topics topics) {
      * @return completes when Kafka has all parts
      */
     public CompletableFuture<Void> publish(PolicySet policies, String by) {
-        return CompletableFuture.allOf(PolicyJson.records(policies, by).stream()
+        return CompletableFuture.allOf(PolicyJson.records(policies, by)
+                .stream()
                 .map(part -> publisher.send(topics.policies(), part).toCompletableFuture())
                 .toArray(CompletableFuture[]::new));
     }

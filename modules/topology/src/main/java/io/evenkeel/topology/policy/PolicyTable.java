@@ -95,7 +95,8 @@ public final class PolicyTable implements PolicySource, AutoCloseable {
 
     /** Empty if the policy is not in the topic, or this version can't read it. */
     public Optional<PolicySet> revision(String revision) {
-        return Optional.ofNullable(revisions.get(revision)).filter(Parts::complete)
+        return Optional.ofNullable(revisions.get(revision))
+                .filter(Parts::complete)
                 .flatMap(parts -> readable(revision, parts));
     }
 
@@ -129,8 +130,11 @@ public final class PolicyTable implements PolicySource, AutoCloseable {
         try {
             return Optional.of(PolicyJson.read(revision, published.content()));
         } catch (SerializationException e) {
-            LOG.atError().setMessage("this version can not read the policy, the previous one stays in force")
-                    .addKeyValue("revision", revision).addKeyValue("error", e.toString()).log();
+            LOG.atError()
+                    .setMessage("this version can not read the policy, the previous one stays in force")
+                    .addKeyValue("revision", revision)
+                    .addKeyValue("error", e.toString())
+                    .log();
             return Optional.empty();
         }
     }

@@ -12,7 +12,9 @@ import io.evenkeel.topology.policy.PolicySource;
 import java.time.Instant;
 import java.util.List;
 
-/** Applies the rules to past records of one cluster again, with the policies that were in force, or with another one. */
+/**
+ * Applies the rules to past records of one cluster again, with the policies that were in force, or with another one.
+ */
 public final class ClusterReplay {
 
     private final ClusterHealth cluster;

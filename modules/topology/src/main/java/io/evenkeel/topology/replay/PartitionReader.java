@@ -37,16 +37,18 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.Deserializer;
 
 /**
- * Reads what is committed in our topics now, for commands that report and replay. Each method returns when it has reached
- * the end, which is before the first open transaction: a report must not wait for that. Events that can't be decoded are
- * skipped, as HEALTH does. Joins no consumer group and writes nothing.
+ * Reads what is committed in our topics now, for commands that report and replay. Each method returns when it has
+ * reached the end, which is before the first open transaction: a report must not wait for that. Events that can't be
+ * decoded are skipped, as HEALTH does. Joins no consumer group and writes nothing.
  */
 public final class PartitionReader implements AutoCloseable {
 
     /** What the keys of ticks begin with. */
     private static final String TICK_WRITERS = "run-";
 
-    /** How many offsets before the end are searched for the newest record: the markers of transactions have offsets too. */
+    /**
+     * How many offsets before the end are searched for the newest record: the markers of transactions have offsets too.
+     */
     private static final long TAIL = 1_000;
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -58,8 +60,8 @@ public final class PartitionReader implements AutoCloseable {
     public PartitionReader(KafkaSettings kafka, Topics topics, EventSerdes serdes, String clientId) {
         this.topics = topics;
         this.events = serdes.deserializer();
-        this.consumer = new KafkaConsumer<>(kafka.reader(clientId), new ByteArrayDeserializer(),
-                new ByteArrayDeserializer());
+        this.consumer =
+                new KafkaConsumer<>(kafka.reader(clientId), new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
     /** Gets the inputs of HEALTH in the order in which they were appended. */
@@ -81,8 +83,8 @@ public final class PartitionReader implements AutoCloseable {
     private record Target(Instant appended, Object event) {}
 
     /**
-     * Replays the inputs of HEALTH on one partition: the results and ticks between two times, and all targets. {@code targets}
-     * is compacted, so it only has the newest record of each target.
+     * Replays the inputs of HEALTH on one partition: the results and ticks between two times, and all targets.
+     * {@code targets} is compacted, so it only has the newest record of each target.
      *
      * @param clusters the ids of the clusters whose events are wanted; ticks always are
      * @return how many results and ticks were read, wanted or not
@@ -98,8 +100,8 @@ public final class PartitionReader implements AutoCloseable {
         var results = new TopicPartition(topics.probeResults().name(), partition);
         var start = firstOffset(results, from);
         var end = firstOffset(results, to.plusMillis(1));
-        long count = records(List.of(results), last -> start.orElse(last), end.orElse(Long.MAX_VALUE),
-                (record, left) -> {
+        long count =
+                records(List.of(results), last -> start.orElse(last), end.orElse(Long.MAX_VALUE), (record, left) -> {
                     var appended = appended(record);
                     replay(targets, appended, left, listener);
                     input(record, clusters).ifPresent(event -> listener.read(appended, event, left));
@@ -117,8 +119,8 @@ public final class PartitionReader implements AutoCloseable {
 
     /** The offset of the first record that was appended at this time or later; empty when there is none. */
     private Optional<Long> firstOffset(TopicPartition partition, Instant time) {
-        return Optional.ofNullable(
-                consumer.offsetsForTimes(Map.of(partition, time.toEpochMilli()), TIMEOUT).get(partition))
+        return Optional
+                .ofNullable(consumer.offsetsForTimes(Map.of(partition, time.toEpochMilli()), TIMEOUT).get(partition))
                 .map(found -> found.offset());
     }
 
@@ -206,8 +208,9 @@ public final class PartitionReader implements AutoCloseable {
     /** The newest event of a type in each partition, if it is among the last {@value #TAIL} records there. */
     public <T> List<T> last(TopicSpec topic, Class<T> type) {
         var newest = new TreeMap<Integer, T>();
-        records(partitions(topic), end -> Math.max(0, end - TAIL), Long.MAX_VALUE, (record, _) -> event(record)
-                .filter(type::isInstance).ifPresent(event -> newest.put(record.partition(), type.cast(event))));
+        records(partitions(topic), end -> Math.max(0, end - TAIL), Long.MAX_VALUE,
+                (record, _) -> event(record).filter(type::isInstance)
+                        .ifPresent(event -> newest.put(record.partition(), type.cast(event))));
         return List.copyOf(newest.values());
     }
 
@@ -231,8 +234,8 @@ public final class PartitionReader implements AutoCloseable {
         int idlePolls = 0;
         while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey(), TIMEOUT) < end.getValue())) {
             for (var record : consumer.poll(POLL)) {
-                long left = ends.getOrDefault(new TopicPartition(record.topic(), record.partition()), 0L)
-                        - record.offset();
+                long left =
+                        ends.getOrDefault(new TopicPartition(record.topic(), record.partition()), 0L) - record.offset();
                 if (left > 0) {
                     count++;
                     received.accept(record, left);
@@ -253,8 +256,8 @@ public final class PartitionReader implements AutoCloseable {
         String key = key(record);
         if (clusters.test(clusterOf(key))) {
             // A result belongs to the cluster that it names, whatever its key says.
-            return event(record).filter(event -> !(event instanceof ProbeResult result)
-                    || clusters.test(result.cluster().value()));
+            return event(record)
+                    .filter(event -> !(event instanceof ProbeResult result) || clusters.test(result.cluster().value()));
         }
         return isTickWriter(key) ? event(record).filter(Tick.class::isInstance) : Optional.empty();
     }
@@ -264,8 +267,8 @@ public final class PartitionReader implements AutoCloseable {
             return Optional.of(new Tombstone(record.topic(), key(record)));
         }
         try {
-            return Optional.of(AppendTime.applied(
-                    events.deserialize(record.topic(), record.headers(), record.value()), appended(record)));
+            return Optional.of(AppendTime.applied(events.deserialize(record.topic(), record.headers(), record.value()),
+                    appended(record)));
         } catch (UndecodableEventException _) {
             return Optional.empty();
         }

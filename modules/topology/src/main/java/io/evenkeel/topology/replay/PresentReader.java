@@ -18,8 +18,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Reads the present state of DECISION from its changelog, as a process that takes over would. The progress of HEALTH is not
- * stored, so it is read from its topic.
+ * Reads the present state of DECISION from its changelog, as a process that takes over would. The progress of HEALTH is
+ * not stored, so it is read from its topic.
  */
 public final class PresentReader {
 
@@ -40,14 +40,13 @@ public final class PresentReader {
      */
     public DecisionSnapshot read(PartitionReader reader, PolicySource policies, String clientId)
             throws InterruptedException {
-        long position = committed(clientId)
-                .orElseThrow(() -> new IllegalStateException("DECISION has never run here: "
-                        + "there is no consumer group " + applicationId + " in Kafka at " + kafka.bootstrapServers()
-                        + ". Check kafka.topicPrefix, and whether 'evenkeel run' has started"));
+        long position = committed(clientId).orElseThrow(() -> new IllegalStateException("DECISION has never run here: "
+                + "there is no consumer group " + applicationId + " in Kafka at " + kafka.bootstrapServers()
+                + ". Check kafka.topicPrefix, and whether 'evenkeel run' has started"));
         var asOf = reader.appendedBefore(topics.decisionInputs(), 0, position)
-                .orElseThrow(() -> new IllegalStateException("the last record that DECISION read is no longer in "
-                        + topics.decisionInputs().name()
-                        + ": DECISION has been down for longer than the retention of the topic"));
+                .orElseThrow(() -> new IllegalStateException(
+                        "the last record that DECISION read is no longer in " + topics.decisionInputs().name()
+                                + ": DECISION has been down for longer than the retention of the topic"));
         var kept = reader.newest(DecisionTopology.changelog(applicationId));
         var inForce = new PolicyInForce(policies);
         inForce.load(kept.get(PolicyInForce.KEY));
@@ -62,13 +61,12 @@ public final class PresentReader {
     private Optional<Long> committed(String clientId) throws InterruptedException {
         var inputs = new TopicPartition(topics.decisionInputs().name(), 0);
         try (var admin = Admin.create(kafka.admin(clientId))) {
-            return Optional.ofNullable(admin.listConsumerGroupOffsets(applicationId).partitionsToOffsetAndMetadata()
-                    .get().get(inputs)).map(OffsetAndMetadata::offset);
+            return Optional.ofNullable(
+                    admin.listConsumerGroupOffsets(applicationId).partitionsToOffsetAndMetadata().get().get(inputs))
+                    .map(OffsetAndMetadata::offset);
         } catch (ExecutionException e) {
-            throw new IllegalStateException(
-                    "failed to read the offset of group " + applicationId + " from Kafka at "
-                            + kafka.bootstrapServers() + ": " + e.getCause(),
-                    e);
+            throw new IllegalStateException("failed to read the offset of group " + applicationId + " from Kafka at "
+                    + kafka.bootstrapServers() + ": " + e.getCause(), e);
         }
     }
 }

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a record to the dead letters if it can't be decoded or a rule throws, so that one record never stops a partition.
- * Kafka Streams writes the dead letter in the task's transaction. Errors of Kafka and of the registry end the thread:
- * {@link ThreadFailures} decides what follows.
+ * Sends a record to the dead letters if it can't be decoded or a rule throws, so that one record never stops a
+ * partition. Kafka Streams writes the dead letter in the task's transaction. Errors of Kafka and of the registry end
+ * the thread: {@link ThreadFailures} decides what follows.
  */
 public final class DeadLetterHandler implements ProcessingExceptionHandler {
 
@@ -51,9 +51,13 @@ public final class DeadLetterHandler implements ProcessingExceptionHandler {
             return Response.fail();
         }
         String reason = DeadLetters.reason(cause);
-        LOG.atError().addKeyValue("topic", source.topic()).addKeyValue("partition", source.partition())
-                .addKeyValue("offset", source.offset()).addKeyValue("reason", reason)
-                .addKeyValue("error", cause.toString()).log("record goes to the dead letters");
+        LOG.atError()
+                .addKeyValue("topic", source.topic())
+                .addKeyValue("partition", source.partition())
+                .addKeyValue("offset", source.offset())
+                .addKeyValue("reason", reason)
+                .addKeyValue("error", cause.toString())
+                .log("record goes to the dead letters");
         meters.deadLetter(source.topic(), reason);
         var headers = new RecordHeaders(source.headers());
         DeadLetters.describe(headers, source.topic(), source.partition(), source.offset(), source.timestamp(), cause);

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  * <li>A producer closes within 5 s. After a refused login it could take forever.
- * <li>A client that can't be made, such as while a file with certificates is missing, is tried again every second. A failed
- * thread would not be replaced.
+ * <li>A client that can't be made, such as while a file with certificates is missing, is tried again every second. A
+ * failed thread would not be replaced.
  * </ul>
  */
 final class StreamsClients implements KafkaClientSupplier {
@@ -83,7 +83,8 @@ final class StreamsClients implements KafkaClientSupplier {
                 if (!ThreadFailures.mayReplace(failed)) {
                     throw failed;
                 }
-                LOG.atWarn().addKeyValue("error", KafkaFailures.text(failed))
+                LOG.atWarn()
+                        .addKeyValue("error", KafkaFailures.text(failed))
                         .log("no Kafka client yet, next try in 1 s");
                 if (!pause.getAsBoolean()) {
                     throw failed;

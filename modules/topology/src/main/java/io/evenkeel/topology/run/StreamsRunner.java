@@ -79,7 +79,9 @@ public final class StreamsRunner implements AutoCloseable {
     private StreamThreadExceptionResponse respond(Throwable error, Consumer<Throwable> onFailure) {
         if (ThreadFailures.mayReplace(error)) {
             outage = KafkaFailures.text(error);
-            LOG.atWarn().addKeyValue("application", name).addKeyValue("error", outage)
+            LOG.atWarn()
+                    .addKeyValue("application", name)
+                    .addKeyValue("error", outage)
                     .log("stream thread failed, a new one continues from the last commit");
             var _ = awaitPause();
             return StreamThreadExceptionResponse.REPLACE_THREAD;

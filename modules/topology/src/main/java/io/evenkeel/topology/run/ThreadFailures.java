@@ -6,11 +6,12 @@ import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.streams.errors.StreamsException;
 
 /**
- * Decides whether a stream thread that failed is replaced. A new thread continues from the last commit, with a new producer.
+ * Decides whether a stream thread that failed is replaced. A new thread continues from the last commit, with a new
+ * producer.
  *
  * <ul>
- * <li>Always, if Kafka or the schema registry caused the failure: an outage, a refused login, a missing right, or a transaction
- * that the broker aborted because the process was paused for longer than {@code transaction.timeout.ms}.
+ * <li>Always, if Kafka or the schema registry caused the failure: an outage, a refused login, a missing right, or a
+ * transaction that the broker aborted because the process was paused for longer than {@code transaction.timeout.ms}.
  * <li>Never, if our own code or data did. It would happen again.
  * </ul>
  */
@@ -30,7 +31,9 @@ final class ThreadFailures {
     private static boolean isFromOutside(Throwable cause) {
         return switch (cause) {
             // Kafka Streams wraps every error, ours too.
-            case StreamsException _,SerializationException _,ConfigException _ -> false;
+            case StreamsException _,
+                    SerializationException _,
+                    ConfigException _ -> false;
             case KafkaException _ -> true;
             default -> false;
         };

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a {@link Tick} to every partition of the given topics once a second: the clock of the rules. Several processes may do so,
- * because only the append time counts.
+ * Writes a {@link Tick} to every partition of the given topics once a second: the clock of the rules. Several processes
+ * may do so, because only the append time counts.
  */
 public final class TickWriter implements AutoCloseable {
 
@@ -28,8 +28,8 @@ public final class TickWriter implements AutoCloseable {
     private final String writer;
     private final Supplier<Tick.PolicyPointer> policy;
     private final AtomicLong sequence = new AtomicLong();
-    private final ScheduledExecutorService clock = Executors
-            .newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("ticks").factory());
+    private final ScheduledExecutorService clock =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("ticks").factory());
 
     /** @param policy the newest policy; each tick refers to it */
     public TickWriter(EventPublisher publisher, List<TopicSpec> topics, String writer,
@@ -58,8 +58,11 @@ public final class TickWriter implements AutoCloseable {
         try {
             publisher.send(topic, writer, partition, tick);
         } catch (RuntimeException failed) {
-            LOG.atWarn().addKeyValue("topic", topic).addKeyValue("partition", partition)
-                    .addKeyValue("error", failed.toString()).log("tick not sent");
+            LOG.atWarn()
+                    .addKeyValue("topic", topic)
+                    .addKeyValue("partition", partition)
+                    .addKeyValue("error", failed.toString())
+                    .log("tick not sent");
         }
     }
 

@@ -18,11 +18,13 @@ import org.apache.kafka.common.errors.SerializationException;
  */
 public final class StateJson {
 
-    private static final ObjectMapper JSON = JsonMapper.builder().addModule(new JavaTimeModule())
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .addModule(new JavaTimeModule())
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .addMixIn(Command.class, CommandByClass.class)
-            .registerSubtypes(Objects.requireNonNull(Command.class.getPermittedSubclasses())).build();
+            .registerSubtypes(Objects.requireNonNull(Command.class.getPermittedSubclasses()))
+            .build();
 
     private StateJson() {}
 

@@ -12,7 +12,7 @@ public final class StateStores {
 
     /** One store in memory, with a changelog. */
     public static Set<StoreBuilder<?>> inMemory(String name) {
-        return Set.of(Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore(name), Serdes.String(),
-                Serdes.ByteArray()));
+        return Set.of(
+                Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore(name), Serdes.String(), Serdes.ByteArray()));
     }
 }

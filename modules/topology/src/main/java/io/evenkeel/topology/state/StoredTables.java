@@ -5,7 +5,12 @@ import io.evenkeel.core.state.Tables;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tables in a store: the key is {@code <table>/<key>}, the value is JSON. */
+/**
+ * Tables in a store: the key is {@code
+ *
+<table>
+ * /<key>}, the value is JSON.
+ */
 public final class StoredTables {
 
     private StoredTables() {}
@@ -14,8 +19,7 @@ public final class StoredTables {
         for (var table : tables.all()) {
             String prefix = table.name() + "/";
             stored.forEach(prefix, prefix + Character.MAX_VALUE,
-                    (key, value) -> table.restore(key.substring(prefix.length()),
-                            StateJson.read(table.type(), value)));
+                    (key, value) -> table.restore(key.substring(prefix.length()), StateJson.read(table.type(), value)));
         }
     }
 

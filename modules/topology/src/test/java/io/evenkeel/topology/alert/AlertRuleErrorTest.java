@@ -31,11 +31,10 @@ class AlertRuleErrorTest {
         return AlertRules.apply(state, new AlertPolicy(List.of(), Set.of()), input, now);
     };
 
-    private static final AlertProcessor.Supplier PROCESSORS = new AlertProcessor.Supplier(BROKEN,
-            new PromptCommits());
+    private static final AlertProcessor.Supplier PROCESSORS = new AlertProcessor.Supplier(BROKEN, new PromptCommits());
 
-    private final DrivenProcessor processor = new DrivenProcessor(Stores.inMemoryKeyValueStore("alert-state"),
-            "decision-inputs", PROCESSORS);
+    private final DrivenProcessor processor =
+            new DrivenProcessor(Stores.inMemoryKeyValueStore("alert-state"), "decision-inputs", PROCESSORS);
     private long version;
 
     private void failed(String cluster) {
@@ -43,8 +42,8 @@ class AlertRuleErrorTest {
     }
 
     private void moved(String cluster, ClusterState to) {
-        var transition = new ClusterTransition(new ClusterId(cluster), ClusterState.HEALTHY, to, T0,
-                ++version, version - 1, T0, "because", Voters.of(3, 0), List.of(), List.of(), "r1");
+        var transition = new ClusterTransition(new ClusterId(cluster), ClusterState.HEALTHY, to, T0, ++version,
+                version - 1, T0, "because", Voters.of(3, 0), List.of(), List.of(), "r1");
         processor.process(transition, 0);
     }
 
@@ -54,8 +53,9 @@ class AlertRuleErrorTest {
         failed("bad");
         failed("also-good");
         assertThat(alerts()).containsExactly("good", "also-good");
-        assertThat(processor.deadLetters()).singleElement().isInstanceOfSatisfying(ClusterTransition.class,
-                transition -> assertThat(transition.cluster().value()).isEqualTo("bad"));
+        assertThat(processor.deadLetters()).singleElement()
+                .isInstanceOfSatisfying(ClusterTransition.class,
+                        transition -> assertThat(transition.cluster().value()).isEqualTo("bad"));
     }
 
     @Test

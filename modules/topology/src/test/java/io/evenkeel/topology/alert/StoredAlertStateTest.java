@@ -14,8 +14,9 @@ class StoredAlertStateTest {
 
     @Test
     void aDecisionIsReadAsItWasWritten() {
-        var known = new KnownDecision("primary@1", Decision.Verdict.WAIT, List.of(new GateAnswer("hold",
-                GateAnswer.Answer.WAIT, "ann holds search", Instant.EPOCH.plusSeconds(60), "evenkeel release search")),
+        var known = new KnownDecision(
+                "primary@1", Decision.Verdict.WAIT, List.of(new GateAnswer("hold", GateAnswer.Answer.WAIT,
+                        "ann holds search", Instant.EPOCH.plusSeconds(60), "evenkeel release search")),
                 "the last attempt failed");
         assertThat(StateJson.read(KnownDecision.class, StateJson.written(known))).isEqualTo(known);
     }

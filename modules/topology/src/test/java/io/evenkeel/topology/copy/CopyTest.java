@@ -40,8 +40,7 @@ final class CopyTest {
         var topology = new Topology();
         CopyTopology.addTo(topology, TOPICS);
         driver = new TopologyTestDriver(topology, new StreamsSettings("test", state.toString(), 1,
-                Map.of("bootstrap.servers", "unused:1"), TOPICS.deadLetters(),
-                TopologyMeters.unread()).properties());
+                Map.of("bootstrap.servers", "unused:1"), TOPICS.deadLetters(), TopologyMeters.unread()).properties());
     }
 
     @AfterEach
@@ -55,8 +54,10 @@ final class CopyTest {
     }
 
     private List<TestRecord<byte[], byte[]>> copies() {
-        return driver.createOutputTopic(TOPICS.decisionInputs().name(), new ByteArrayDeserializer(),
-                new ByteArrayDeserializer()).readRecordsToList();
+        return driver
+                .createOutputTopic(TOPICS.decisionInputs().name(), new ByteArrayDeserializer(),
+                        new ByteArrayDeserializer())
+                .readRecordsToList();
     }
 
     @Test
@@ -67,8 +68,8 @@ final class CopyTest {
         assertThat(copies).extracting(copy -> new String(copy.value(), UTF_8)).containsExactly("first", "second");
         assertThat(copies).extracting(copy -> Origin.topic(copy.headers(), "unknown"))
                 .containsExactly(TOPICS.standingOrders().name(), TOPICS.oneTimeOrders().name());
-        assertThat(copies).extracting(copy -> Origin.writtenAt(copy.headers(), 0)).containsExactly(T0,
-                T0.plusMillis(7));
+        assertThat(copies).extracting(copy -> Origin.writtenAt(copy.headers(), 0))
+                .containsExactly(T0, T0.plusMillis(7));
     }
 
     @Test

@@ -27,15 +27,15 @@ class IsolationTest {
 
     private static final Instant T0 = Instant.parse("2026-11-22T10:00:00Z");
     private static final ClusterId BAD = new ClusterId("bad");
-    private static final PolicySource POLICIES = PolicySource.fixed(new PolicySet(HealthPolicy.defaults("r1"),
-            new TreeMap<>(), DecisionPolicy.defaults("r1", List.of(new DecisionPolicy.Service(new ServiceId("search"),
-                    BAD, new ClusterId("standby"))))));
+    private static final PolicySource POLICIES =
+            PolicySource.fixed(new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(), DecisionPolicy.defaults("r1",
+                    List.of(new DecisionPolicy.Service(new ServiceId("search"), BAD, new ClusterId("standby"))))));
 
-    private static final DecisionProcessor.Supplier PROCESSORS = new DecisionProcessor.Supplier(POLICIES,
-            new PromptCommits());
+    private static final DecisionProcessor.Supplier PROCESSORS =
+            new DecisionProcessor.Supplier(POLICIES, new PromptCommits());
 
-    private final DrivenProcessor processor = new DrivenProcessor(Stores.inMemoryKeyValueStore("decision-state"),
-            "decision-inputs", PROCESSORS);
+    private final DrivenProcessor processor =
+            new DrivenProcessor(Stores.inMemoryKeyValueStore("decision-state"), "decision-inputs", PROCESSORS);
     private long version;
 
     private void anotherTakesOver() {
@@ -49,8 +49,7 @@ class IsolationTest {
 
     private void moved(ClusterState to, String ruleError) {
         write(new ClusterTransition(BAD, ClusterState.HEALTHY, to, ClusterCause.NONE, T0, ++version, version - 1, T0,
-                "because",
-                Voters.of(3, 0), List.of(), List.of(), "r1", ruleError));
+                "because", Voters.of(3, 0), List.of(), List.of(), "r1", ruleError));
     }
 
     private List<Decision> decisions() {

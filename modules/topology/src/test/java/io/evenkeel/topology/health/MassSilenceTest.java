@@ -38,10 +38,12 @@ class MassSilenceTest {
     private static final int NODES = 100;
     private static final List<Vantage> VANTAGES = List.of(new Vantage("va", "z1"));
 
-    private final DrivenProcessor processor = new DrivenProcessor(Stores.inMemoryKeyValueStore(HealthProcessor.STORE),
-            "probe-results", new HealthProcessor.Supplier(PolicySource.fixed(new PolicySet(
-                    HealthPolicy.defaults("r1"), new TreeMap<>(), DecisionPolicy.defaults("r1", List.of()))),
-                    TopologyMeters.unread().health(), new PromptCommits()));
+    private final DrivenProcessor processor =
+            new DrivenProcessor(Stores.inMemoryKeyValueStore(HealthProcessor.STORE), "probe-results",
+                    new HealthProcessor.Supplier(
+                            PolicySource.fixed(new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(),
+                                    DecisionPolicy.defaults("r1", List.of()))),
+                            TopologyMeters.unread().health(), new PromptCommits()));
     private long now = 1_000_000_000;
     private long counter;
     private long sequence;
@@ -110,8 +112,11 @@ class MassSilenceTest {
     }
 
     private List<NodeId> nodesThatBecame(NodeState state) {
-        return processor.forwarded(NodeTransition.class).stream().filter(transition -> transition.to() == state)
-                .map(NodeTransition::node).toList();
+        return processor.forwarded(NodeTransition.class)
+                .stream()
+                .filter(transition -> transition.to() == state)
+                .map(NodeTransition::node)
+                .toList();
     }
 
     private List<HealthProgress> progress() {

@@ -35,15 +35,15 @@ class RuleErrorStateTest {
     private static final ClusterId SHOP = new ClusterId("shop");
     private static final HealthPolicy GOOD = HealthPolicy.defaults("r1");
 
-    private final DrivenProcessor processor = new DrivenProcessor(Stores.inMemoryKeyValueStore(HealthProcessor.STORE),
-            "probe-results", by(GOOD));
+    private final DrivenProcessor processor =
+            new DrivenProcessor(Stores.inMemoryKeyValueStore(HealthProcessor.STORE), "probe-results", by(GOOD));
     private long now = 1_000_000;
     private long counter;
 
     private static HealthProcessor.Supplier by(HealthPolicy policy) {
-        return new HealthProcessor.Supplier(PolicySource.fixed(new PolicySet(policy, new TreeMap<>(),
-                DecisionPolicy.defaults("r1", List.of()))), TopologyMeters.unread().health(),
-                new PromptCommits());
+        return new HealthProcessor.Supplier(
+                PolicySource.fixed(new PolicySet(policy, new TreeMap<>(), DecisionPolicy.defaults("r1", List.of()))),
+                TopologyMeters.unread().health(), new PromptCommits());
     }
 
     private void takeOverWith(HealthPolicy policy) {

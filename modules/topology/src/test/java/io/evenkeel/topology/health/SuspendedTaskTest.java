@@ -46,8 +46,8 @@ class SuspendedTaskTest {
 
     @BeforeEach
     void aNodeThatIsUp() {
-        write(new NodeTarget(NODE, "i-1", "http://127.0.0.1:9200", "z1", List.of("data"), "",
-                List.of(VANTAGE), NodeTarget.Phase.EXPECTED));
+        write(new NodeTarget(NODE, "i-1", "http://127.0.0.1:9200", "z1", List.of("data"), "", List.of(VANTAGE),
+                NodeTarget.Phase.EXPECTED));
         write(result(new Outcome.Success()));
         write(result(new Outcome.Success()));
         assertThat(states()).containsExactly(NodeState.UP);
@@ -79,7 +79,6 @@ class SuspendedTaskTest {
     void aTaskThatIsRevivedForgetsWhatWasNotCommitted() {
         processor.revive();
         write(result(new Outcome.Failure(FailureReason.CONNECT_REFUSED, "")));
-        assertThat(states()).as("the changelog was empty, so the node is not expected").containsExactly(
-                NodeState.UP);
+        assertThat(states()).as("the changelog was empty, so the node is not expected").containsExactly(NodeState.UP);
     }
 }

@@ -67,7 +67,9 @@ class TopologyMetersTest {
         meters.deadLetter("a", "BAD_BODY");
         meters.deadLetter("a", "BAD_BODY");
         meters.deadLetter("a", "REJECTED");
-        assertThat(registry.get("evenkeel.topology.dead.letters").tags("topic", "a", "reason", "BAD_BODY").counter()
+        assertThat(registry.get("evenkeel.topology.dead.letters")
+                .tags("topic", "a", "reason", "BAD_BODY")
+                .counter()
                 .count()).isEqualTo(2);
     }
 
@@ -76,8 +78,9 @@ class TopologyMetersTest {
         IntStream.range(0, 3).forEach(_ -> meters.health().result());
         var counter = registry.get("evenkeel.health.results").functionCounter();
         assertThat(counter.count()).isEqualTo(3);
-        assertThat(counter.getId()).extracting(Meter.Id::getTags).asInstanceOf(
-                org.assertj.core.api.InstanceOfAssertFactories.LIST).isEmpty();
+        assertThat(counter.getId()).extracting(Meter.Id::getTags)
+                .asInstanceOf(org.assertj.core.api.InstanceOfAssertFactories.LIST)
+                .isEmpty();
     }
 
     @Test

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 class PolicyJsonTest {
 
     private static PolicySet policies(Duration actAfter) {
-        var service = new DecisionPolicy.Service(new ServiceId("search"), new ClusterId("primary"),
-                new ClusterId("standby"));
+        var service =
+                new DecisionPolicy.Service(new ServiceId("search"), new ClusterId("primary"), new ClusterId("standby"));
         var decision = new DecisionPolicy("", false, actAfter, Duration.ZERO, Duration.ZERO, Duration.ofMinutes(5),
                 Duration.ofMinutes(5), Duration.ofMinutes(5), 1, FailoverPolicy.DEFAULT, List.of(service));
         return PolicyJson.revised(new PolicySet(HealthPolicy.defaults(""),
@@ -55,7 +55,6 @@ class PolicyJsonTest {
 
     @Test
     void aRecordThatIsNotAPolicyIsRefused() {
-        assertThatThrownBy(() -> PolicyJson.read("r", "health: {}"))
-                .isInstanceOf(SerializationException.class);
+        assertThatThrownBy(() -> PolicyJson.read("r", "health: {}")).isInstanceOf(SerializationException.class);
     }
 }

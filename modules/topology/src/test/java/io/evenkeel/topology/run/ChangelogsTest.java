@@ -18,9 +18,13 @@ final class ChangelogsTest {
     @Test
     void everyStoreOfTheTopologiesHasItsChangelog() throws IOException {
         try (var topologies = requireNonNull(ChangelogsTest.class.getResourceAsStream("/topologies.txt"))) {
-            var stores = STORE.matcher(new String(topologies.readAllBytes(), UTF_8)).results()
-                    .map(store -> store.group(1)).toList();
-            assertThat(Changelogs.of(new Topics("")).stream().map(TopicSpec::name)
+            var stores = STORE.matcher(new String(topologies.readAllBytes(), UTF_8))
+                    .results()
+                    .map(store -> store.group(1))
+                    .toList();
+            assertThat(Changelogs.of(new Topics(""))
+                    .stream()
+                    .map(TopicSpec::name)
                     .map(name -> name.replaceFirst("^(health|decision|alert)-(.*)-changelog$", "$2")))
                     .containsExactlyInAnyOrderElementsOf(stores);
         }

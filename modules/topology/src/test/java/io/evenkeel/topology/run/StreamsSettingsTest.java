@@ -21,7 +21,8 @@ class StreamsSettingsTest {
     @Test
     void settingsThatCorrectnessDependsOnCanNotBeOverridden() {
         assertThat(settings(Map.of("processing.guarantee", "at_least_once", "application.id", "other")).properties())
-                .containsEntry("processing.guarantee", "exactly_once_v2").containsEntry("application.id", "test");
+                .containsEntry("processing.guarantee", "exactly_once_v2")
+                .containsEntry("application.id", "test");
     }
 
     private static StreamsSettings settings(Map<String, String> common) {

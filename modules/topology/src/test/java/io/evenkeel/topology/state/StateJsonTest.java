@@ -21,8 +21,7 @@ class StateJsonTest {
     /** The lab's pipeline-killed found it: DECISION did not start again while a request was in flight. */
     @Test
     void everyCommandIsReadAsItWasWritten() {
-        for (var command : List.<Command>of(
-                new Command.ReplaceInstance(new NodeId(CLUSTER, "d1"), "data-group", "i-1"),
+        for (var command : List.<Command>of(new Command.ReplaceInstance(new NodeId(CLUSTER, "d1"), "data-group", "i-1"),
                 new Command.FailOver(new ServiceId("search"), CLUSTER, new ClusterId("standby"), 7))) {
             var request = new ActionRequest("req-1", "inc-1", command, T0, T0.plusSeconds(60), 3, "r1", "because");
             var flight = new InFlightRequest(request, "fault-1", CLUSTER, 2, new TreeSet<>(List.of("d2")), false,

@@ -40,9 +40,10 @@ public final class SecretsManager {
     }
 
     private String read(String id) {
-        try (var http = UrlConnectionHttpClient.create(
-                target -> EnvironmentProxy.OWN.open(target, CALL.dividedBy(2), CALL.dividedBy(2)))) {
-            var builder = SecretsManagerClient.builder().httpClient(http)
+        try (var http = UrlConnectionHttpClient
+                .create(target -> EnvironmentProxy.OWN.open(target, CALL.dividedBy(2), CALL.dividedBy(2)))) {
+            var builder = SecretsManagerClient.builder()
+                    .httpClient(http)
                     .overrideConfiguration(overrides -> overrides.apiCallTimeout(CALL));
             endpoint.ifPresent(builder::endpointOverride);
             try (var client = builder.build()) {

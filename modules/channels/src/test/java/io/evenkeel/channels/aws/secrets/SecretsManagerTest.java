@@ -59,8 +59,7 @@ class SecretsManagerTest {
     }
 
     private SecretsManager secrets() {
-        return new SecretsManager(
-                Optional.of(URI.create("http://127.0.0.1:" + server.getAddress().getPort())));
+        return new SecretsManager(Optional.of(URI.create("http://127.0.0.1:" + server.getAddress().getPort())));
     }
 
     @Test

@@ -14,8 +14,8 @@ import java.util.List;
  * @param gates every gate's answer, in order
  * @param requestId the request that it caused; empty when none
  * @param at append time of the record that caused it
- * @param nextCheckAt when time alone may change the deciding gate's answer; equals {@code at} when only new data or a person
- *     can
+ * @param nextCheckAt when time alone may change the deciding gate's answer; equals {@code at} when only new data or a
+ *     person can
  * @param transitionVersion version of the transition that opened the fault
  * @param factAges ages of the cluster's facts
  */

@@ -6,7 +6,8 @@ import java.time.Instant;
  * One gate's answer.
  *
  * @param gate the gate's name, such as {@code hold} or {@code act-after}
- * @param detail what it found, such as {@code 1 of 2 other data nodes UP}, and for a gate that blocks what a person can do
+ * @param detail what it found, such as {@code 1 of 2 other data nodes UP}, and for a gate that blocks what a person can
+ *     do
  * @param nextCheckAt when time alone may change the answer; {@link Instant#EPOCH} when it does not
  * @param command what a person types to end the block; empty if no command does
  */

@@ -32,20 +32,22 @@ final class BlastRadiusGates {
 
     static GateAnswer zone(GateContext.Replacement context) {
         String zone = context.node().target().zone();
-        var impaired = context.state().freeze(Freeze.Kind.ZONE, zone)
-                .filter(freeze -> !freeze.resumed());
-        return impaired.map(freeze -> no("zone", "zone impaired: " + freeze.numbers() + " in " + zone + " since "
-                + freeze.since()).endedBy(OneTimeOrder.resumeCommand(freeze.orderSubject())))
+        var impaired = context.state().freeze(Freeze.Kind.ZONE, zone).filter(freeze -> !freeze.resumed());
+        return impaired.map(
+                freeze -> no("zone", "zone impaired: " + freeze.numbers() + " in " + zone + " since " + freeze.since())
+                        .endedBy(OneTimeOrder.resumeCommand(freeze.orderSubject())))
                 .orElseGet(() -> yes("zone", zone.isEmpty() ? "unknown" : zone + " is not impaired"));
     }
 
     static GateAnswer storm(GateContext.Replacement context) {
-        var storm = context.state().freeze(Freeze.Kind.STORM, context.fault().cluster().value())
+        var storm = context.state()
+                .freeze(Freeze.Kind.STORM, context.fault().cluster().value())
                 .filter(freeze -> !freeze.resumed());
-        return storm.map(freeze -> waitUntil(freeze.overAt(context.safety().storm().coolDown()), "storm",
-                freeze.numbers() + " since " + freeze.since()
-                        + (freeze.isCalm() ? ", fewer since " + freeze.calmSince() : ""))
-                .endedBy(OneTimeOrder.resumeCommand(freeze.orderSubject())))
+        return storm
+                .map(freeze -> waitUntil(freeze.overAt(context.safety().storm().coolDown()), "storm",
+                        freeze.numbers() + " since " + freeze.since()
+                                + (freeze.isCalm() ? ", fewer since " + freeze.calmSince() : ""))
+                        .endedBy(OneTimeOrder.resumeCommand(freeze.orderSubject())))
                 .orElseGet(() -> yes("storm", "none"));
     }
 
@@ -58,12 +60,13 @@ final class BlastRadiusGates {
 
     static GateAnswer otherDataNodes(GateContext.Replacement context) {
         var excused = context.excused();
-        var others = context.otherDataNodes().stream()
-                .filter(other -> !excused.contains(other.target().node().name())).toList();
+        var others = context.otherDataNodes()
+                .stream()
+                .filter(other -> !excused.contains(other.target().node().name()))
+                .toList();
         long up = up(context, others);
-        String numbers = up + " of " + others.size() + " other data nodes UP" + (excused.isEmpty()
-                ? ""
-                : ", not counting the resumed storm: " + String.join(", ", excused));
+        String numbers = up + " of " + others.size() + " other data nodes UP"
+                + (excused.isEmpty() ? "" : ", not counting the resumed storm: " + String.join(", ", excused));
         return up == others.size() && up > 0 ? yes("other-data-nodes", numbers) : notYet("other-data-nodes", numbers);
     }
 
@@ -75,24 +78,27 @@ final class BlastRadiusGates {
     }
 
     private static long up(GateContext.Replacement context, List<NodeSituation> nodes) {
-        return nodes.stream().filter(node -> node.state() == NodeState.UP)
+        return nodes.stream()
+                .filter(node -> node.state() == NodeState.UP)
                 .filter(node -> replacements(context).noneMatch(
                         request -> ((ReplaceInstance) request.request().command()).node().equals(node.target().node())))
                 .count();
     }
 
     static GateAnswer inFlight(GateContext.Replacement context) {
-        return replacements(context).filter(request -> request.cluster().equals(context.fault().cluster())).findFirst()
+        return replacements(context).filter(request -> request.cluster().equals(context.fault().cluster()))
+                .findFirst()
                 .map(request -> {
                     String numbers = request.request().command().describe() + ", "
                             + context.cluster().dataNodesUp(request.excused()) + " of " + request.dataNodes()
                             + " data nodes UP";
                     return request.isOverdue(context.now())
-                            ? no("in-flight", "overdue: " + numbers + ". If " + request.cluster()
-                                    + " needs no new node, hold and release it").endedBy(
-                                            CommandLine.evenkeel("hold", request.cluster().value()) + " "
-                                                    + CommandLine.REASON + " && "
-                                                    + CommandLine.evenkeel("release", request.cluster().value()))
+                            ? no("in-flight",
+                                    "overdue: " + numbers + ". If " + request.cluster()
+                                            + " needs no new node, hold and release it")
+                                    .endedBy(CommandLine.evenkeel("hold", request.cluster().value()) + " "
+                                            + CommandLine.REASON + " && "
+                                            + CommandLine.evenkeel("release", request.cluster().value()))
                             : notYet("in-flight", "in progress: " + numbers);
                 })
                 .orElseGet(() -> yes("in-flight", "none"));
@@ -116,15 +122,21 @@ final class BlastRadiusGates {
     private static String zoneOf(GateContext.Replacement context, InFlightRequest request) {
         var replace = (ReplaceInstance) request.request().command();
         return Optional.ofNullable(context.state().cluster(request.cluster()).nodes().get(replace.node().name()))
-                .map(node -> node.target().zone()).orElse("");
+                .map(node -> node.target().zone())
+                .orElse("");
     }
 
     static GateAnswer perHour(GateContext.Replacement context) {
         int limit = context.safety().limits().perHour();
-        var recent = context.state().recentActions().values().stream()
+        var recent = context.state()
+                .recentActions()
+                .values()
+                .stream()
                 .filter(action -> action.isReplacementIn(context.fault().cluster()))
-                .map(RecentAction::at).filter(at -> at.plus(HOUR).isAfter(context.now()))
-                .sorted(Comparator.naturalOrder()).toList();
+                .map(RecentAction::at)
+                .filter(at -> at.plus(HOUR).isAfter(context.now()))
+                .sorted(Comparator.naturalOrder())
+                .toList();
         String numbers = recent.size() + " replacements in the last hour, at most " + limit;
         return recent.size() < limit
                 ? yes("per-hour", numbers)
@@ -142,7 +154,10 @@ final class BlastRadiusGates {
 
     /** Without an earlier request for the same node whose effect is unknown: the next one reads it from AWS. */
     private static Stream<InFlightRequest> replacements(GateContext.Replacement context) {
-        return context.state().inFlight().values().stream()
+        return context.state()
+                .inFlight()
+                .values()
+                .stream()
                 .filter(request -> !request.faultKey().equals(context.fault().key()))
                 .filter(request -> request.request().command() instanceof ReplaceInstance);
     }

@@ -84,8 +84,10 @@ final class EvidenceGates {
     /** The votes of HEALTH's transition, without vantages that have become SILENT or UNRELIABLE since. */
     private static GateAnswer votes(List<Vote> votes, Map<String, VantageState> vantages) {
         var ballot = Ballot.of(votes);
-        var muted = votes.stream().map(Vote::vantage).filter(vantage -> MUTE.contains(
-                vantages.getOrDefault(vantage, VantageState.VOTING))).toList();
+        var muted = votes.stream()
+                .map(Vote::vantage)
+                .filter(vantage -> MUTE.contains(vantages.getOrDefault(vantage, VantageState.VOTING)))
+                .toList();
         Predicate<Vote> down = vote -> Ballot.DOWN.contains(vote.state()) && !muted.contains(vote.vantage());
         String numbers = votes.stream().filter(down).count() + " of " + votes.size() + " vantages see it DOWN, "
                 + ballot.quorum() + " needed; from " + votes.stream().filter(down).map(Vote::zone).distinct().count()
@@ -96,8 +98,12 @@ final class EvidenceGates {
 
     /** An input that HEALTH has not processed yet may show a recovery. */
     static GateAnswer inputLag(GateContext context) {
-        return context.clusters().stream().map(cluster -> inputLag(context, cluster))
-                .filter(answer -> !answer.isYes()).findFirst().orElseGet(() -> yes("input-lag", "up to date"));
+        return context.clusters()
+                .stream()
+                .map(cluster -> inputLag(context, cluster))
+                .filter(answer -> !answer.isYes())
+                .findFirst()
+                .orElseGet(() -> yes("input-lag", "up to date"));
     }
 
     private static GateAnswer inputLag(GateContext context, ClusterId cluster) {
@@ -107,17 +113,22 @@ final class EvidenceGates {
         }
         var lag = Duration.between(upTo.get(), context.now());
         return lag.compareTo(MAX_INPUT_LAG) > 0
-                ? notYet("input-lag", "health of " + cluster + " is " + lag.toSeconds() + " s old, from "
-                        + upTo.get().truncatedTo(ChronoUnit.SECONDS) + "; at most "
-                        + MAX_INPUT_LAG.toSeconds() + " s are allowed")
+                ? notYet("input-lag",
+                        "health of " + cluster + " is " + lag.toSeconds() + " s old, from "
+                                + upTo.get().truncatedTo(ChronoUnit.SECONDS) + "; at most " + MAX_INPUT_LAG.toSeconds()
+                                + " s are allowed")
                 : yes("input-lag", "up to date");
     }
 
     static GateAnswer ruleError(GateContext context) {
-        return context.clusters().stream().map(cluster -> context.state().isolations().get(cluster.value()))
-                .filter(Objects::nonNull).findFirst()
-                .map(isolation -> no("rule-error", "a rule of Evenkeel failed for " + isolation.cluster() + ": "
-                        + isolation.error()).endedBy(CommandLine.evenkeel("release", isolation.cluster().value())))
+        return context.clusters()
+                .stream()
+                .map(cluster -> context.state().isolations().get(cluster.value()))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(isolation -> no("rule-error",
+                        "a rule of Evenkeel failed for " + isolation.cluster() + ": " + isolation.error())
+                        .endedBy(CommandLine.evenkeel("release", isolation.cluster().value())))
                 .orElseGet(() -> yes("rule-error", "none"));
     }
 }

@@ -30,7 +30,9 @@ import java.util.stream.Collectors;
  */
 record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance command, Instant now) {
 
-    /** Processes of the Auto Scaling group without which no replacement starts. If one is suspended, someone is at work. */
+    /**
+     * Processes of the Auto Scaling group without which no replacement starts. If one is suspended, someone is at work.
+     */
     private static final Set<String> HANDS_OFF = Set.of("Launch", "Terminate", "HealthCheck", "ReplaceUnhealthy");
 
     /** For facts read right before the call: they are never too old. */
@@ -58,10 +60,13 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
     }
 
     private GateAnswer noShutdown(ClusterFacts facts) {
-        return facts.shutdowns().entrySet().stream().findFirst()
+        return facts.shutdowns()
+                .entrySet()
+                .stream()
+                .findFirst()
                 .map(entry -> notYet("foreign-operation",
-                        entry.getKey() + " has a shutdown registered in Elasticsearch: "
-                                + entry.getValue().type() + ", " + entry.getValue().reason()))
+                        entry.getKey() + " has a shutdown registered in Elasticsearch: " + entry.getValue().type()
+                                + ", " + entry.getValue().reason()))
                 .orElseGet(() -> yes("foreign-operation", "none"));
     }
 
@@ -75,7 +80,10 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
             return notYet("foreign-operation",
                     autoScalingGroup() + " has " + String.join(", ", suspended) + " suspended");
         }
-        return facts.scalingGroups().entrySet().stream().filter(entry -> !entry.getValue().instanceRefresh().isEmpty())
+        return facts.scalingGroups()
+                .entrySet()
+                .stream()
+                .filter(entry -> !entry.getValue().instanceRefresh().isEmpty())
                 .findFirst()
                 .map(entry -> notYet("foreign-operation",
                         entry.getKey() + " has an instance refresh: " + entry.getValue().instanceRefresh()))
@@ -98,8 +106,7 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
     }
 
     private GateAnswer aloneOnMachine(ClusterFacts facts) {
-        var others = facts.membership().on(command.instanceId()).stream().filter(name -> !name.equals(node()))
-                .toList();
+        var others = facts.membership().on(command.instanceId()).stream().filter(name -> !name.equals(node())).toList();
         return others.isEmpty()
                 ? yes("instance", "no other member runs on " + command.instanceId())
                 : notYet("instance", command.instanceId() + " also runs " + String.join(", ", others)
@@ -110,10 +117,11 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
     GateAnswer capacity() {
         return answer("capacity", FactGroup.SCALING, facts -> {
             var groups = facts.scalingGroups();
-            String numbers = groups.entrySet().stream().map(entry -> entry.getKey() + " has "
-                    + entry.getValue().capacity()).collect(Collectors.joining(", "));
-            var incomplete = groups.entrySet().stream()
-                    .filter(entry -> !entry.getValue().isComplete()).findFirst();
+            String numbers = groups.entrySet()
+                    .stream()
+                    .map(entry -> entry.getKey() + " has " + entry.getValue().capacity())
+                    .collect(Collectors.joining(", "));
+            var incomplete = groups.entrySet().stream().filter(entry -> !entry.getValue().isComplete()).findFirst();
             if (incomplete.isEmpty()) {
                 return yes("capacity", numbers);
             }
@@ -128,9 +136,10 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
 
     /** A member of the cluster is alive, whatever the probes say. */
     GateAnswer membership() {
-        return answer("membership", FactGroup.MEMBERSHIP, facts -> facts.membership().members().contains(node())
-                ? notYet("membership", "the elected master still lists the node as a member")
-                : yes("membership", "not a member"));
+        return answer("membership", FactGroup.MEMBERSHIP,
+                facts -> facts.membership().members().contains(node())
+                        ? notYet("membership", "the elected master still lists the node as a member")
+                        : yes("membership", "not a member"));
     }
 
     /** A node that votes in master elections is never replaced, whatever its roles are. */
@@ -155,7 +164,9 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
             var holders = new TreeSet<>(facts.membership().on(command.instanceId()));
             holders.addAll(neighbours);
             holders.addAll(List.of(node(), ""));
-            return holders.stream().filter(holder -> facts.copies().lastOn().containsKey(holder)).findFirst()
+            return holders.stream()
+                    .filter(holder -> facts.copies().lastOn().containsKey(holder))
+                    .findFirst()
                     .map(holder -> lastCopies(holder, facts.copies()))
                     .orElseGet(() -> yes("last-copy", "every shard has a copy on another instance"));
         });
@@ -163,17 +174,17 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
 
     private GateAnswer lastCopies(String holder, Copies copies) {
         var last = Objects.requireNonNull(copies.lastOn().get(holder));
-        return no("last-copy", (holder.isEmpty()
-                ? "it is unknown which node had the last copy of "
-                : holder.equals(node())
-                        ? "the node holds the last copy of "
-                        : holder + " on the same instance holds the last copy of ")
-                + last.shards() + " shards, such as "
-                + String.join(", ", last.examples())
-                + (copies.leaving().isEmpty()
-                        ? ""
-                        : ", not counting copies on " + String.join(", ", copies.leaving())
-                                + " (being removed from service)"));
+        return no("last-copy",
+                (holder.isEmpty()
+                        ? "it is unknown which node had the last copy of "
+                        : holder.equals(node())
+                                ? "the node holds the last copy of "
+                                : holder + " on the same instance holds the last copy of ")
+                        + last.shards() + " shards, such as " + String.join(", ", last.examples())
+                        + (copies.leaving().isEmpty()
+                                ? ""
+                                : ", not counting copies on " + String.join(", ", copies.leaving())
+                                        + " (being removed from service)"));
     }
 
     /** Elasticsearch delays the allocation of shards while it waits for the node to come back. */
@@ -189,8 +200,12 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
     /** The other nodes must be able to hold the node's data, in case no new node starts. */
     GateAnswer diskHeadroom() {
         return answer("disk-headroom", FactGroup.DISKS, facts -> {
-            long room = facts.disks().entrySet().stream().filter(entry -> !entry.getKey().equals(node()))
-                    .mapToLong(entry -> entry.getValue().availableBytes()).sum();
+            long room = facts.disks()
+                    .entrySet()
+                    .stream()
+                    .filter(entry -> !entry.getKey().equals(node()))
+                    .mapToLong(entry -> entry.getValue().availableBytes())
+                    .sum();
             var own = facts.disks().get(node());
             long needed = own == null ? 1 : own.usedBytes();
             String numbers = "the other nodes have " + gibibytes(room) + " free below the high watermark"

@@ -38,8 +38,8 @@ public sealed interface GateContext {
     List<ClusterId> clusters();
 
     /**
-     * Since when the fault counts. {@code actAfter} and {@code failOverAfter} run from here: what happened during a hold or a
-     * maintenance does not count.
+     * Since when the fault counts. {@code actAfter} and {@code failOverAfter} run from here: what happened during a
+     * hold or a maintenance does not count.
      */
     default Instant failingSince() {
         var ended = state().lastStopEnded(subjects());
@@ -78,7 +78,9 @@ public sealed interface GateContext {
 
         /** The cluster's nodes on other machines that should hold data, and whose instances stay. */
         List<NodeSituation> otherDataNodes() {
-            return cluster().nodes().values().stream()
+            return cluster().nodes()
+                    .values()
+                    .stream()
                     .filter(other -> other.expected() && other.target().holdsData())
                     .filter(other -> !other.target().node().equals(node.target().node()))
                     .filter(other -> !other.target().incarnation().equals(node.target().incarnation()))
@@ -88,9 +90,13 @@ public sealed interface GateContext {
 
         /** Nodes of any cluster that run on the same machine. */
         List<NodeSituation> neighbours() {
-            return state.clusters().values().stream().flatMap(cluster -> cluster.nodes().values().stream())
+            return state.clusters()
+                    .values()
+                    .stream()
+                    .flatMap(cluster -> cluster.nodes().values().stream())
                     .filter(other -> other.expected() && !other.target().node().equals(node.target().node()))
-                    .filter(other -> other.target().incarnation().equals(node.target().incarnation())).toList();
+                    .filter(other -> other.target().incarnation().equals(node.target().incarnation()))
+                    .toList();
         }
 
         /**
@@ -99,10 +105,13 @@ public sealed interface GateContext {
          */
         public SortedSet<String> excused() {
             var excused = new TreeSet<String>();
-            state.freeze(Freeze.Kind.STORM, fault.cluster().value()).map(Freeze::nodes)
+            state.freeze(Freeze.Kind.STORM, fault.cluster().value())
+                    .map(Freeze::nodes)
                     .filter(nodes -> nodes.contains(fault.name()))
-                    .ifPresent(nodes -> otherDataNodes().stream().filter(other -> !other.holdsDataUp())
-                            .map(other -> other.target().node().name()).filter(name -> nodes.contains(name))
+                    .ifPresent(nodes -> otherDataNodes().stream()
+                            .filter(other -> !other.holdsDataUp())
+                            .map(other -> other.target().node().name())
+                            .filter(name -> nodes.contains(name))
                             .forEach(excused::add));
             return excused;
         }
@@ -125,8 +134,8 @@ public sealed interface GateContext {
     }
 
     /** May this service's traffic move to its standby? */
-    record Failover(DecisionState state, DecisionPolicy policy, Fault fault, Service service,
-            Instant now) implements GateContext {
+    record Failover(DecisionState state, DecisionPolicy policy, Fault fault, Service service, Instant now)
+            implements GateContext {
 
         @Override
         public List<String> subjects() {

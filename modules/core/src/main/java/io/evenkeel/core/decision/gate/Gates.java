@@ -18,46 +18,41 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The gates of each action, in fixed order (docs/understand/gates.md). The first that does not pass decides; the published decision has
- * the answers of all. The gates on orders and facts, and the deadline, are asked again right before the call to AWS, on
- * what was read just then.
+ * The gates of each action, in fixed order (docs/understand/gates.md). The first that does not pass decides; the
+ * published decision has the answers of all. The gates on orders and facts, and the deadline, are asked again right
+ * before the call to AWS, on what was read just then.
  */
 public final class Gates {
 
-    private static final List<Gate<GateContext.Replacement>> REPLACEMENT = List.of(
-            OrderGates.on(Kind.BRAKE), OrderGates.on(Kind.HOLD), OrderGates.on(Kind.MAINTENANCE),
-            EvidenceGates::nodeIsDown, EvidenceGates::failureClass, EvidenceGates::nodeVotes, EvidenceGates::inputLag,
-            NodeGates::role, NodeGates::group, NodeGates::masterQuorum,
-            BlastRadiusGates::zone, BlastRadiusGates::storm, BlastRadiusGates::clusterState,
-            BlastRadiusGates::otherDataNodes, BlastRadiusGates::floor, BlastRadiusGates::inFlight,
-            BlastRadiusGates::atOnce, BlastRadiusGates::perZone, BlastRadiusGates::perHour,
+    private static final List<Gate<GateContext.Replacement>> REPLACEMENT = List.of(OrderGates.on(Kind.BRAKE),
+            OrderGates.on(Kind.HOLD), OrderGates.on(Kind.MAINTENANCE), EvidenceGates::nodeIsDown,
+            EvidenceGates::failureClass, EvidenceGates::nodeVotes, EvidenceGates::inputLag, NodeGates::role,
+            NodeGates::group, NodeGates::masterQuorum, BlastRadiusGates::zone, BlastRadiusGates::storm,
+            BlastRadiusGates::clusterState, BlastRadiusGates::otherDataNodes, BlastRadiusGates::floor,
+            BlastRadiusGates::inFlight, BlastRadiusGates::atOnce, BlastRadiusGates::perZone, BlastRadiusGates::perHour,
             node -> node.facts().foreignOperation(), node -> node.facts().membership(),
             node -> node.facts().votingConfiguration(), NodeGates::machine, node -> node.facts().capacity(),
             NodeGates::lastCopy, node -> node.facts().allocation(), node -> node.facts().diskHeadroom(),
-            PaceGates::attempts, PaceGates::actAfter, PaceGates::blockPeriod,
-            ModeGates::approval, ModeGates::armed);
+            PaceGates::attempts, PaceGates::actAfter, PaceGates::blockPeriod, ModeGates::approval, ModeGates::armed);
 
-    private static final List<Gate<GateContext.Failover>> FAILOVER = List.of(
-            OrderGates.on(Kind.BRAKE), OrderGates.on(Kind.HOLD), OrderGates.on(Kind.MAINTENANCE),
-            EvidenceGates::clusterHasFailed, EvidenceGates::clusterVotes, EvidenceGates::inputLag,
-            ServiceGates::latch, ServiceGates::standby,
-            PaceGates::attempts, PaceGates::failOverAfter, PaceGates::coolDown,
-            ModeGates::approval, ModeGates::armed);
+    private static final List<Gate<GateContext.Failover>> FAILOVER = List.of(OrderGates.on(Kind.BRAKE),
+            OrderGates.on(Kind.HOLD), OrderGates.on(Kind.MAINTENANCE), EvidenceGates::clusterHasFailed,
+            EvidenceGates::clusterVotes, EvidenceGates::inputLag, ServiceGates::latch, ServiceGates::standby,
+            PaceGates::attempts, PaceGates::failOverAfter, PaceGates::coolDown, ModeGates::approval, ModeGates::armed);
 
     private Gates() {}
 
     /** After a rule error no other gate is asked: what they look at can't be trusted. */
     public static List<GateAnswer> answers(GateContext context) {
         var ruleError = EvidenceGates.ruleError(context);
-        return ruleError.isYes()
-                ? Stream.concat(Stream.of(ruleError), others(context)).toList()
-                : List.of(ruleError);
+        return ruleError.isYes() ? Stream.concat(Stream.of(ruleError), others(context)).toList() : List.of(ruleError);
     }
 
     /** The first that does not pass. Skips those after it: a storm has thousands of faults to evaluate each second. */
     public static Optional<GateAnswer> deciding(GateContext context) {
         return Stream.concat(Stream.of(EvidenceGates.ruleError(context)), others(context))
-                .filter(answer -> !answer.isYes()).findFirst();
+                .filter(answer -> !answer.isYes())
+                .findFirst();
     }
 
     private static Stream<GateAnswer> others(GateContext context) {
@@ -77,10 +72,10 @@ public final class Gates {
             Instant now) {
         var orders = new OrdersInForce(standingOrders, now);
         var action = Action.of(request.command());
-        return Stream.concat(Stream.of(Kind.BRAKE, Kind.HOLD, Kind.MAINTENANCE, Kind.DISARM)
-                .map(kind -> OrderGates.check(kind, orders, action, request.command().names())),
-                Stream.of(deadline(request, now)))
-                .toList();
+        return Stream.concat(
+                Stream.of(Kind.BRAKE, Kind.HOLD, Kind.MAINTENANCE, Kind.DISARM)
+                        .map(kind -> OrderGates.check(kind, orders, action, request.command().names())),
+                Stream.of(deadline(request, now))).toList();
     }
 
     /**
@@ -96,8 +91,8 @@ public final class Gates {
     }
 
     /**
-     * Right before a service fails over. A cluster that can't be read does not block, whatever replacements need: the agents
-     * have judged both.
+     * Right before a service fails over. A cluster that can't be read does not block, whatever replacements need: the
+     * agents have judged both.
      *
      * @param active the cluster that has failed
      */

@@ -29,7 +29,8 @@ final class ModeGates {
         if (fault.requests().delay().requests() > 0) {
             return yes("approval", "approved; AWS has not accepted the call yet");
         }
-        var approved = context.state().order(OneTimeOrder.Kind.APPROVE, fault.incident(), fault.subject())
+        var approved = context.state()
+                .order(OneTimeOrder.Kind.APPROVE, fault.incident(), fault.subject())
                 .filter(order -> order.activeAt(context.now()));
         if (approved.isEmpty()) {
             return notYet("approval", "a person must approve it").endedBy(approve(fault));
@@ -37,8 +38,9 @@ final class ModeGates {
         var order = approved.get();
         return order.version() == 0 || order.version() == fault.version()
                 ? yes("approval", "by " + order.by() + ": " + order.reason())
-                : notYet("approval", "the failure has changed since " + order.by()
-                        + " approved the action. Approve it again").endedBy(approve(fault));
+                : notYet("approval",
+                        "the failure has changed since " + order.by() + " approved the action. Approve it again")
+                        .endedBy(approve(fault));
     }
 
     /** Allows one more action, or another hour of attempts. */
@@ -73,7 +75,6 @@ final class ModeGates {
             case FAIL_OVER -> List.of(fault.name(), fault.cluster().value());
             case REPLACE_INSTANCE, ZONAL_SHIFT, FREEZE -> List.of(fault.cluster().value());
         };
-        return context.orders().arming(fault.action(), names)
-                .map(order -> "by " + order.by() + ": " + order.reason());
+        return context.orders().arming(fault.action(), names).map(order -> "by " + order.by() + ": " + order.reason());
     }
 }

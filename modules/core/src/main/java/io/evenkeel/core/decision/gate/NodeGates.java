@@ -16,8 +16,7 @@ final class NodeGates {
     static GateAnswer role(GateContext.Replacement context) {
         var target = context.node().target();
         if (target.masterEligible()) {
-            return no("role",
-                    "master-eligible nodes are never replaced automatically; " + context.voters());
+            return no("role", "master-eligible nodes are never replaced automatically; " + context.voters());
         }
         if (target.hasUnknownRole()) {
             return no("role", "Evenkeel does not know all of its roles: " + String.join(",", target.roles()));
@@ -43,8 +42,13 @@ final class NodeGates {
     }
 
     static GateAnswer lastCopy(GateContext.Replacement context) {
-        return context.facts().lastCopy(context.neighbours().stream().map(node -> node.target().node())
-                .filter(node -> node.cluster().equals(context.fault().cluster())).map(NodeId::name).toList());
+        return context.facts()
+                .lastCopy(context.neighbours()
+                        .stream()
+                        .map(node -> node.target().node())
+                        .filter(node -> node.cluster().equals(context.fault().cluster()))
+                        .map(NodeId::name)
+                        .toList());
     }
 
     /** AWS ends the whole machine, so every node on it must be lost already, whatever cluster it belongs to. */

@@ -29,8 +29,8 @@ final class OrderGates {
             return GateAnswer.yes(gate, "none");
         }
         var end = stopping.getFirst().expiresAt();
-        String numbers = stopping.stream().map(order -> described(order, orders.now()))
-                .collect(Collectors.joining("; "));
+        String numbers =
+                stopping.stream().map(order -> described(order, orders.now())).collect(Collectors.joining("; "));
         return (kind == Kind.DISARM
                 ? GateAnswer.no(gate, numbers)
                 : GateAnswer.waitUntil(end.equals(Instant.MAX) ? Instant.EPOCH : end, gate, numbers))

@@ -44,7 +44,8 @@ final class PaceGates {
 
     static GateAnswer actAfter(GateContext.Replacement context) {
         var begun = context.failingSince();
-        var machine = context.instance(context.node().target().incarnation()).map(ScalingInstance::machine)
+        var machine = context.instance(context.node().target().incarnation())
+                .map(ScalingInstance::machine)
                 .orElse(Machine.UNKNOWN);
         var needed = context.policy().actAfter();
         if (machine.hasFailed() && needed.compareTo(MACHINE_LOST) > 0) {
@@ -52,9 +53,7 @@ final class PaceGates {
         }
         var due = begun.plus(needed);
         String failing = Duration.between(begun, context.now()).toSeconds() + " s of " + needed.toSeconds()
-                + " s since " + (begun.equals(context.fault().firstFailureAt())
-                        ? "the first failure"
-                        : STOP_ENDED)
+                + " s since " + (begun.equals(context.fault().firstFailureAt()) ? "the first failure" : STOP_ENDED)
                 + (machine == Machine.UNKNOWN ? "" : "; the instance is " + machine);
         return context.now().isBefore(due) ? waitUntil(due, "act-after", failing) : yes("act-after", failing);
     }
@@ -63,8 +62,8 @@ final class PaceGates {
     static GateAnswer failOverAfter(GateContext.Failover context) {
         var begun = context.failingSince();
         var after = context.policy().failover().after();
-        String failing = Duration.between(begun, context.now()).toSeconds() + " s of " + after.toSeconds()
-                + " s since " + (begun.equals(context.fault().firstFailureAt())
+        String failing = Duration.between(begun, context.now()).toSeconds() + " s of " + after.toSeconds() + " s since "
+                + (begun.equals(context.fault().firstFailureAt())
                         ? "clients cannot use " + context.fault().cluster()
                         : STOP_ENDED);
         return context.now().isBefore(begun.plus(after))
@@ -74,7 +73,10 @@ final class PaceGates {
 
     /** Time between two replacements in a cluster. A person can end it with {@code resume}. */
     static GateAnswer blockPeriod(GateContext.Replacement context) {
-        var last = context.state().recentActions().values().stream()
+        var last = context.state()
+                .recentActions()
+                .values()
+                .stream()
                 .filter(action -> action.isReplacementIn(context.fault().cluster())
                         && !action.incident().equals(context.fault().incident()))
                 .max(Comparator.comparing(RecentAction::at));
@@ -87,11 +89,12 @@ final class PaceGates {
             return yes("block-period", "last replacement at " + action.at());
         }
         String cluster = context.fault().cluster().value();
-        return context.state().order(OneTimeOrder.Kind.RESUME, "", cluster)
+        return context.state()
+                .order(OneTimeOrder.Kind.RESUME, "", cluster)
                 .filter(order -> order.givenAt().isAfter(action.at()))
                 .map(order -> yes("block-period", "resumed by " + order.by() + ": " + order.reason()))
-                .orElseGet(() -> waitUntil(over, "block-period", "last replacement in this cluster at " + action.at()
-                        + ", the next one not before " + over)
+                .orElseGet(() -> waitUntil(over, "block-period",
+                        "last replacement in this cluster at " + action.at() + ", the next one not before " + over)
                         .endedBy(OneTimeOrder.resumeCommand(cluster)));
     }
 
@@ -103,8 +106,7 @@ final class PaceGates {
         }
         var over = last.plus(context.policy().coolDown());
         return context.now().isBefore(over)
-                ? waitUntil(over, "cool-down",
-                        "last failover at " + last + ", the next one not before " + over)
+                ? waitUntil(over, "cool-down", "last failover at " + last + ", the next one not before " + over)
                 : yes("cool-down", "last failover at " + last);
     }
 }

@@ -19,7 +19,8 @@ final class PreflightGates {
 
     /** @param answer the node's answer to a probe from here; empty when it could not be probed */
     static GateAnswer noSignOfLife(Optional<Outcome> answer, Use use) {
-        return answer.filter(_ -> use != Use.OFF).map(PreflightGates::silence)
+        return answer.filter(_ -> use != Use.OFF)
+                .map(PreflightGates::silence)
                 .orElseGet(() -> unknown("evidence", "the node could not be probed", use));
     }
 
@@ -33,8 +34,8 @@ final class PreflightGates {
     }
 
     /**
-     * Stops a failover whose reason is gone. Whether a cluster without a master or one that answers with 429 may fail over was
-     * decided by the policy.
+     * Stops a failover whose reason is gone. Whether a cluster without a master or one that answers with 429 may fail
+     * over was decided by the policy.
      *
      * @param seen empty when the failed cluster could not be probed
      */

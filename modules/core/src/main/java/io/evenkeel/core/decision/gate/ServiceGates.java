@@ -26,8 +26,8 @@ final class ServiceGates {
         return switch (status.state()) {
             case ON_PRIMARY -> yes("latch", "active on its primary");
             case FAILING_OVER -> notYet("latch", "a failover has been in progress since " + status.since());
-            case FAILED_OVER -> no("latch", "already failed over at " + status.since()
-                    + "; a person must move traffic by hand");
+            case FAILED_OVER ->
+                no("latch", "already failed over at " + status.since() + "; a person must move traffic by hand");
         };
     }
 
@@ -43,8 +43,6 @@ final class ServiceGates {
             return notYet("standby", numbers);
         }
         var provedAt = standby.since().plus(proof);
-        return context.now().isBefore(provedAt)
-                ? waitUntil(provedAt, "standby", numbers)
-                : yes("standby", numbers);
+        return context.now().isBefore(provedAt) ? waitUntil(provedAt, "standby", numbers) : yes("standby", numbers);
     }
 }

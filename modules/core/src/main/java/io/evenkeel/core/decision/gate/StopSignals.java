@@ -18,8 +18,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What can stop a call to AWS at the last moment: the newest tick and the orders, as one process has read them, and how old
- * both are. Unknown or stale data blocks the call. Readers write it, all threads read it.
+ * What can stop a call to AWS at the last moment: the newest tick and the orders, as one process has read them, and how
+ * old both are. Unknown or stale data blocks the call. Readers write it, all threads read it.
  */
 public final class StopSignals {
 
@@ -48,9 +48,8 @@ public final class StopSignals {
 
     public void tick(Instant appendTime) {
         var next = new ArrivedTick(appendTime, nanoTime.getAsLong());
-        newestTick.accumulateAndGet(next, (known, _) -> known != null && known.appendedAt().isAfter(appendTime)
-                ? known
-                : next);
+        newestTick.accumulateAndGet(next,
+                (known, _) -> known != null && known.appendedAt().isAfter(appendTime) ? known : next);
     }
 
     public void put(StandingOrder order) {
@@ -106,10 +105,13 @@ public final class StopSignals {
             return Optional.of("input-lag: this process is " + age(tick.arrivedNanos()).toMillis()
                     + " ms behind Kafka, at most " + ActionTimes.MAX_TICK_AGE.toMillis() + " ms are allowed");
         }
-        return Gates.beforeTheCall(request, standingOrders.values(), tick.appendedAt()).stream()
-                .filter(answer -> !answer.isYes()).findFirst()
+        return Gates.beforeTheCall(request, standingOrders.values(), tick.appendedAt())
+                .stream()
+                .filter(answer -> !answer.isYes())
+                .findFirst()
                 .map(answer -> answer.gate() + ": " + answer.detail())
-                .or(() -> notArmed(request, tick.appendedAt())).or(() -> staleEpoch(request, newestEpoch));
+                .or(() -> notArmed(request, tick.appendedAt()))
+                .or(() -> staleEpoch(request, newestEpoch));
     }
 
     /** The policy that armed the request may be newer than the configuration file of this process. */

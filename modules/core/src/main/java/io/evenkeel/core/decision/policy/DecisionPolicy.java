@@ -55,17 +55,17 @@ public record DecisionPolicy(String revision, boolean armed, Duration actAfter, 
 
     /** With the default safety limits. */
     public DecisionPolicy(String revision, boolean armed, Duration actAfter, Duration standbyProof, Duration coolDown,
-            Duration actWithin, Duration replaceWithin, Duration retryAfter, int maxAttempts,
-            FailoverPolicy failover, List<Service> services) {
+            Duration actWithin, Duration replaceWithin, Duration retryAfter, int maxAttempts, FailoverPolicy failover,
+            List<Service> services) {
         this(revision, armed, actAfter, standbyProof, coolDown, actWithin, replaceWithin, retryAfter, maxAttempts,
                 failover, services, SafetyPolicy.defaults());
     }
 
     /** The defaults, in dry run. */
     public static DecisionPolicy defaults(String revision, List<Service> services) {
-        return new DecisionPolicy(revision, false, ACT_AFTER, Duration.ofSeconds(60),
-                Duration.ofMinutes(30), Duration.ofMinutes(5), Duration.ofMinutes(15), Duration.ofSeconds(30), 3,
-                FailoverPolicy.DEFAULT, services);
+        return new DecisionPolicy(revision, false, ACT_AFTER, Duration.ofSeconds(60), Duration.ofMinutes(30),
+                Duration.ofMinutes(5), Duration.ofMinutes(15), Duration.ofSeconds(30), 3, FailoverPolicy.DEFAULT,
+                services);
     }
 
     public DecisionPolicy withRevision(String next) {

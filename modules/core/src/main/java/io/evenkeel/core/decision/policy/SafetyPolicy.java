@@ -106,10 +106,9 @@ public record SafetyPolicy(Limits limits, Storm storm, Zone zone, Brake brake, F
     }
 
     public static SafetyPolicy defaults() {
-        return new SafetyPolicy(new Limits(3, 3, 1, 1),
-                new Storm(2, 30, Duration.ofMinutes(5), Duration.ofMinutes(10)), new Zone(3, 60, 20),
-                new Brake(5, Duration.ofMinutes(10)), new Facts(Facts.Use.REQUIRED, Duration.ofSeconds(60)),
-                Duration.ofMinutes(10), new TreeSet<>());
+        return new SafetyPolicy(new Limits(3, 3, 1, 1), new Storm(2, 30, Duration.ofMinutes(5), Duration.ofMinutes(10)),
+                new Zone(3, 60, 20), new Brake(5, Duration.ofMinutes(10)),
+                new Facts(Facts.Use.REQUIRED, Duration.ofSeconds(60)), Duration.ofMinutes(10), new TreeSet<>());
     }
 
     public SafetyPolicy with(Limits next) {

@@ -9,8 +9,8 @@ import java.time.Instant;
 public record ClusterCapacity(ClusterSituation situation, KnownFacts known) {
 
     /**
-     * Whether the cluster has all the nodes that its Auto Scaling groups want: each group has its desired size, and a node is
-     * UP on each of its instances. So a group that was made smaller on purpose lacks nothing.
+     * Whether the cluster has all the nodes that its Auto Scaling groups want: each group has its desired size, and a
+     * node is UP on each of its instances. So a group that was made smaller on purpose lacks nothing.
      *
      * @param since facts that were read before this do not count
      * @param without an instance that must have left
@@ -19,13 +19,19 @@ public record ClusterCapacity(ClusterSituation situation, KnownFacts known) {
         var groups = known.facts().scalingGroups();
         boolean fresh = known.readAt().getOrDefault(FactGroup.SCALING, Instant.MIN).isAfter(since);
         return fresh && !groups.isEmpty() && known.facts().instance(without).isEmpty()
-                && groups.values().stream().allMatch(group -> group.isComplete()
-                        && group.instances().entrySet().stream().filter(entry -> entry.getValue().stays())
+                && groups.values()
+                        .stream()
+                        .allMatch(group -> group.isComplete() && group.instances()
+                                .entrySet()
+                                .stream()
+                                .filter(entry -> entry.getValue().stays())
                                 .allMatch(entry -> isCarrying(entry.getKey())));
     }
 
     private boolean isCarrying(String instanceId) {
-        return situation.nodes().values().stream().anyMatch(
-                node -> node.state() == NodeState.UP && node.target().incarnation().equals(instanceId));
+        return situation.nodes()
+                .values()
+                .stream()
+                .anyMatch(node -> node.state() == NodeState.UP && node.target().incarnation().equals(instanceId));
     }
 }

@@ -43,8 +43,7 @@ public record ClusterSituation(ClusterId cluster, ClusterState state, ClusterCau
 
     static ClusterSituation unknown(ClusterId cluster) {
         return new ClusterSituation(cluster, ClusterState.UNKNOWN, ClusterCause.NONE, Instant.EPOCH, 0, List.of(),
-                new TreeMap<>(),
-                new TreeMap<>(), new TreeMap<>());
+                new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
     }
 
     public ClusterSituation with(NodeTransition transition) {
@@ -53,8 +52,9 @@ public record ClusterSituation(ClusterId cluster, ClusterState state, ClusterCau
         var node = NodeSituation.after(nodes.get(name), transition);
         next.put(name, node);
         // A repeated transition of a node that is gone must not bring it back, so it is kept for a while.
-        next.values().removeIf(old -> old.state() == NodeState.RETIRED
-                && old.since().plus(KEEP_RETIRED).isBefore(transition.at()));
+        next.values()
+                .removeIf(old -> old.state() == NodeState.RETIRED
+                        && old.since().plus(KEEP_RETIRED).isBefore(transition.at()));
         return new ClusterSituation(cluster, state, cause, since, version, votes, next, vantages, counted(node));
     }
 
@@ -92,7 +92,10 @@ public record ClusterSituation(ClusterId cluster, ClusterState state, ClusterCau
     /** The vantages that probe its nodes, by name. */
     public List<Vantage> expectedVantages() {
         var byName = new TreeMap<String, Vantage>();
-        nodes.values().stream().filter(NodeSituation::expected).flatMap(node -> node.target().vantages().stream())
+        nodes.values()
+                .stream()
+                .filter(NodeSituation::expected)
+                .flatMap(node -> node.target().vantages().stream())
                 .forEach(vantage -> byName.putIfAbsent(vantage.name(), vantage));
         return List.copyOf(byName.values());
     }
@@ -103,8 +106,11 @@ public record ClusterSituation(ClusterId cluster, ClusterState state, ClusterCau
 
     /** @param besides names of nodes that do not count */
     public int dataNodesUp(Set<String> besides) {
-        return (int) nodes.values().stream().filter(NodeSituation::holdsDataUp)
-                .filter(node -> !besides.contains(node.target().node().name())).count();
+        return (int) nodes.values()
+                .stream()
+                .filter(NodeSituation::holdsDataUp)
+                .filter(node -> !besides.contains(node.target().node().name()))
+                .count();
     }
 
     public Voters voters() {

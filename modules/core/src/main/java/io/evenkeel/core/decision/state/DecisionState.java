@@ -107,8 +107,12 @@ public final class DecisionState {
 
     /** When the newest stop on one of these subjects ended; {@link Instant#EPOCH} if there was none. */
     public Instant lastStopEnded(List<String> subjects) {
-        return Stream.concat(subjects.stream(), Stream.of(StandingOrder.EVERYTHING)).map(endedStops::get)
-                .filter(Objects::nonNull).map(EndedStop::at).max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
+        return Stream.concat(subjects.stream(), Stream.of(StandingOrder.EVERYTHING))
+                .map(endedStops::get)
+                .filter(Objects::nonNull)
+                .map(EndedStop::at)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
     }
 
     /** Open faults, by {@link Fault#key()}. */

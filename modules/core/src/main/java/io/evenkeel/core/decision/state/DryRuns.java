@@ -14,8 +14,6 @@ public record DryRuns(int times, Instant since, String newest) {
 
     /** Counts each fault once. */
     public DryRuns including(Fault fault, Instant now) {
-        return fault.judgement().dryRun()
-                ? this
-                : new DryRuns(times + 1, times == 0 ? now : since, fault.incident());
+        return fault.judgement().dryRun() ? this : new DryRuns(times + 1, times == 0 ? now : since, fault.incident());
     }
 }

@@ -83,8 +83,7 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
     public static Fault opened(String incident, Action action, ClusterId cluster, String name, Instant at,
             Instant firstFailureAt, long version) {
         return new Fault(incident, action, cluster, name, firstFailureAt, version,
-                new Requests(0, 0, 0, at, Delay.NONE),
-                new Judgement(Verdict.CLOSED, "", false, ""));
+                new Requests(0, 0, 0, at, Delay.NONE), new Judgement(Verdict.CLOSED, "", false, ""));
     }
 
     /** Unique among open faults: one failed cluster is a fault for each service that uses it. */
@@ -103,7 +102,8 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
 
     /** Whether a change of this cluster can change what the gates decide. */
     public boolean concerns(ClusterId other, DecisionPolicy policy) {
-        return cluster.equals(other) || (action == Action.FAIL_OVER && policy.services().stream()
+        return cluster.equals(other) || (action == Action.FAIL_OVER && policy.services()
+                .stream()
                 .anyMatch(service -> service.id().value().equals(name) && service.uses(other)));
     }
 
@@ -140,7 +140,9 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
                 judgement.cleared());
     }
 
-    /** A gate refused the request right before the call: the gates decide again after a pause that doubles each time. */
+    /**
+     * A gate refused the request right before the call: the gates decide again after a pause that doubles each time.
+     */
     public Fault refused(Instant now, Duration retryAfter) {
         var pause = retryAfter.multipliedBy(1L << Math.min(requests.refused(), MAX_DOUBLINGS));
         return with(new Requests(requests.made(), requests.failed(), requests.refused() + 1, now.plus(pause),

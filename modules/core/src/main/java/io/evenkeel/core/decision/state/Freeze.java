@@ -16,11 +16,11 @@ import java.util.TreeSet;
  * @param worst the largest number of failing nodes so far, and of nodes expected then
  * @param calmSince since when few enough nodes fail; {@link Instant#MAX} while too many do
  * @param resumed whether a person has resumed it: it blocks nothing any more
- * @param nodes of a resumed storm, the names of nodes that failed then and have not recovered. They no longer block
- *     one another's replacement (docs/decisions/0021)
+ * @param nodes of a resumed storm, the names of nodes that failed then and have not recovered. They no longer block one
+ *     another's replacement (docs/decisions/0021)
  */
-public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, Instant calmSince,
-        boolean resumed, SortedSet<String> nodes) {
+public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, Instant calmSince, boolean resumed,
+        SortedSet<String> nodes) {
 
     public enum Kind {
         /** Many nodes of one cluster. */

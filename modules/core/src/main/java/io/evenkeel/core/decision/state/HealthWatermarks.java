@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
- * Up to when each partition of HEALTH has judged its inputs, in broker time. Never stored: 12 updates a second would have to
- * be restored at each takeover, and the next one arrives within two seconds.
+ * Up to when each partition of HEALTH has judged its inputs, in broker time. Never stored: 12 updates a second would
+ * have to be restored at each takeover, and the next one arrives within two seconds.
  */
 public final class HealthWatermarks {
 

@@ -7,8 +7,8 @@ import java.util.Collections;
 import java.util.SortedSet;
 
 /**
- * A request whose effect is not seen yet. A replacement stays in flight, and counts as a missing node, until the cluster has
- * its data nodes again.
+ * A request whose effect is not seen yet. A replacement stays in flight, and counts as a missing node, until the
+ * cluster has its data nodes again.
  *
  * @param faultKey the fault that it answers
  * @param dataNodes data nodes that must be UP before another node is replaced; 0 for a failover
@@ -18,8 +18,7 @@ import java.util.SortedSet;
  * @param progress the newest one that was published; empty when there is none
  */
 public record InFlightRequest(ActionRequest request, String faultKey, ClusterId cluster, int dataNodes,
-        SortedSet<String> excused, boolean effective, Instant overdueAt,
-        String progress) {
+        SortedSet<String> excused, boolean effective, Instant overdueAt, String progress) {
 
     public InFlightRequest {
         excused = Collections.unmodifiableSortedSet(excused);

@@ -53,8 +53,8 @@ public record NodeSituation(NodeTarget target, NodeState state, Instant since, l
     }
 
     /**
-     * Whether the waiting time before a replacement starts again: if the new failure allows a stronger action than the old one,
-     * or if a node goes DOWN that was last seen failing but alive. An operator may be rebooting that node.
+     * Whether the waiting time before a replacement starts again: if the new failure allows a stronger action than the
+     * old one, or if a node goes DOWN that was last seen failing but alive. An operator may be rebooting that node.
      */
     public boolean growsWorseBy(NodeTransition transition) {
         return (failsAlive && state != NodeState.DOWN && transition.to() == NodeState.DOWN)

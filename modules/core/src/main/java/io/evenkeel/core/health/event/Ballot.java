@@ -46,8 +46,8 @@ public record Ballot(List<Vote> votes, int quorum, int zonesNeeded) {
     }
 
     /**
-     * Since when a quorum sees the failure, or the first vantage if there is no quorum. So one vantage that has been cut off
-     * for hours does not date a failure that all see now.
+     * Since when a quorum sees the failure, or the first vantage if there is no quorum. So one vantage that has been
+     * cut off for hours does not date a failure that all see now.
      *
      * @param begun start of the failure for each vantage that sees it, sorted
      */

@@ -24,9 +24,7 @@ public record ClusterTransition(ClusterId cluster, ClusterState from, ClusterSta
             long previousVersion, Instant firstFailureAt, String reason, Voters voters, List<Vote> votes,
             List<Evidence> evidence, String policyRevision) {
         this(cluster, from, to, ClusterCause.NONE, at, version, previousVersion, firstFailureAt, reason, voters, votes,
-                evidence,
-                policyRevision, "");
+                evidence, policyRevision, "");
     }
-
 
 }

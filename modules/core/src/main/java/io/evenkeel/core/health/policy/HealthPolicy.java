@@ -14,8 +14,8 @@ import java.util.Map;
  * @param staleAfter a vantage without a result for this long is SILENT and has no vote; at least 1 s
  * @param maxLateness if a probe starts this much too late, its failure does not count: the agent's host is overloaded
  */
-public record HealthPolicy(String revision, Map<NodeRole, NodePolicy> nodes, ClusterPolicy cluster,
-        Duration staleAfter, Duration maxLateness) {
+public record HealthPolicy(String revision, Map<NodeRole, NodePolicy> nodes, ClusterPolicy cluster, Duration staleAfter,
+        Duration maxLateness) {
 
     public HealthPolicy {
         nodes = Collections.unmodifiableMap(new EnumMap<>(nodes));

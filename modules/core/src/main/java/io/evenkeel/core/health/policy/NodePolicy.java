@@ -14,9 +14,10 @@ import java.util.Map;
  * @param recoveryThreshold successes in a row that make the vote of a vantage UP, 1 to 100
  * @param minimumHealthy how long a node that was DOWN must be healthy before it is UP
  * @param startupGrace a JOINING node has this long before failures count
- * @param confirmations re-probes of one vantage that must be refused before its vote is CONFIRMED_DOWN, 1 to 10; 0 turns this off
- * @param contradictionAfter a sign of life this long after the first failure makes a node UNREACHABLE instead of DOWN. Must
- *     be longer than Elasticsearch takes to remove a node that hangs (33 s), and shorter than {@code actAfter}
+ * @param confirmations re-probes of one vantage that must be refused before its vote is CONFIRMED_DOWN, 1 to 10; 0
+ *     turns this off
+ * @param contradictionAfter a sign of life this long after the first failure makes a node UNREACHABLE instead of DOWN.
+ *     Must be longer than Elasticsearch takes to remove a node that hangs (33 s), and shorter than {@code actAfter}
  * @param overrideFlappingAfter a FLAPPING node is DOWN once a quorum has voted DOWN for this long
  * @param staleAfter older results don't count; at least 1 s, and longer than the probe interval of this role
  */

@@ -15,8 +15,8 @@ public record Threshold(int failures, int of) {
 
     public Threshold {
         if (failures < 1 || of < failures || of > MAX_WINDOW) {
-            throw new IllegalArgumentException("a threshold must be K of N with 1 <= K <= N <= " + MAX_WINDOW
-                    + ", was " + failures + " of " + of);
+            throw new IllegalArgumentException(
+                    "a threshold must be K of N with 1 <= K <= N <= " + MAX_WINDOW + ", was " + failures + " of " + of);
         }
     }
 
