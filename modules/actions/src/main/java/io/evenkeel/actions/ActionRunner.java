@@ -116,7 +116,7 @@ final class ActionRunner implements AutoCloseable {
         try {
             var end = end(claim, newestEpoch, sinceClaim);
             return write(new ActionOutcome(request, end.status(), claim.owner(), claim.attempt(),
-                    claim.leaseExpiresAt(), signals.newestTick().orElse(claim.at()), end.detail()), claims);
+                    claim.leaseExpiresAt(), signals.newestTick().orElse(claim.at()), end.detail(), end.undo()), claims);
         } catch (InterruptedException _) {
             // The process stops. The claim stays open, and the next owner reads the state from AWS.
             LOG.atWarn().addKeyValue("request", request.id()).log("action interrupted, the next owner finishes it");
@@ -147,6 +147,7 @@ final class ActionRunner implements AutoCloseable {
                     .addKeyValue("request", end.request().id())
                     .addKeyValue("status", end.status())
                     .addKeyValue("detail", end.detail())
+                    .addKeyValue("undo", end.undo())
                     .log("action ended");
             return Optional.of(end);
         } catch (KafkaException | IllegalStateException e) {

@@ -1,6 +1,6 @@
 package io.evenkeel.actions;
 
-import io.evenkeel.core.action.AwsResult;
+import io.evenkeel.core.action.CallResult;
 
 /** Why a call to AWS brought no result; shared by all ports. */
 public sealed interface CallFailure
@@ -23,11 +23,11 @@ public sealed interface CallFailure
      */
     record Unavailable(String detail, Throwable cause) implements CallFailure {}
 
-    default AwsResult finding() {
+    default CallResult finding() {
         return switch (this) {
-            case TryLater(var detail) -> new AwsResult.TryLater(detail);
-            case Denied(var detail) -> new AwsResult.Denied(detail);
-            case Unavailable(var detail, _) -> new AwsResult.NoAnswer(detail);
+            case TryLater(var detail) -> new CallResult.TryLater(detail);
+            case Denied(var detail) -> new CallResult.Denied(detail);
+            case Unavailable(var detail, _) -> new CallResult.NoAnswer(detail);
         };
     }
 }

@@ -1,10 +1,9 @@
 package io.evenkeel.actions;
 
-import io.evenkeel.core.action.ActionOutcome;
-import io.evenkeel.core.action.AwsResult;
-import io.evenkeel.core.action.AwsResult.Blocked;
-import io.evenkeel.core.action.AwsResult.Done;
-import io.evenkeel.core.action.AwsResult.NotDone;
+import io.evenkeel.core.action.CallResult;
+import io.evenkeel.core.action.CallResult.Blocked;
+import io.evenkeel.core.action.CallResult.Done;
+import io.evenkeel.core.action.CallResult.NotDone;
 import io.evenkeel.core.action.Command.FailOver;
 
 /** Sends a service's traffic to the other cluster. */
@@ -19,7 +18,7 @@ final class FailOverEffect implements Effect {
     }
 
     @Override
-    public AwsResult read() {
+    public CallResult read() {
         return switch (traffic.position(command.to())) {
             case TrafficSwitch.Position.OnTarget(var detail) -> new Done(detail);
             case TrafficSwitch.Position.Elsewhere(var detail) -> new NotDone(detail);
@@ -29,10 +28,10 @@ final class FailOverEffect implements Effect {
     }
 
     @Override
-    public AwsResult call() {
+    public CallResult call() {
         return switch (traffic.switchTo(command.to())) {
             case TrafficSwitch.Switching.Switched(var undo) ->
-                new Done(ActionOutcome.reversible("Route 53 leads to " + command.to() + " now", undo));
+                new Done("Route 53 leads to " + command.to() + " now", undo);
             case TrafficSwitch.Switching.Unclear(var detail) -> new Blocked("dns: " + detail);
             case CallFailure failure -> failure.finding();
         };

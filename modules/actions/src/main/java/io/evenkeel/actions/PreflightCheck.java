@@ -61,7 +61,7 @@ public final class PreflightCheck {
         }
         String skipped = answers.stream()
                 .filter(GateAnswer::isSkipped)
-                .map(GateAnswer::gate)
+                .map(answer -> answer.gate().label())
                 .distinct()
                 .collect(Collectors.joining(", "));
         return new Preflight(Optional.empty(), skipped.isEmpty() ? "" : "skipped, no data: " + skipped + because);

@@ -1,8 +1,8 @@
 package io.evenkeel.actions;
 
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.FailoverTransition.State;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
@@ -45,6 +45,7 @@ public final class RehearsalLoop implements RestartingWorker.Task {
     private final Map<ServiceId, ServiceStatus> states = new HashMap<>();
     private final Map<ServiceId, Long> nextNanos = new HashMap<>();
     private final Set<ServiceId> withProblems = new HashSet<>();
+    private final Set<ServiceId> moved = new HashSet<>();
     private boolean owner;
     private long lastCallNanos = System.nanoTime() - BETWEEN_CALLS.toNanos();
 
@@ -75,17 +76,27 @@ public final class RehearsalLoop implements RestartingWorker.Task {
         for (var record : consumer.poll(POLL)) {
             if (record.value() != null
                     && decoder.deserialize(record.topic(), record.value()) instanceof ServiceStatus status) {
-                states.put(status.service(), status);
-                nextNanos.remove(status.service());
+                onStatus(status);
             }
         }
-        if (owner && states.values().stream().noneMatch(status -> status.state() == State.FAILING_OVER)) {
+        if (owner && states.values().stream().noneMatch(ServiceStatus::isSwitching)) {
             long now = System.nanoTime();
             rehearsals.stream()
                     .filter(rehearsal -> states.containsKey(rehearsal.service().id()))
                     .filter(rehearsal -> nextNanos.getOrDefault(rehearsal.service().id(), now) - now <= 0)
                     .findFirst()
                     .ifPresent(this::check);
+        }
+    }
+
+    /** A state that has changed is checked at once. DECISION also repeats those that have not. */
+    private void onStatus(ServiceStatus status) {
+        var before = states.put(status.service(), status);
+        if (!status.equals(before)) {
+            nextNanos.remove(status.service());
+        }
+        if (before != null && !before.active().equals(status.active())) {
+            moved.add(status.service());
         }
     }
 
@@ -97,7 +108,7 @@ public final class RehearsalLoop implements RestartingWorker.Task {
             if (check.problems().isEmpty()) {
                 withProblems.remove(service);
             }
-            boolean following = isFollowing(service);
+            boolean following = isFollowing(rehearsal.service());
             if (!first || following) {
                 publish(check);
             }
@@ -112,9 +123,9 @@ public final class RehearsalLoop implements RestartingWorker.Task {
         var _ = publisher.send(topics.decisionInputs(), check);
     }
 
-    private boolean isFollowing(ServiceId service) {
-        var status = states.get(service);
-        return status != null && status.state() == State.FAILED_OVER
+    private boolean isFollowing(Service service) {
+        var status = states.get(service.id());
+        return status != null && (moved.contains(service.id()) || status.active().equals(service.standby()))
                 && status.since().plus(FOLLOWING).isAfter(Instant.now());
     }
 

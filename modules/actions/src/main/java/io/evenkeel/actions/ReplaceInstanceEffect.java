@@ -1,9 +1,9 @@
 package io.evenkeel.actions;
 
-import io.evenkeel.core.action.AwsResult;
-import io.evenkeel.core.action.AwsResult.Blocked;
-import io.evenkeel.core.action.AwsResult.Done;
-import io.evenkeel.core.action.AwsResult.NotDone;
+import io.evenkeel.core.action.CallResult;
+import io.evenkeel.core.action.CallResult.Blocked;
+import io.evenkeel.core.action.CallResult.Done;
+import io.evenkeel.core.action.CallResult.NotDone;
 import io.evenkeel.core.action.Command.ReplaceInstance;
 
 /** Marks an instance unhealthy, so that its Auto Scaling group replaces it. */
@@ -18,7 +18,7 @@ final class ReplaceInstanceEffect implements Effect {
     }
 
     @Override
-    public AwsResult read() {
+    public CallResult read() {
         return switch (instances.read(command.instanceId())) {
             case InstanceHealth.PreState.Healthy(var group) -> group.equals(command.autoScalingGroup())
                     ? new NotDone("InService and healthy in " + group)
@@ -41,7 +41,7 @@ final class ReplaceInstanceEffect implements Effect {
     }
 
     @Override
-    public AwsResult call() {
+    public CallResult call() {
         return switch (instances.markUnhealthy(command.instanceId())) {
             case InstanceHealth.Marking.Marked() -> new Done("marked " + command.instanceId() + " Unhealthy");
             case InstanceHealth.Marking.Deferred(var detail) -> new Blocked("grace-period: " + detail);

@@ -152,7 +152,7 @@ class ActionHandlersTest {
     void trafficIsSwitchedAndTheUndoIsKept() throws InterruptedException {
         var ending = handle(Requests.failOver(1));
         assertThat(ending.status()).isEqualTo(Status.SUCCEEDED);
-        assertThat(ending.detail()).contains("To undo that: back to primary");
+        assertThat(ending.undo()).isEqualTo("back to primary");
         assertThat(traffic.switched()).containsExactly(STANDBY);
     }
 

@@ -229,9 +229,8 @@ class PreflightCheckTest {
         change.accept(facts);
         var done = handle(Requests.failOver(1), Use.REQUIRED);
         assertThat(done.status()).isEqualTo(Status.SUCCEEDED);
-        assertThat(done.detail()).contains("; skipped, no data: ")
-                .contains("standby")
-                .endsWith("To undo that: back to primary");
+        assertThat(done.detail()).contains("; skipped, no data: ").contains("standby");
+        assertThat(done.undo()).isEqualTo("back to primary");
     }
 
     private Next.End handle(ActionRequest request, Use use) throws InterruptedException {

@@ -15,6 +15,9 @@ import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.FactGroup;
@@ -81,9 +84,9 @@ public final class Samples {
     private static final List<Evidence> EVIDENCE =
             List.of(new Evidence(SOURCE, T0.minusSeconds(3), Purpose.CONFIRMATION, true, "200 OK"));
     private static final Voters VOTERS = new Voters(3, 1, 2);
-    private static final ActionRequest REPLACE =
-            new ActionRequest("req-1", "inc-1", new Command.ReplaceInstance(NODE, "asg-data", "i-0abc", "capacity"), T0,
-                    T0.plusSeconds(300), 77, "rev-1", "DOWN for 60 s");
+    private static final ActionRequest REPLACE = new ActionRequest("req-1", "inc-1",
+            new Command.ReplaceInstance(NODE, "asg-data", "i-0abc", GateName.CAPACITY), T0, T0.plusSeconds(300), 77,
+            "rev-1", "DOWN for 60 s");
 
     private Samples() {}
 
@@ -160,22 +163,23 @@ public final class Samples {
                         14, 13, T0.minusSeconds(8), "canary fails", VOTERS, VOTES, EVIDENCE, "rev-1",
                         "NullPointerException"),
                 new ClusterStatus(CLUSTER, ClusterState.QUORUM_LOST, T0, 14, "1 of 3 voters", VOTERS),
-                new FailoverTransition(new ServiceId("search"), CLUSTER, FailoverTransition.State.FAILED_OVER, T0, 16,
-                        15, "inc-2", "primary FAILED"),
-                new ServiceStatus(new ServiceId("search"), CLUSTER, FailoverTransition.State.FAILING_OVER, T0, 17),
+                new FailoverTransition(new ServiceId("search"), CLUSTER,
+                        new ServicePhase.Switching(new ClusterId("standby")), T0, 16, 15, "inc-2", "primary FAILED"),
+                new ServiceStatus(new ServiceId("search"), CLUSTER,
+                        new ServicePhase.Switching(new ClusterId("standby")), T0, 17),
                 new Decision("inc-1", NODE.toString(), Decision.Action.REPLACE_INSTANCE, Decision.Verdict.DRY_RUN,
                         "not armed",
-                        List.of(new GateAnswer("hold", GateAnswer.Answer.YES, "none"),
-                                new GateAnswer("act-after", GateAnswer.Answer.WAIT, "1 of 60 s", T0.plusSeconds(59),
-                                        "evenkeel why inc-1")),
+                        List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.YES, "none"),
+                                new GateAnswer(GateName.ACT_AFTER, GateAnswer.Answer.WAIT, "1 of 60 s",
+                                        T0.plusSeconds(59), "evenkeel why inc-1")),
                         "req-1", T0, T0.plusSeconds(5), 12, "rev-1",
-                        List.of(new Decision.FactAge("COPIES", Duration.ofMillis(1_500)))),
+                        List.of(new Decision.FactAge("COPIES", Duration.ofMillis(1_500))), OperationStep.LAUNCHING),
                 REPLACE,
                 new ActionRequest("req-2", "inc-2",
                         new Command.FailOver(new ServiceId("search"), CLUSTER, new ClusterId("search-us"), 16), T0,
                         T0.plusSeconds(60), 14, "rev-1", "primary FAILED"),
                 new ActionOutcome(REPLACE, ActionOutcome.Status.ALREADY_DONE, "host-7/4711", 2, T0.plusSeconds(30), T0,
-                        "already terminating"),
+                        "already terminating", "aws undo"),
                 alert(Alert.Severity.WARN), notification(),
                 new Delivery("inc-1", 3, "pager", "chat", Delivery.Outcome.HANDED_OVER, 4, "r-1", "503", T0), facts(),
                 ClusterFacts.none(CLUSTER), new PolicyRecord("rev-1", 2, 3, "health: {failureThreshold: 3}", "run-1"),

@@ -5,6 +5,7 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.notification.Notification;
@@ -26,8 +27,7 @@ public final class EventLine {
                 line(seen.at(), "node", t.node() + " " + t.from() + " -> " + t.to() + ": " + t.reason());
             case ClusterTransition t ->
                 line(seen.at(), "cluster", t.cluster() + " " + t.from() + " -> " + t.to() + ": " + t.reason());
-            case FailoverTransition t ->
-                line(seen.at(), "service", t.service() + " " + t.state() + ", active " + t.active());
+            case FailoverTransition t -> line(seen.at(), "service", ServiceStatus.of(t).describe());
             case Decision d ->
                 line(seen.at(), "decision", d.verdict() + " " + d.action() + " " + d.subject() + ": " + d.reason());
             case ActionOutcome o -> line(seen.at(), "action", o.status() + " " + o.request().id() + ": " + o.detail());

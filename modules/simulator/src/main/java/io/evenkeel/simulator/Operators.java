@@ -4,6 +4,7 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
@@ -103,7 +104,7 @@ final class Operators {
 
     /** Most decisions that wait for an operator get an answer. */
     void decided(Decision decision) {
-        if (decision.verdict() == Verdict.WAIT && decision.decidedBy().equals("approval")) {
+        if (decision.verdict() == Verdict.WAIT && decision.isDecidedBy(GateName.APPROVAL)) {
             if (chance.happens(0.8)) {
                 world.timeline().in(chance.between(5_000, 10 * MINUTE), () -> approve(decision));
             }

@@ -6,12 +6,19 @@ import io.evenkeel.core.action.ActionAttempt.Preflight;
 import io.evenkeel.core.action.ActionAttempt.Step;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionTimes;
-import io.evenkeel.core.action.AwsResult;
+import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.gate.Gates;
+import io.evenkeel.core.decision.policy.SafetyPolicy;
+import io.evenkeel.core.facts.SearchPreflight;
 import io.evenkeel.simulator.rule.PipelineEvent;
 import io.evenkeel.simulator.world.Cloud;
 import io.evenkeel.simulator.world.Cloud.Fate;
+import io.evenkeel.simulator.world.Node;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Does the steps of an {@link ActionAttempt} in virtual time. Its process may die or pause between any two of them. */
@@ -51,7 +58,7 @@ final class SimulatedAttempt {
         switch (next) {
             case Next.Do(var step, var pause) when pause.isZero() -> go(step);
             case Next.Do(var step, var pause) -> then(pause.toMillis(), () -> go(step));
-            case Next.End(var status, var detail) -> then(actions.world.chance().between(5, 50),
+            case Next.End(var status, var detail, _) -> then(actions.world.chance().between(5, 50),
                     () -> process.ended(new ActionOutcome(claim.request(), status, claim.owner(), claim.attempt(),
                             claim.leaseExpiresAt(), process.signals().newestTick().orElse(claim.at()), detail)));
         }
@@ -60,12 +67,37 @@ final class SimulatedAttempt {
     private void go(Step step) {
         switch (step) {
             case READ -> read(found -> attempt.afterRead(found, sinceClaim()));
-            case PREFLIGHT -> go(attempt.afterPreflight(Preflight.PASSED, sinceClaim()));
+            case PREFLIGHT -> {
+                var result = preflight();
+                then(actions.world.chance().between(10, 500), () -> go(attempt.afterPreflight(result, sinceClaim())));
+            }
             case CALL -> call();
         }
     }
 
-    private void read(Function<AwsResult, Next> after) {
+    /**
+     * A switch asks the real gates about the true state. Of a replacement's gates, only the sign of life is modelled.
+     */
+    private Preflight preflight() {
+        Optional<String> refusal = switch (claim.request().command()) {
+            case Command.ReplaceInstance replace ->
+                actions.world.node(replace.node()).serves() ? Optional.of("the node answers now") : Optional.empty();
+            case Command.FailOver over ->
+                Gates.preflight(search(over.from()), search(over.to()), SafetyPolicy.defaults().facts())
+                        .stream()
+                        .filter(answer -> !answer.isYes())
+                        .map(GateAnswer::detail)
+                        .findFirst();
+        };
+        return new Preflight(refusal, "");
+    }
+
+    private SearchPreflight search(ClusterId cluster) {
+        return new SearchPreflight(
+                Optional.of(actions.world.cluster(cluster).seenBy(Node::serves, actions.world.now())), "");
+    }
+
+    private void read(Function<CallResult, Next> after) {
         var fate = actions.cloud.fate();
         then(actions.cloud.latency(fate), () -> go(after.apply(found(fate, isDone()))));
     }
@@ -78,11 +110,11 @@ final class SimulatedAttempt {
         };
     }
 
-    private static AwsResult found(Fate fate, boolean done) {
+    private static CallResult found(Fate fate, boolean done) {
         return switch (fate) {
-            case DONE -> done ? new AwsResult.Done("done") : new AwsResult.NotDone("not done");
-            case THROTTLED -> new AwsResult.TryLater(fate.name());
-            case LOST_BEFORE, LOST_AFTER -> new AwsResult.NoAnswer(fate.name());
+            case DONE -> done ? new CallResult.Done("done") : new CallResult.NotDone("not done");
+            case THROTTLED -> new CallResult.TryLater(fate.name());
+            case LOST_BEFORE, LOST_AFTER -> new CallResult.NoAnswer(fate.name());
         };
     }
 

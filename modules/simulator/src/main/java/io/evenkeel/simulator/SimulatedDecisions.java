@@ -175,9 +175,7 @@ final class SimulatedDecisions implements PipelineTask {
             }
             case DecisionOutput.StandingOrderRaised(var order) -> outputs.raised(order);
             case DecisionOutput.ServiceChanged(var transition) -> {
-                world.timeline()
-                        .note(transition.service() + " is " + transition.state() + ", active on "
-                                + transition.active());
+                world.timeline().note(ServiceStatus.of(transition).describe());
                 events.accept(new PipelineEvent.ServiceMoved(transition));
                 outputs.moved(ServiceStatus.of(transition));
             }

@@ -177,6 +177,7 @@ public final class Simulation {
         new InjectedFaults(this, world).plan();
         new PipelineFaults(this, world).plan();
         operators.plan();
+        new SimulatedTraffic(this, world).plan();
     }
 
     /** Starts all probes, spread over the interval. */

@@ -13,6 +13,7 @@ import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.health.event.ClusterState;
@@ -118,7 +119,7 @@ class DecisionTopologyTest {
             });
             driver.write(TOPICS.clusterTransitions(), failed(T0), T0);
             assertThat(driver.read(TOPICS.decisions(), Decision.class)).last()
-                    .satisfies(decision -> assertThat(decision.decidedBy()).isEqualTo("rule-error"));
+                    .satisfies(decision -> assertThat(decision.decidedBy()).contains(GateName.RULE_ERROR));
         }
     }
 
@@ -152,7 +153,7 @@ class DecisionTopologyTest {
             driver.write(TOPICS.clusterFacts(), ClusterFacts.none(CLUSTER), T0);
             driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(5));
             assertThat(driver.read(TOPICS.decisions(), Decision.class)).last().satisfies(decision -> {
-                assertThat(decision.decidedBy()).isEqualTo("foreign-operation");
+                assertThat(decision.decidedBy()).contains(GateName.FOREIGN_OPERATION);
                 assertThat(decision.reason()).contains("no data");
             });
         }

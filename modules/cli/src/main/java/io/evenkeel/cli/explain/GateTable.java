@@ -16,8 +16,8 @@ public record GateTable(List<GateAnswer> gates) {
     public void print(PrintWriter out, Instant now) {
         var table = new TextTable("GATE", "ANSWER", "MAY CHANGE", "BECAUSE");
         for (var gate : gates) {
-            table.row(gate.gate(), switch (gate.answer()) {
-                case YES -> "passes";
+            table.row(gate.gate().label(), switch (gate.answer()) {
+                case YES, SKIPPED -> "passes";
                 case WAIT -> "waits";
                 case NO -> "blocks";
             }, gate.nextCheckAt().equals(Instant.EPOCH) ? "" : ReportTimes.relative(gate.nextCheckAt(), now),

@@ -22,8 +22,7 @@ record ServiceReport(PrintWriter out, Instant now) {
     }
 
     void print(String service, Optional<ServiceStatus> status, List<Alert> alerts) {
-        out.println(status
-                .map(known -> service + " runs on " + known.active() + ", " + known.state() + " since " + known.since())
+        out.println(status.map(known -> known.describe() + " since " + known.since())
                 .orElse(service + " is not known to any run process yet"));
         out.println("  to see whether it could fail over now: " + CommandLine.evenkeel("can-failover", service));
         out.println();

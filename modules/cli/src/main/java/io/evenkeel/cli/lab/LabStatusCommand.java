@@ -56,8 +56,9 @@ final class LabStatusCommand implements Callable<Integer> {
         try (var kafka = new KafkaSession(ConfigFile.read(Path.of(addresses.config())))) {
             kafka.reader()
                     .current(kafka.topics().serviceStates(), ServiceStatus.class)
-                    .forEach(status -> rows.add(new Row("service", status.service().value(), status.state().name(),
-                            status.since().toString(), "active: " + status.active())));
+                    .forEach(status -> rows.add(
+                            new Row("service", status.service().value(), status.isSwitching() ? "SWITCHING" : "STABLE",
+                                    status.since().toString(), "active: " + status.active())));
             kafka.reader()
                     .current(kafka.topics().clusterStates(), ClusterStatus.class)
                     .forEach(status -> rows.add(new Row("cluster", status.cluster().value(), status.state().name(),

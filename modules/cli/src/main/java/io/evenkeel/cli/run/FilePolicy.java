@@ -4,7 +4,7 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.text.CommandLine;
 import io.evenkeel.events.Topics;
@@ -122,8 +122,8 @@ final class FilePolicy implements AutoCloseable {
 
     private void publish(Verdict verdict, String reason) {
         var now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        var _ = publisher.send(topics.decisions(), new Decision(Incidents.of("policy/" + host, now), subject(),
-                Action.FREEZE, verdict, reason, List.of(), "", now, now, 0, own.revision()));
+        var _ = publisher.send(topics.decisions(), new Decision(new IncidentId("policy/" + host, now).toString(),
+                subject(), Action.FREEZE, verdict, reason, List.of(), "", now, now, 0, own.revision()));
     }
 
     /** The same after a restart, so that a new process resolves the alert of the old one. */

@@ -4,7 +4,7 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import java.time.Instant;
@@ -42,7 +42,7 @@ final class RightsAlert implements Consumer<String> {
         raised = !missing.isEmpty();
         var now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         var _ = publisher.send(topics.decisions(),
-                new Decision(Incidents.of("rights/" + host, now), subject, Action.FREEZE,
+                new Decision(new IncidentId("rights/" + host, now).toString(), subject, Action.FREEZE,
                         missing.isEmpty() ? Verdict.CLOSED : Verdict.REFUSE,
                         missing.isEmpty() ? "Kafka grants all rights" : "To grant them: " + missing, List.of(), "", now,
                         now, 0, ""));

@@ -11,6 +11,7 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.FailureReason;
@@ -77,8 +78,8 @@ final class StopsIT {
         HOLD_OF_A_NODE("hold", "hold CLUSTER/d0"),
         HOLD_OF_EVERYTHING("hold", "hold '*'"),
         MAINTENANCE("maintenance", "maintenance CLUSTER"),
-        DISARM("armed", "disarm CLUSTER replace"),
-        DISARM_OF_EVERYTHING("armed", "disarm '*'"),
+        DISARM("disarm", "disarm CLUSTER replace"),
+        DISARM_OF_EVERYTHING("disarm", "disarm '*'"),
         BRAKE("brake", "brake");
 
         private final String gate;
@@ -267,7 +268,8 @@ final class StopsIT {
                         .map(seen -> (Decision) seen.event())
                         .filter(decision -> decision.subject().equals(subject))
                         .reduce((_, last) -> last)
-                        .orElse(null), decision -> decision != null && decision.decidedBy().equals(gate));
+                        .orElse(null),
+                        decision -> decision != null && decision.isDecidedBy(GateName.parse(gate).orElseThrow()));
     }
 
     @ParameterizedTest
@@ -341,7 +343,7 @@ final class StopsIT {
         }
         awaitBlocked("search", "hold");
         end(hold);
-        awaitBlocked("search", "armed");
+        awaitBlocked("search", "disarm");
         end(disarm);
         var waiting = awaitBlocked("search", "approval");
         assertThat(bench.aws().journal().calls("UpdateHealthCheck")).isEmpty();

@@ -9,6 +9,7 @@ import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.testing.SampleAlerts;
 import io.evenkeel.events.TopicSpec;
@@ -73,8 +74,8 @@ final class WhyIT {
 
             // The cluster was DEGRADED before it FAILED, so the alert began before the incident that was decided on.
             send(publisher, TOPICS.alerts(), SampleAlerts.failed());
-            var gate =
-                    new GateAnswer("approval", GateAnswer.Answer.WAIT, "a person must approve it", Instant.EPOCH, "");
+            var gate = new GateAnswer(GateName.APPROVAL, GateAnswer.Answer.WAIT, "a person must approve it",
+                    Instant.EPOCH, "");
             send(publisher, TOPICS.decisions(),
                     new Decision("primary@1795342504000000", "search", Decision.Action.FAIL_OVER, Decision.Verdict.WAIT,
                             "approval", List.of(gate), "", SampleAlerts.T0, SampleAlerts.T0, 2, "r1"));

@@ -51,8 +51,13 @@ public final class ActionAttempt {
         /** @param pause wait this long before the step */
         record Do(Step step, Duration pause) implements Next {}
 
-        /** @param detail one line for people */
-        record End(Status status, String detail) implements Next {
+        /** As in {@link ActionOutcome}. */
+        record End(Status status, String detail, String undo) implements Next {
+
+            public End(Status status, String detail) {
+                this(status, detail, "");
+            }
+
             public End {
                 if (!status.isEnd()) {
                     throw new IllegalArgumentException("an attempt cannot end as " + status);
@@ -82,18 +87,18 @@ public final class ActionAttempt {
     }
 
     /** @param sinceClaim monotonic time since the claim was written, in this and all other methods */
-    public Next afterRead(AwsResult found, Duration sinceClaim) {
+    public Next afterRead(CallResult found, Duration sinceClaim) {
         return switch (found) {
-            case AwsResult.Done(var detail) ->
+            case CallResult.Done(var detail, _) ->
                 end(callMayHaveTakenEffect ? Status.SUCCEEDED : Status.ALREADY_DONE, detail);
-            case AwsResult.NotDone _ -> {
+            case CallResult.NotDone _ -> {
                 skipped = "";
                 yield unlessRefused(Step.PREFLIGHT, sinceClaim);
             }
-            case AwsResult.Blocked(var detail) -> endWithoutEffect(Status.REFUSED, detail);
-            case AwsResult.TryLater _,
-                    AwsResult.Denied _,
-                    AwsResult.NoAnswer _ -> readAgain(found, sinceClaim);
+            case CallResult.Blocked(var detail) -> endWithoutEffect(Status.REFUSED, detail);
+            case CallResult.TryLater _,
+                    CallResult.Denied _,
+                    CallResult.NoAnswer _ -> readAgain(found, sinceClaim);
         };
     }
 
@@ -105,14 +110,14 @@ public final class ActionAttempt {
                 .orElseGet(() -> unlessRefused(Step.CALL, sinceClaim));
     }
 
-    public Next afterCall(AwsResult found, Duration sinceClaim) {
+    public Next afterCall(CallResult found, Duration sinceClaim) {
         return switch (found) {
-            case AwsResult.Done(var detail) -> end(Status.SUCCEEDED, detail);
-            case AwsResult.NotDone _,
-                    AwsResult.Blocked _ -> endWithoutEffect(Status.REFUSED, found.detail());
-            case AwsResult.TryLater _,
-                    AwsResult.Denied _ -> readAgain(found, sinceClaim);
-            case AwsResult.NoAnswer _ -> {
+            case CallResult.Done(var detail, var undo) -> new Next.End(Status.SUCCEEDED, withSkipped(detail), undo);
+            case CallResult.NotDone _,
+                    CallResult.Blocked _ -> endWithoutEffect(Status.REFUSED, found.detail());
+            case CallResult.TryLater _,
+                    CallResult.Denied _ -> readAgain(found, sinceClaim);
+            case CallResult.NoAnswer _ -> {
                 callMayHaveTakenEffect = true;
                 yield readAgain(found, sinceClaim);
             }
@@ -133,8 +138,8 @@ public final class ActionAttempt {
                 : Optional.empty();
     }
 
-    private Next readAgain(AwsResult failure, Duration sinceClaim) {
-        if (failure instanceof AwsResult.Denied) {
+    private Next readAgain(CallResult failure, Duration sinceClaim) {
+        if (failure instanceof CallResult.Denied) {
             return endWithoutEffect(Status.FAILED, describe(failure));
         }
         var pause = pause();
@@ -153,7 +158,11 @@ public final class ActionAttempt {
     }
 
     private Next end(Status status, String detail) {
-        return new Next.End(status, skipped.isEmpty() ? detail : ActionOutcome.noted(detail, skipped));
+        return new Next.End(status, withSkipped(detail));
+    }
+
+    private String withSkipped(String detail) {
+        return skipped.isEmpty() ? detail : detail + "; " + skipped;
     }
 
     private static Next now(Step step) {
@@ -171,14 +180,14 @@ public final class ActionAttempt {
         return pause.plusMillis((long) (random.getAsDouble() * pause.toMillis() / 4));
     }
 
-    private static String describe(AwsResult found) {
+    private static String describe(CallResult found) {
         return switch (found) {
-            case AwsResult.TryLater(var detail) -> "AWS refuses for now: " + detail;
-            case AwsResult.Denied(var detail) -> "AWS refuses: " + detail;
-            case AwsResult.NoAnswer(var detail) -> "no answer from AWS: " + detail;
-            case AwsResult.Done _,
-                    AwsResult.NotDone _,
-                    AwsResult.Blocked _ -> found.detail();
+            case CallResult.TryLater(var detail) -> "AWS refuses for now: " + detail;
+            case CallResult.Denied(var detail) -> "AWS refuses: " + detail;
+            case CallResult.NoAnswer(var detail) -> "no answer from AWS: " + detail;
+            case CallResult.Done _,
+                    CallResult.NotDone _,
+                    CallResult.Blocked _ -> found.detail();
         };
     }
 }

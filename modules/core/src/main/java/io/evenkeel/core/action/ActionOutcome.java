@@ -11,11 +11,16 @@ import java.time.Instant;
  * @param leaseExpiresAt no other process acts before this (broker time)
  * @param at broker time when it was written, by the newest tick of the owner
  * @param detail one line for people: what was done, the gate that blocked and its numbers, or the error
+ * @param undo the AWS command that reverses the change; empty if there is none
  */
 public record ActionOutcome(ActionRequest request, Status status, String owner, int attempt, Instant leaseExpiresAt,
-        Instant at, String detail) {
+        Instant at, String detail, String undo) {
 
-    private static final String UNDO = ". To undo that: ";
+    /** Without a command that reverses it. */
+    public ActionOutcome(ActionRequest request, Status status, String owner, int attempt, Instant leaseExpiresAt,
+            Instant at, String detail) {
+        this(request, status, owner, attempt, leaseExpiresAt, at, detail, "");
+    }
 
     /** STARTED is a claim. All others are final. */
     public enum Status {
@@ -43,20 +48,4 @@ public record ActionOutcome(ActionRequest request, Status status, String owner, 
         }
     }
 
-    /** The detail of a change that a person can reverse by this command. */
-    public static String reversible(String done, String undo) {
-        return done + UNDO + undo;
-    }
-
-    /** Adds a note to a detail. The command that reverses the change stays at the end. */
-    static String noted(String detail, String note) {
-        int end = detail.contains(UNDO) ? detail.lastIndexOf(UNDO) : detail.length();
-        return detail.substring(0, end) + "; " + note + detail.substring(end);
-    }
-
-    /** The command that reverses the change. Empty if there is none. */
-    public String undo() {
-        int start = detail.lastIndexOf(UNDO);
-        return start < 0 ? "" : detail.substring(start + UNDO.length());
-    }
 }

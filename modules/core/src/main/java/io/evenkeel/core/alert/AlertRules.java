@@ -48,8 +48,11 @@ public final class AlertRules {
             case AlertInput.Shared(var shared) -> apply(shared);
             case AlertInput.Decided(var decision) -> onDecision(decision);
             case AlertInput.ServiceMoved(var status) -> {
-                new ClusterAlerts(step).on(status);
-                new NodeAlerts(step).onServiceMoved();
+                // DECISION repeats each state.
+                if (!status.equals(step.state().services().get(status.service().value()))) {
+                    new ClusterAlerts(step).on(status);
+                    new NodeAlerts(step).onServiceMoved();
+                }
             }
             case AlertInput.Delivered(var delivery) -> new ObserverAlerts(step).on(delivery);
         }

@@ -84,8 +84,8 @@ final class AlertTexts {
     static AlertText following(Decision decision) {
         return AlertText.of(
                 decision.verdict() == Decision.Verdict.OVERDUE
-                        ? "clients of " + decision.subject() + " do not reach the standby"
-                        : decision.subject() + " has failed over. Clients follow when their DNS entry expires",
+                        ? "clients of " + decision.subject() + " do not reach its active cluster"
+                        : decision.subject() + " has moved. Clients follow when their DNS entry expires",
                 why(decision.subject()), decision.reason());
     }
 

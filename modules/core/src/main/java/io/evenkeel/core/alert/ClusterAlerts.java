@@ -6,8 +6,8 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.FailoverTransition;
-import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.health.event.ClusterCause;
@@ -54,7 +54,7 @@ final class ClusterAlerts {
 
     /** @param decision about the failover of a service */
     void on(Decision decision) {
-        var cluster = new ClusterId(decision.incident().substring(0, decision.incident().lastIndexOf('@')));
+        var cluster = new ClusterId(IncidentId.parse(decision.incident()).orElseThrow().subject());
         String key = decision.subject() + "@" + cluster;
         switch (decision.verdict()) {
             case ACT, DRY_RUN, WAIT, REFUSE -> {
@@ -70,6 +70,7 @@ final class ClusterAlerts {
     }
 
     void on(ServiceStatus status) {
+
         state.services().put(status.service().value(), status);
         step.policy().services().stream().filter(service -> service.id().equals(status.service())).forEach(service -> {
             update(service.primary());
@@ -206,7 +207,7 @@ final class ClusterAlerts {
         var other = service.other(cluster);
         var known = state.clusters().get(other.value());
         return new ServiceUse(service.id(), other, known == null ? ClusterState.UNKNOWN : known.state(),
-                active.equals(cluster), hasFailedOver(status), decision(service, cluster),
+                active.equals(cluster), hasFailedOver(service, status), decision(service, cluster),
                 Objects.requireNonNullElse(state.undos().get(service.id().value()), ""));
     }
 
@@ -216,24 +217,24 @@ final class ClusterAlerts {
         boolean hasFailed = cluster != null && cluster.state() == ClusterState.FAILED;
         return Optional.ofNullable(state.decisions().get(key(service.id(), from)))
                 .filter(decision -> !hasFailed
-                        || decision.blocks().stream().noneMatch(block -> block.gate().equals("evidence")));
+                        || decision.blocks().stream().noneMatch(block -> block.gate() == GateName.EVIDENCE));
     }
 
-    private static boolean hasFailedOver(@Nullable ServiceStatus status) {
-        return status != null && status.state() == FailoverTransition.State.FAILED_OVER;
+    private static boolean hasFailedOver(Service service, @Nullable ServiceStatus status) {
+        return status != null && status.active().equals(service.standby());
     }
 
     /** After a failover nothing protects the service until a person has moved it back. */
     private void updateProtection(Service service) {
         String subject = "*/service/" + service.id();
         var status = state.services().get(service.id().value());
-        if (status == null || !hasFailedOver(status)) {
+        if (status == null || !hasFailedOver(service, status)) {
             step.resolve(subject, service.id() + " can fail over again");
             return;
         }
         var primary = state.clusters().get(service.primary().value());
-        step.report(new Problem(subject, Incidents.of("service/" + service.id(), status.since()), Severity.WARN,
-                Labels.of(AlertName.SERVICE_UNPROTECTED, Labels.CLUSTER, service.primary().value()),
+        step.report(new Problem(subject, new IncidentId("service/" + service.id(), status.since()).toString(),
+                Severity.WARN, Labels.of(AlertName.SERVICE_UNPROTECTED, Labels.CLUSTER, service.primary().value()),
                 ClusterTexts.unprotected(use(service, service.primary()), service.primary(),
                         primary != null && primary.state() == ClusterState.HEALTHY),
                 status.since()));

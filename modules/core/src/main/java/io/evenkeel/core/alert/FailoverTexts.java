@@ -2,6 +2,7 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.text.CommandLine;
 import io.evenkeel.core.text.Times;
@@ -45,7 +46,7 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, Stri
             List<String> lines) {
         var first = lasting.getFirst();
         String sentence = "Traffic is NOT moved: " + phrase(first, use);
-        boolean back = first.gate().equals("latch") && use.otherState() == ClusterState.HEALTHY;
+        boolean back = first.gate() == GateName.LATCH && use.otherState() == ClusterState.HEALTHY;
         if (back) {
             sentence += ". Move it back to " + use.other();
             lines.add(use.other() + " works, but lacks the data that came after the failover");
@@ -53,28 +54,29 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, Stri
             lines.add("The command ends the " + first.gate() + ". Evenkeel then waits for the failover delay,"
                     + " and moves traffic to " + use.other());
         }
-        if (!first.gate().equals("latch")) {
+        if (first.gate() != GateName.LATCH) {
             lasting.stream()
                     .skip(1)
                     .forEach(block -> lines.add("Also blocked by: " + phrase(block, use)
                             + (block.command().isEmpty() ? "" : ". To end that: " + block.command())));
         }
-        return new FailoverTexts(false, sentence, lines, back && !use.undo().isEmpty()
-                ? use.undo()
-                : first.command().isEmpty() ? CommandLine.evenkeel("why", decision.incident()) : first.command());
+        if (back && !use.undo().isEmpty()) {
+            return new FailoverTexts(false, sentence, lines, use.undo());
+        }
+        String command = first.command().isEmpty() ? AlertTexts.why(decision.incident()) : first.command();
+        return new FailoverTexts(false, sentence, lines, command);
     }
 
     private static String phrase(GateAnswer block, ServiceUse use) {
         return switch (block.gate()) {
-            case "rule-error" -> "Evenkeel has an internal error";
-            case "latch" -> "Evenkeel has moved it once already";
-            case "standby" -> use.other() + " is "
+            case RULE_ERROR -> "Evenkeel has an internal error";
+            case LATCH -> "Evenkeel has moved it once already";
+            case STANDBY -> use.other() + " is "
                     + (use.otherState() == ClusterState.HEALTHY
                             ? "not healthy for long enough"
                             : use.otherState().toString());
-            case "approval" -> "it waits for your approval";
-            case "armed" ->
-                block.detail().startsWith("dry run") ? "Evenkeel is in dry run for " + use.service() : block.detail();
+            case APPROVAL -> "it waits for your approval";
+            case ARMED -> "Evenkeel is in dry run for " + use.service();
             default -> block.detail();
         };
     }

@@ -1,7 +1,7 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
@@ -18,7 +18,7 @@ public record KnownCluster(ClusterId cluster, ClusterState from, ClusterState st
 
     static KnownCluster of(ClusterTransition transition) {
         return new KnownCluster(transition.cluster(), transition.from(), transition.to(), transition.cause(),
-                transition.at(), transition.firstFailureAt(), Incidents.of(transition), transition.reason(),
+                transition.at(), transition.firstFailureAt(), IncidentId.of(transition).toString(), transition.reason(),
                 transition.voters(), transition.ruleError());
     }
 
@@ -26,7 +26,7 @@ public record KnownCluster(ClusterId cluster, ClusterState from, ClusterState st
     KnownCluster withoutQuorum(KnownNode last, int dead) {
         int expected = last.voters().expected();
         return new KnownCluster(cluster, state, ClusterState.QUORUM_LOST, ClusterCause.NONE, last.since(),
-                last.firstFailureAt(), Incidents.of(cluster.value(), last.firstFailureAt()), last.reason(),
+                last.firstFailureAt(), new IncidentId(cluster.value(), last.firstFailureAt()).toString(), last.reason(),
                 Voters.of(expected, expected - dead), "");
     }
 

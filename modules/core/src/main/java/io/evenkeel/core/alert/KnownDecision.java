@@ -3,6 +3,7 @@ package io.evenkeel.core.alert;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.Set;
 public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> blocks, String attempt) {
 
     /** Their time is up to a person. */
-    private static final Set<String> ORDERS = Set.of("brake", "hold", "maintenance");
+    private static final Set<GateName> ORDERS = Set.of(GateName.BRAKE, GateName.HOLD, GateName.MAINTENANCE);
 
     public KnownDecision {
         blocks = List.copyOf(blocks);
@@ -27,7 +28,10 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
         var blocks = decision.gates().stream().filter(gate -> !gate.isYes()).toList();
         boolean isUnexplained = blocks.isEmpty() && decision.verdict() != Verdict.ACT;
         return new KnownDecision(decision.incident(), decision.verdict(),
-                isUnexplained ? List.of(new GateAnswer("", GateAnswer.Answer.NO, decision.reason())) : blocks, attempt);
+                isUnexplained
+                        ? List.of(new GateAnswer(GateName.UNKNOWN, GateAnswer.Answer.NO, decision.reason()))
+                        : blocks,
+                attempt);
     }
 
     KnownDecision attempted(String detail) {

@@ -1,7 +1,7 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.cluster.NodeId;
-import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.Voters;
@@ -22,8 +22,8 @@ public record KnownNode(NodeId node, String zone, boolean masterEligible, NodeSt
         return new KnownNode(transition.node(), transition.target().zone(), transition.target().masterEligible(),
                 transition.to(), transition.at(),
                 transition.to() == NodeState.DOWN && transition.cause().mayFollow() == Consequence.REPLACE,
-                transition.firstFailureAt(), Incidents.of(transition), transition.reason(), transition.voters(),
-                transition.target().isWatched());
+                transition.firstFailureAt(), IncidentId.of(transition).toString(), transition.reason(),
+                transition.voters(), transition.target().isWatched());
     }
 
     KnownNode with(Voters next) {

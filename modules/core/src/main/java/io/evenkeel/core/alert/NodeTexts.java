@@ -2,6 +2,7 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.text.CommandLine;
 import io.evenkeel.core.text.Times;
 import java.time.Instant;
@@ -25,7 +26,7 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
     boolean hasGivenUp() {
         return decision != null && decision.blocks()
                 .stream()
-                .anyMatch(block -> block.gate().equals("attempts") && block.answer() == GateAnswer.Answer.NO);
+                .anyMatch(block -> block.gate() == GateName.ATTEMPTS && block.answer() == GateAnswer.Answer.NO);
     }
 
     AlertText down() {
@@ -71,12 +72,10 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
         if (ordered && !first.command().isEmpty()) {
             lines.add("To let Evenkeel replace it: " + first.command());
         }
-        return new AlertText(
-                node.node() + " is down and is NOT replaced: "
-                        + (first.detail().startsWith("dry run")
-                                ? "Evenkeel is in dry run for " + node.node().cluster()
-                                : first.detail()),
-                lines, ordered || first.command().isEmpty() ? why() : first.command());
+        String cause =
+                first.gate() == GateName.ARMED ? "Evenkeel is in dry run for " + node.node().cluster() : first.detail();
+        String command = ordered || first.command().isEmpty() ? why() : first.command();
+        return new AlertText(node.node() + " is down and is NOT replaced: " + cause, lines, command);
     }
 
     AlertText recovering() {

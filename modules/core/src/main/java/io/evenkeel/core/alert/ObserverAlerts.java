@@ -3,7 +3,7 @@ package io.evenkeel.core.alert;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.VantageTransition;
@@ -57,11 +57,11 @@ final class ObserverAlerts {
     private void reportVantage(String subject, List<KnownVantage> affected) {
         var first = affected.getFirst();
         boolean silent = affected.stream().anyMatch(known -> known.state() == VantageState.SILENT);
-        step.report(
-                new Problem(subject, Incidents.of("vantage/" + first.vantage().name(), first.since()), Severity.WARN,
-                        Labels.of(silent ? AlertName.VANTAGE_SILENT : AlertName.VANTAGE_UNRELIABLE, Labels.VANTAGE,
-                                first.vantage().name(), Labels.ZONE, first.vantage().zone()),
-                        silent ? AlertTexts.silent(affected) : AlertTexts.doubted(affected), first.since()));
+        step.report(new Problem(subject, new IncidentId("vantage/" + first.vantage().name(), first.since()).toString(),
+                Severity.WARN,
+                Labels.of(silent ? AlertName.VANTAGE_SILENT : AlertName.VANTAGE_UNRELIABLE, Labels.VANTAGE,
+                        first.vantage().name(), Labels.ZONE, first.vantage().zone()),
+                silent ? AlertTexts.silent(affected) : AlertTexts.doubted(affected), first.since()));
     }
 
     /** An action was requested: a process must report what comes of it. */
@@ -94,8 +94,8 @@ final class ObserverAlerts {
                     state.begun().remove(CHANNEL + channel);
                 }
                 if (!state.open().contains(subject)) {
-                    step.report(new Problem(subject, Incidents.of("channel/" + channel, delivery.at()), Severity.WARN,
-                            Labels.of(AlertName.CHANNEL_FAILED, Labels.CHANNEL, channel),
+                    step.report(new Problem(subject, new IncidentId("channel/" + channel, delivery.at()).toString(),
+                            Severity.WARN, Labels.of(AlertName.CHANNEL_FAILED, Labels.CHANNEL, channel),
                             AlertTexts.notDelivering(delivery), delivery.at()));
                 }
             }
@@ -143,7 +143,7 @@ final class ObserverAlerts {
         }
         var since = begin(subject);
         boolean isLong = !step.now().isBefore(since.plus(BLIND_AFTER));
-        step.report(new Problem(subject, Incidents.of(subject.substring(2), since),
+        step.report(new Problem(subject, new IncidentId(subject.substring(2), since).toString(),
                 isLong ? Severity.PAGE : Severity.INFO, Labels.of(name), text, since));
     }
 
@@ -176,7 +176,7 @@ final class ObserverAlerts {
         }
         var since = begin(subject);
         if (!step.now().isBefore(since.plus(CATCH_UP)) && !state.open().contains(subject)) {
-            step.report(new Problem(subject, Incidents.of("health", since), Severity.PAGE,
+            step.report(new Problem(subject, new IncidentId("health", since).toString(), Severity.PAGE,
                     Labels.of(AlertName.HEALTH_STALLED),
                     AlertTexts.stalled(state.unchecked(limit), stalled.get(), step.now()), since));
         }

@@ -2,7 +2,7 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.facts.TrafficCheck;
 
 /** The alerts about a failover that clients have not followed, and about one that would not work. */
@@ -20,7 +20,7 @@ final class TrafficAlerts {
         if (decision.verdict() == Decision.Verdict.DONE) {
             step.resolve(subject, decision.reason());
         } else {
-            step.report(new Problem(subject, Incidents.of(subject, step.now()),
+            step.report(new Problem(subject, new IncidentId(subject, step.now()).toString(),
                     decision.verdict() == Decision.Verdict.OVERDUE ? Severity.PAGE : Severity.WARN,
                     Labels.of(AlertName.FAILOVER_INCOMPLETE, Labels.SERVICE, decision.subject()),
                     AlertTexts.following(decision), step.now()));
@@ -32,7 +32,7 @@ final class TrafficAlerts {
         if (check.problems().isEmpty()) {
             step.resolve(subject, "A failover of " + check.service() + " is possible again");
         } else {
-            step.report(new Problem(subject, Incidents.of(subject, step.now()), Severity.WARN,
+            step.report(new Problem(subject, new IncidentId(subject, step.now()).toString(), Severity.WARN,
                     Labels.of(AlertName.FAILOVER_NOT_READY, Labels.SERVICE, check.service().value()),
                     AlertTexts.notReady(check), step.now()));
         }

@@ -3,6 +3,7 @@ package io.evenkeel.core.decision;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.gate.Gates;
+import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.Isolation;
@@ -16,13 +17,11 @@ import java.util.List;
  * <p>
  * A node that is DOWN is a fault, and so is a cluster that is FAILED, OVERLOADED or QUORUM_LOST, once for each service
  * that uses it. While a fault is open, its {@linkplain Gates gates} are asked at each input about its cluster and at
- * each tick. A decision is published when the verdict or the deciding gate changes, and a request when all gates pass.
+ * each tick. A decision is published when the verdict or the deciding gate changes, and an {@link Operation} begins
+ * when all gates pass. {@link ReplacementRules} and {@link SwitchRules} have its steps, and {@link ServiceRules} the
+ * states of a service.
  *
  * <pre>
- * service: ON_PRIMARY -> FAILING_OVER   all gates of FAIL_OVER passed; a request is published
- *          FAILING_OVER -> FAILED_OVER  the request succeeded
- *          FAILED_OVER -> ON_PRIMARY    a person moved traffic back to a primary that works
- *          FAILING_OVER -> ON_PRIMARY   the request was refused or failed; the gates decide again after retryAfter
  * cluster: isolated                     a rule threw for it, here or in HEALTH; until a person releases it
  * storm:   begun -> calm -> over        too many nodes fail; few enough do; coolDown later
  *          begun -> resumed -> over  a person resumed it: it blocks nothing, nor do its nodes block one another
@@ -43,11 +42,10 @@ public final class DecisionRules {
             Instant now) {
         var step = new DecisionStep(state, policy, now);
         step.attempt(() -> {
-            new TrafficRules(step).introduceServices();
+            new ServiceRules(step).introduce();
             apply(step, input);
             if (!(input instanceof DecisionInput.HealthProgressed)) {
-                new InFlightRequests(step).finish();
-                new TrafficRules(step).follow();
+                new Operations(step).advance();
                 new GateEvaluator(step).evaluate(input.about());
             }
         });
@@ -59,7 +57,7 @@ public final class DecisionRules {
         switch (input) {
             case DecisionInput.NodeChanged(var transition) -> {
                 new Faults(step).onNode(transition);
-                judged(state, transition.node().cluster(), transition.at());
+                advanceWatermark(state, transition.node().cluster(), transition.at());
             }
             case DecisionInput.ClusterChanged(var transition) -> {
                 boolean isNew = state.cluster(transition.cluster()).version() < transition.version();
@@ -67,13 +65,13 @@ public final class DecisionRules {
                 if (isNew && !transition.ruleError().isEmpty()) {
                     isolate(step, transition.cluster(), transition.ruleError());
                 }
-                judged(state, transition.cluster(), transition.at());
+                advanceWatermark(state, transition.cluster(), transition.at());
             }
             case DecisionInput.VantageChanged(var transition) -> {
                 state.put(state.cluster(transition.cluster()).with(transition));
-                judged(state, transition.cluster(), transition.at());
+                advanceWatermark(state, transition.cluster(), transition.at());
             }
-            case DecisionInput.OutcomeReported(var outcome) -> new InFlightRequests(step).onOutcome(outcome);
+            case DecisionInput.OutcomeReported(var outcome) -> new Operations(step).onOutcome(outcome);
             case DecisionInput.StandingOrderSet(var order) -> new OperatorInputs(step).onStandingOrder(order);
             case DecisionInput.StandingOrderReleased(var key) -> new OperatorInputs(step).onReleased(key);
             case DecisionInput.OneTimeOrderGiven(var order) -> new OperatorInputs(step).onOneTimeOrder(order);
@@ -81,7 +79,7 @@ public final class DecisionRules {
                 state.put(state.facts(facts.cluster()).with(facts, receivedAt));
                 new FactProblems(step).check(facts.cluster());
             }
-            case DecisionInput.TrafficChecked(var check) -> new TrafficRules(step).onCheck(check);
+            case DecisionInput.TrafficChecked(var check) -> new TrafficChecks(step).on(check);
             case DecisionInput.RuleFailed(var cluster, var error) -> isolate(step, cluster, error);
             case DecisionInput.HealthProgressed(var progress) ->
                 state.watermarks().advance(progress.partition(), progress.evaluatedUpTo());
@@ -93,7 +91,7 @@ public final class DecisionRules {
     }
 
     /** HEALTH has judged a partition up to its newest transition. */
-    private static void judged(DecisionState state, ClusterId cluster, Instant upTo) {
+    private static void advanceWatermark(DecisionState state, ClusterId cluster, Instant upTo) {
         state.watermarks().advance(state.watermarks().partition(cluster), upTo);
     }
 

@@ -3,11 +3,9 @@ package io.evenkeel.core.decision;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.event.FailoverTransition;
-import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
-import io.evenkeel.core.decision.state.ServiceSituation;
 import io.evenkeel.core.health.event.Versions;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -61,10 +59,12 @@ final class DecisionStep {
         return Versions.next(previous, now);
     }
 
-    void move(FailoverTransition transition, Instant lastFailoverAt) {
-        state.put(new ServiceSituation(ServiceStatus.of(transition), lastFailoverAt, transition.incident(),
-                ServiceSituation.Progress.NONE));
-        publish(new DecisionOutput.ServiceChanged(transition));
+    /** Publishes how far an operation has come. */
+    void report(Operation operation, Verdict verdict, String reason) {
+        var command = operation.command();
+        publish(new Decision(operation.cause().incident(), command.subject(), command.action(), verdict, reason,
+                List.of(), operation.id(), now, now, operation.cause().transitionVersion(), policy.revision(),
+                List.of(), operation.step()));
     }
 
     /** Makes all changes and outputs of this part, or none if it throws. */

@@ -4,7 +4,8 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.state.ClusterSituation;
@@ -43,7 +44,7 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
                         && fault.name().equals(service.id().value()))
                 .findFirst();
         var failed = failed(cluster, policy, now);
-        String incident = open.map(Fault::incident).orElseGet(() -> Incidents.of(failed));
+        String incident = open.map(Fault::incident).orElseGet(() -> IncidentId.of(failed).toString());
         var copy = state.copy();
         // Clears the newest verdict, so that a failure that was decided already is decided and published again.
         open.ifPresent(fault -> copy.put(fault.undecided()));
@@ -72,15 +73,15 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
     private static Decision assumed(Decision decided, ClusterSituation cluster) {
         var gates = decided.gates()
                 .stream()
-                .map(gate -> gate.gate().equals("evidence") && gate.isYes()
-                        ? GateAnswer.yes("evidence",
+                .map(gate -> gate.gate() == GateName.EVIDENCE && gate.isYes()
+                        ? GateAnswer.yes(GateName.EVIDENCE,
                                 "assumed: FAILED, and all " + cluster.expectedVantages().size()
                                         + " vantages see it; it is " + cluster.state() + " now")
                         : gate)
                 .toList();
         return new Decision(decided.incident(), decided.subject(), decided.action(), decided.verdict(),
                 decided.reason(), gates, decided.requestId(), decided.at(), decided.nextCheckAt(),
-                decided.transitionVersion(), decided.policyRevision(), decided.factAges());
+                decided.transitionVersion(), decided.policyRevision(), decided.factAges(), decided.step());
     }
 
     private static Stream<Decision> decided(DecisionOutput output) {

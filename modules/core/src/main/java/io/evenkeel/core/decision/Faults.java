@@ -1,17 +1,22 @@
 package io.evenkeel.core.decision;
 
+import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.GateAnswer.Answer;
-import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeTransition;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Opens and closes faults as nodes and clusters change. */
 final class Faults {
@@ -47,8 +52,9 @@ final class Faults {
             case DOWN -> {
                 if (open.isEmpty()) {
                     step.state()
-                            .put(Fault.opened(Incidents.of(transition), Action.REPLACE_INSTANCE, id.cluster(),
-                                    id.name(), transition.at(), node.firstFailureAt(), transition.version()));
+                            .put(Fault.opened(IncidentId.of(transition).toString(), Action.REPLACE_INSTANCE,
+                                    id.cluster(), id.name(), transition.at(), node.firstFailureAt(),
+                                    transition.version()));
                 }
             }
             case UP, JOINING, DRAINING, RETIRED -> {
@@ -106,17 +112,41 @@ final class Faults {
             }
             if (open.isEmpty()) {
                 step.state()
-                        .put(Fault.opened(Incidents.of(transition), Action.FAIL_OVER, transition.cluster(),
+                        .put(Fault.opened(IncidentId.of(transition).toString(), Action.FAIL_OVER, transition.cluster(),
                                 service.id().value(), transition.at(), transition.firstFailureAt(),
                                 transition.version()));
             }
         }
         if (using.isEmpty()) {
-            var gate = new GateAnswer("service", Answer.NO, "no service uses cluster " + transition.cluster());
-            step.publish(new Decision(Incidents.of(transition), transition.cluster().value(), Action.FAIL_OVER,
-                    Verdict.REFUSE, gate.detail(), List.of(gate), "", step.now(), step.now(), transition.version(),
-                    step.policy().revision()));
+            var gate = new GateAnswer(GateName.SERVICE, Answer.NO, "no service uses cluster " + transition.cluster());
+            step.publish(new Decision(IncidentId.of(transition).toString(), transition.cluster().value(),
+                    Action.FAIL_OVER, Verdict.REFUSE, gate.detail(), List.of(gate), "", step.now(), step.now(),
+                    transition.version(), step.policy().revision()));
         }
+    }
+
+    /** The request of an operation had no known effect. The gates decide again after a pause. */
+    void retry(Operation operation, ActionOutcome outcome) {
+        var status = outcome.status();
+        if (status == Status.REFUSED || status == Status.POSTPONED) {
+            step.state().recentActions().remove(operation.id());
+        }
+        var pause = step.policy().retryAfter();
+        answeredBy(operation).map(fault -> switch (status) {
+            case REFUSED -> fault.refused(step.now(), pause);
+            case POSTPONED, UNKNOWN_EFFECT -> fault.postponed(step.now(), outcome.detail());
+            case FAILED -> fault.failed(step.now().plus(pause));
+            case STARTED, SUCCEEDED, ALREADY_DONE -> throw new IllegalArgumentException("no failure: " + outcome);
+        }).ifPresent(step.state()::put);
+    }
+
+    /** The operation was given up. The gates decide again at once. */
+    void retry(Operation operation) {
+        answeredBy(operation).ifPresent(fault -> step.state().put(fault.retried(step.now())));
+    }
+
+    private Optional<Fault> answeredBy(Operation operation) {
+        return step.state().faults().values().stream().filter(fault -> operation.answers(fault.key())).findFirst();
     }
 
     private List<Fault> open(Action action, String name) {

@@ -1,20 +1,18 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.action.ActionRequest;
-import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.FactAge;
 import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateAnswer.Answer;
-import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
+import io.evenkeel.core.decision.operation.Operation;
+import io.evenkeel.core.decision.operation.OperationCause;
 import io.evenkeel.core.decision.state.Fault;
-import io.evenkeel.core.decision.state.InFlightRequest;
 import io.evenkeel.core.decision.state.RecentAction;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.health.event.Voters;
@@ -25,12 +23,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the gates about open faults, publishes each new verdict, and requests the actions that every gate allows. */
 final class GateEvaluator {
@@ -64,7 +59,7 @@ final class GateEvaluator {
         }
     }
 
-    private Optional<GateContext> context(Fault fault) {
+    private Optional<GateContext.Automatic> context(Fault fault) {
         if (fault.judgement().verdict() == Verdict.ACT) {
             return Optional.empty();
         }
@@ -74,10 +69,7 @@ final class GateEvaluator {
                         .map(node -> new GateContext.Replacement(step.state(), step.policy(), fault, node,
                                 voters(fault.cluster()), step.now()));
             case FAIL_OVER -> step.policy()
-                    .services()
-                    .stream()
-                    .filter(service -> service.id().value().equals(fault.name()))
-                    .findFirst()
+                    .service(fault.name())
                     .map(service -> new GateContext.Failover(step.state(), step.policy(), fault, service, step.now()));
             case ZONAL_SHIFT, FREEZE -> throw new IllegalStateException("no fault leads to " + fault.action());
         };
@@ -87,7 +79,7 @@ final class GateEvaluator {
         return voters.computeIfAbsent(cluster, id -> step.state().cluster(id).voters());
     }
 
-    private void evaluate(GateContext context) {
+    private void evaluate(GateContext.Automatic context) {
         var deciding = Gates.deciding(context);
         if (deciding.isPresent()) {
             refuse(context, deciding.get());
@@ -98,13 +90,11 @@ final class GateEvaluator {
         }
     }
 
-    private void refuse(GateContext context, GateAnswer deciding) {
+    private void refuse(GateContext.Automatic context, GateAnswer deciding) {
         var fault = context.fault();
-        var verdict = deciding.gate().equals("armed")
-                ? Verdict.DRY_RUN
-                : deciding.answer() == Answer.WAIT ? Verdict.WAIT : Verdict.REFUSE;
-        String blocking = blocking(context, deciding);
-        if (verdict == fault.judgement().verdict() && blocking.equals(fault.judgement().gate())) {
+        var verdict = deciding.verdict();
+        var blocking = blocking(context, deciding);
+        if (verdict == fault.judgement().verdict() && blocking.equals(fault.judgement().blocks())) {
             return;
         }
         var answers = Gates.answers(context);
@@ -113,7 +103,7 @@ final class GateEvaluator {
         }
         step.state().put(fault.judged(verdict, blocking));
         var next = deciding.nextCheckAt().isAfter(step.now()) ? deciding.nextCheckAt() : step.now();
-        publish(context, verdict, deciding.gate() + ": " + deciding.detail(), answers, "", next);
+        publish(context, verdict, deciding.gate() + ": " + deciding.detail(), answers, null, next);
     }
 
     /**
@@ -121,14 +111,15 @@ final class GateEvaluator {
      * end them, because its alert names them all. For a replacement, it is only the first one, because a storm has
      * thousands.
      */
-    private static String blocking(GateContext context, GateAnswer deciding) {
-        return context instanceof GateContext.Failover
-                ? Gates.answers(context)
-                        .stream()
-                        .filter(answer -> !answer.isYes())
-                        .map(answer -> (answer.gate() + " " + answer.command()).strip())
-                        .collect(Collectors.joining(", "))
-                : deciding.gate();
+    private static List<Fault.Block> blocking(GateContext.Automatic context, GateAnswer deciding) {
+        if (context instanceof GateContext.Replacement) {
+            return List.of(new Fault.Block(deciding.gate(), ""));
+        }
+        return Gates.answers(context)
+                .stream()
+                .filter(answer -> !answer.isYes())
+                .map(answer -> new Fault.Block(answer.gate(), answer.command()))
+                .toList();
     }
 
     /** The incident that exceeds the limit gets no action either. */
@@ -162,62 +153,38 @@ final class GateEvaluator {
     }
 
     static String brakeIncident(StandingOrder brake) {
-        return Incidents.of("brake", brake.setAt());
+        return new IncidentId("brake", brake.setAt()).toString();
     }
 
-    private void request(GateContext context, List<GateAnswer> answers) {
+    private void request(GateContext.Automatic context, List<GateAnswer> answers) {
         var fault = context.fault();
         // An incident that closes and opens again keeps its id and restarts its count, so the id needs the version too.
         String id = fault.key() + "@" + fault.version() + "#" + (fault.requests().made() + 1);
-        var request = new ActionRequest(id, fault.incident(), command(context, id), step.now(),
-                step.now().plus(step.policy().actWithin()), fault.version(), step.policy().revision(),
-                "all " + answers.size() + " gates passed");
+        var cause = new OperationCause.ByFault(fault.incident(), fault.key(), fault.version());
         var state = step.state();
         state.put(fault.requested());
         // Earlier requests for this failure had no effect, or this one finds it.
-        state.inFlight().removeIf(earlier -> earlier.faultKey().equals(fault.key()));
+        state.operations().removeIf(earlier -> earlier.answers(fault.key()));
         state.recentActions().removeIf(earlier -> earlier.incident().equals(fault.incident()));
-        state.put(inFlight(context, request));
         state.put(new RecentAction(id, fault.incident(), fault.action(), fault.cluster(), step.now()));
         state.order(OneTimeOrder.Kind.APPROVE, fault.incident(), fault.subject()).ifPresent(state::finish);
-        publish(context, Verdict.ACT, request.reason(), answers, id, step.now());
-        step.publish(new DecisionOutput.Requested(request));
-    }
-
-    private InFlightRequest inFlight(GateContext context, ActionRequest request) {
-        SortedSet<String> excused = new TreeSet<>();
-        int dataNodes = 0;
-        // A process may claim the request just before it expires.
-        var overdueAt = request.expiresAt().plus(ActionRequest.LONGEST_LEASE);
-        if (context instanceof GateContext.Replacement replacement) {
-            excused = replacement.excused();
-            dataNodes = context.cluster().dataNodesExpected() - excused.size();
-            overdueAt = step.now().plus(step.policy().replaceWithin());
-        }
-        return new InFlightRequest(request, context.fault().key(), context.fault().cluster(), dataNodes, excused, false,
-                overdueAt, "");
-    }
-
-    private Command command(GateContext context, String requestId) {
-        return switch (context) {
-            case GateContext.Replacement replacement -> replacement.command();
-            case GateContext.Failover(_, _, var fault, var service, _) -> {
-                var known = Objects.requireNonNull(step.state().services().get(fault.name()));
-                long epoch = step.nextVersion(known.status().version());
-                step.move(new FailoverTransition(service.id(), fault.cluster(), FailoverTransition.State.FAILING_OVER,
-                        step.now(), epoch, known.status().version(), fault.incident(), "requested " + requestId),
-                        known.lastFailoverAt());
-                yield new Command.FailOver(service.id(), fault.cluster(), service.standby(), epoch);
-            }
+        Operation operation = switch (context) {
+            case GateContext.Replacement node -> new ReplacementRules(step).start(id, cause, node);
+            case GateContext.Failover failover -> new SwitchRules(step).start(id, cause, failover.service());
         };
+        String reason = "all " + answers.size() + " gates passed";
+        publish(context, Verdict.ACT, reason, answers, operation, step.now());
+        step.publish(new DecisionOutput.Requested(new ActionRequest(id, fault.incident(), operation.command(),
+                step.now(), step.now().plus(step.policy().actWithin()), fault.version(), step.policy().revision(),
+                reason)));
     }
 
-    private void publish(GateContext context, Verdict verdict, String reason, List<GateAnswer> answers,
-            String requestId, Instant nextCheckAt) {
+    private void publish(GateContext.Automatic context, Verdict verdict, String reason, List<GateAnswer> answers,
+            @Nullable Operation started, Instant nextCheckAt) {
         var fault = context.fault();
-        step.publish(
-                new Decision(fault.incident(), fault.subject(), fault.action(), verdict, reason, answers, requestId,
-                        step.now(), nextCheckAt, fault.version(), step.policy().revision(), factAges(fault.cluster())));
+        step.publish(new Decision(fault.incident(), fault.subject(), fault.action(), verdict, reason, answers,
+                started == null ? "" : started.id(), step.now(), nextCheckAt, fault.version(), step.policy().revision(),
+                factAges(fault.cluster()), started == null ? null : started.step()));
     }
 
     private List<FactAge> factAges(ClusterId cluster) {

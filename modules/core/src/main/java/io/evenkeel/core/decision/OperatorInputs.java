@@ -59,7 +59,7 @@ final class OperatorInputs {
             step.state().standingOrders().remove(key);
             step.state().end(order, order.activeAt(step.now()) ? step.now() : order.expiresAt());
             if (order.kind() == Kind.HOLD) {
-                new InFlightRequests(step).release(order);
+                new ReplacementRules(step).release(order);
             }
         }
         if (key.startsWith(StandingOrder.key(Kind.HOLD, ""))) {

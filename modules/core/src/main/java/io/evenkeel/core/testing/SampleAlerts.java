@@ -17,8 +17,9 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -100,8 +101,8 @@ public final class SampleAlerts {
                 new Command.FailOver(new ServiceId("search"), PRIMARY, new ClusterId("standby"), 2), T0,
                 T0.plusSeconds(300), 2, "r1", "primary is FAILED");
         return on(new DecisionInput.OutcomeReported(new ActionOutcome(request, ActionOutcome.Status.SUCCEEDED, "run-1",
-                1, T0, T0, ActionOutcome.reversible("Route 53 leads to standby now",
-                        "aws route53 update-health-check --health-check-id 1111 --no-inverted"))));
+                1, T0, T0, "Route 53 leads to standby now",
+                "aws route53 update-health-check --health-check-id 1111 --no-inverted")));
     }
 
     /** The cluster has failed, and a hold stops the failover. */
@@ -113,7 +114,7 @@ public final class SampleAlerts {
         return cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", "")
                 .on(new AlertInput.Decided(
                         new Decision(INCIDENT, "search", Decision.Action.FAIL_OVER, Decision.Verdict.WAIT, "hold",
-                                List.of(new GateAnswer("hold", GateAnswer.Answer.WAIT,
+                                List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.WAIT,
                                         "ann holds search until 20:37 UTC (index rebuild)", T0.plusSeconds(3600),
                                         "evenkeel release search --id 3f9a1c2b")),
                                 "", T0, T0, 2, "r1")));
@@ -228,6 +229,6 @@ public final class SampleAlerts {
 
     private SampleAlerts onStandby() {
         return on(new AlertInput.ServiceMoved(new ServiceStatus(new ServiceId("search"), new ClusterId("standby"),
-                FailoverTransition.State.FAILED_OVER, T0, 2)));
+                new ServicePhase.Stable(), T0, 2)));
     }
 }

@@ -121,7 +121,7 @@ final class TimelineSummary {
     /** Decided before the loss, and not changed by it. */
     private static Outlook asBefore(Fault fault) {
         return new Outlook(fault.subject(), fault.action().label(), fault.judgement().verdict().name(), null,
-                fault.judgement().gate().isEmpty() ? "" : "as before");
+                fault.judgement().blocks().isEmpty() ? "" : "as before");
     }
 
     private Outlook nothing(String node) {

@@ -11,9 +11,10 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionWorld;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -76,7 +77,7 @@ class AlertRulesTest {
         node("m1", NodeState.UP, NodeState.DOWN);
         assertThat(alerts.getLast().title()).contains("writes fail for search");
         apply(new AlertInput.ServiceMoved(
-                new ServiceStatus(search.id(), search.standby(), FailoverTransition.State.FAILED_OVER, T0, 1)));
+                new ServiceStatus(search.id(), search.standby(), new ServicePhase.Stable(), T0, 1)));
         assertThat(alerts.getLast().title()).contains("primary/m1").doesNotContain("search");
     }
 
@@ -140,7 +141,7 @@ class AlertRulesTest {
                 "primary", "primary", true, List.of("the health check is gone"), List.of()))));
         assertThat(alerts.getLast().status()).isEqualTo(Status.FIRING);
         apply(new AlertInput.ServiceMoved(
-                new ServiceStatus(service, DecisionWorld.PRIMARY, FailoverTransition.State.ON_PRIMARY, T0, 1)));
+                new ServiceStatus(service, DecisionWorld.PRIMARY, new ServicePhase.Stable(), T0, 1)));
         apply(new AlertInput.Shared(new DecisionInput.Ticked()));
     }
 
@@ -201,7 +202,7 @@ class AlertRulesTest {
     }
 
     private void decided(NodeTransition down, Decision.Verdict verdict, GateAnswer... gates) {
-        apply(new AlertInput.Decided(new Decision(Incidents.of(down), down.node().toString(),
+        apply(new AlertInput.Decided(new Decision(IncidentId.of(down).toString(), down.node().toString(),
                 Decision.Action.REPLACE_INSTANCE, verdict, "", List.of(gates), "", T0, T0, 1, "r1")));
     }
 
@@ -209,7 +210,7 @@ class AlertRulesTest {
     void anActionThatWaitsForApprovalShowsTheCommand() {
         var down = DecisionWorld.transition("d1", NodeState.UP, NodeState.DOWN, T0, 1);
         apply(new AlertInput.Shared(new DecisionInput.NodeChanged(down)));
-        decided(down, Decision.Verdict.WAIT, new GateAnswer("approval", GateAnswer.Answer.WAIT,
+        decided(down, Decision.Verdict.WAIT, new GateAnswer(GateName.APPROVAL, GateAnswer.Answer.WAIT,
                 "a person must approve it", Instant.EPOCH, "evenkeel approve"));
         assertThat(alerts.getLast().title())
                 .isEqualTo("primary/d1 is down and is NOT replaced: a person must approve it");
@@ -239,8 +240,9 @@ class AlertRulesTest {
         var down = DecisionWorld.transition("d1", NodeState.UP, NodeState.DOWN, T0, 1);
         apply(new AlertInput.Shared(new DecisionInput.NodeChanged(down)));
         decided(down, Decision.Verdict.ACT);
-        var request = new ActionRequest("r", Incidents.of(down), new Command.ReplaceInstance(down.node(), "g", "i-1"),
-                T0, T0.plusSeconds(300), 1, "r1", "all gates passed");
+        var request = new ActionRequest("r", IncidentId.of(down).toString(),
+                new Command.ReplaceInstance(down.node(), "g", "i-1"), T0, T0.plusSeconds(300), 1, "r1",
+                "all gates passed");
         for (int i = 0; i < 3; i++) {
             apply(new AlertInput.Shared(new DecisionInput.OutcomeReported(new ActionOutcome(request,
                     ActionOutcome.Status.POSTPONED, "owner", 1, T0, T0, "AWS refuses for now: ExpiredToken"))));
@@ -248,8 +250,8 @@ class AlertRulesTest {
         assertThat(alerts).hasSize(3);
         assertThat(alerts.getLast().lines()).first().asString().contains("delayed", "ExpiredToken");
         assertThat(alerts.getLast().severity()).isEqualTo(Alert.Severity.WARN);
-        decided(down, Decision.Verdict.REFUSE, new GateAnswer("attempts", GateAnswer.Answer.NO, "tried for 60 min",
-                Instant.EPOCH, "evenkeel approve"));
+        decided(down, Decision.Verdict.REFUSE, new GateAnswer(GateName.ATTEMPTS, GateAnswer.Answer.NO,
+                "tried for 60 min", Instant.EPOCH, "evenkeel approve"));
         assertThat(alerts.getLast().severity()).isEqualTo(Alert.Severity.PAGE);
         assertThat(alerts.getLast().command()).isEqualTo("evenkeel approve");
     }

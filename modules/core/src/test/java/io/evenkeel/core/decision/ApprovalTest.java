@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
@@ -26,7 +27,7 @@ class ApprovalTest {
         var asked = needing(Action.FAIL_OVER);
         asked.cluster(PRIMARY, ClusterState.FAILED).later(600);
         assertThat(asked.requests).isEmpty();
-        assertThat(asked.last().decidedBy()).isEqualTo("approval");
+        assertThat(asked.last().decidedBy()).contains(GateName.APPROVAL);
         asked.order(OneTimeOrder.Kind.APPROVE, asked.last().incident());
         assertThat(asked.requests).hasSize(1);
     }
@@ -36,7 +37,7 @@ class ApprovalTest {
         var asked = needing(Action.REPLACE_INSTANCE);
         asked.node("d1", NodeState.DOWN).later(600);
         assertThat(asked.requests).isEmpty();
-        assertThat(asked.last().decidedBy()).isEqualTo("approval");
+        assertThat(asked.last().decidedBy()).contains(GateName.APPROVAL);
         asked.order(OneTimeOrder.Kind.APPROVE, asked.last().incident());
         assertThat(asked.requests).hasSize(1);
         asked.outcome(asked.requests.getFirst(), Status.FAILED).later(60);
@@ -72,7 +73,7 @@ class ApprovalTest {
                 .later(1_801)
                 .node("d2", NodeState.UP);
         assertThat(asked.requests).isEmpty();
-        assertThat(asked.last().decidedBy()).isEqualTo("approval");
+        assertThat(asked.last().decidedBy()).contains(GateName.APPROVAL);
     }
 
     /** Both wait for an approval of the same incident. */
@@ -87,7 +88,7 @@ class ApprovalTest {
         asked.cluster(PRIMARY, ClusterState.FAILED).later(600);
         assertThat(asked.decisions).filteredOn(decision -> decision.subject().equals("search"))
                 .last()
-                .satisfies(waits -> assertThat(waits.gates()).filteredOn(gate -> gate.gate().equals("approval"))
+                .satisfies(waits -> assertThat(waits.gates()).filteredOn(gate -> gate.gate() == GateName.APPROVAL)
                         .singleElement()
                         .satisfies(gate -> assertThat(gate.command())
                                 .isEqualTo("evenkeel approve " + waits.incident() + " search --reason TEXT")));

@@ -10,6 +10,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
@@ -87,11 +88,11 @@ class CapacityGatesTest {
     void noNodeIsEndedWhileTheGroupCannotLaunch() {
         group = group.with("i-d3", ScalingInstance.inService("z1"), 4).withLaunchFailure("no capacity in us-east-1a");
         var decision = dead("d1");
-        assertThat(decision.decidedBy()).isEqualTo("capacity");
+        assertThat(decision.decidedBy()).contains(GateName.CAPACITY);
         assertThat(decision.reason()).contains("3 of 4 in service", "no capacity in us-east-1a");
         world.order(OneTimeOrder.Kind.APPROVE, decision.incident());
         assertThat(world.requests).hasSize(1);
-        assertThat(world.requests.getFirst().command()).hasFieldOrPropertyWithValue("overridden", "capacity");
+        assertThat(world.requests.getFirst().command()).hasFieldOrPropertyWithValue("overridden", GateName.CAPACITY);
     }
 
     @Test
@@ -100,7 +101,7 @@ class CapacityGatesTest {
         seen(world);
         world.order(OneTimeOrder.Kind.APPROVE, world.last().incident());
         group = group.with("i-d3", ScalingInstance.inService("z1"), 4);
-        assertThat(after(ACT_AFTER).decidedBy()).isEqualTo("capacity");
+        assertThat(after(ACT_AFTER).decidedBy()).contains(GateName.CAPACITY);
         assertThat(world.requests).isEmpty();
     }
 
@@ -114,7 +115,7 @@ class CapacityGatesTest {
     @ValueSource(strings = {"Standby", "EnteringStandby", "Pending:Wait", "Terminating:Wait", "Warmed:Stopped"})
     void anInstanceThatIsNotInServiceIsLeftAlone(String state) {
         group = group.with("i-d1", ScalingInstance.inService("z1").in(state), 2);
-        assertThat(dead("d1").decidedBy()).isEqualTo("instance");
+        assertThat(dead("d1").decidedBy()).contains(GateName.INSTANCE);
     }
 
     @ParameterizedTest
@@ -131,7 +132,7 @@ class CapacityGatesTest {
         group = group.with("i-d3", ScalingInstance.inService("z1").in("Terminating:Wait"), 2)
                 .with("i-d2", ScalingInstance.inService("z1").in("Terminating:Wait"), 1);
         copies = new Copies(new TreeMap<>(), new TreeSet<>(List.of("i-d2", "i-d3")));
-        assertThat(dead("d1").decidedBy()).isEqualTo("other-data-nodes");
+        assertThat(dead("d1").decidedBy()).contains(GateName.OTHER_DATA_NODES);
     }
 
     @Test
@@ -167,7 +168,7 @@ class CapacityGatesTest {
     @Test
     void aMachineOnWhichANodeOfAnotherClusterRunsIsNotEnded() {
         on("i-d1", STANDBY, "d9", NodeState.UP, List.of("data"));
-        assertThat(dead("d1").decidedBy()).isEqualTo("instance");
+        assertThat(dead("d1").decidedBy()).contains(GateName.INSTANCE);
     }
 
     @Test
@@ -240,6 +241,6 @@ class CapacityGatesTest {
         group = ScalingGroup.complete(List.of("i-d2", "i-d3", "i-d4"), List.of(), "");
         after(Duration.ofHours(1));
         members.remove("d3");
-        assertThat(dead("d3").decidedBy()).isEqualTo("in-flight");
+        assertThat(dead("d3").decidedBy()).contains(GateName.IN_FLIGHT);
     }
 }

@@ -75,8 +75,8 @@ class DecisionHistoryTest {
                         .filteredOn(other -> other.target().holdsData() && !other.equals(node))
                         .isNotEmpty()
                         .allMatch(other -> other.state() == NodeState.UP);
-                assertThat(world.state.inFlight().values())
-                        .filteredOn(flight -> flight.request().command() instanceof Command.ReplaceInstance)
+                assertThat(world.state.operations().values())
+                        .filteredOn(flight -> flight.command() instanceof Command.ReplaceInstance)
                         .hasSize(1);
             }
             case Command.FailOver failOver -> {

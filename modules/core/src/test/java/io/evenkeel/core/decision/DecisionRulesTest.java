@@ -10,10 +10,10 @@ import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
-import io.evenkeel.core.decision.state.InFlightRequest;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.ScalingGroup;
@@ -150,7 +150,7 @@ class DecisionRulesTest {
         world.node("d1", NodeState.DOWN).later(60);
         world.outcome(world.requests.getFirst(), Status.SUCCEEDED).node("d1", NodeState.RETIRED);
         world.node("d3", NodeState.UP).node("d4", NodeState.UP).node("d4", NodeState.RETIRED).later(60);
-        assertThat(world.state.inFlight().values()).as("two data nodes are up again").isEmpty();
+        assertThat(world.state.operations().values()).as("two data nodes are up again").isEmpty();
     }
 
     @Test
@@ -243,10 +243,10 @@ class DecisionRulesTest {
         assertThat(world.requests).singleElement()
                 .satisfies(request -> assertThat(request.command()).isInstanceOfSatisfying(Command.FailOver.class,
                         failOver -> assertThat(failOver.to()).isEqualTo(STANDBY)));
-        assertThat(world.moves.getLast().state()).isEqualTo(FailoverTransition.State.FAILING_OVER);
+        assertThat(world.moves.getLast().isSwitching()).isTrue();
         assertThat(world.moves.getLast().active()).isEqualTo(PRIMARY);
         world.outcome(world.requests.getFirst(), Status.SUCCEEDED);
-        assertThat(world.moves.getLast().state()).isEqualTo(FailoverTransition.State.FAILED_OVER);
+        assertThat(world.moves.getLast().isStableOn(STANDBY)).isTrue();
         assertThat(world.moves.getLast().active()).isEqualTo(STANDBY);
         world.cluster(PRIMARY, ClusterState.HEALTHY).later(10_000).cluster(PRIMARY, ClusterState.FAILED).later(10_000);
         assertThat(world.requests).hasSize(1);
@@ -296,10 +296,10 @@ class DecisionRulesTest {
         world.node("d1", NodeState.DOWN).later(60).outcome(world.requests.getFirst(), Status.SUCCEEDED);
         world.cluster(PRIMARY, ClusterState.QUORUM_LOST).node("d1", NodeState.RETIRED);
         assertThat(world.state.faults().values()).isNotEmpty();
-        assertThat(world.state.inFlight().values()).isNotEmpty();
+        assertThat(world.state.operations().values()).isNotEmpty();
         world.cluster(PRIMARY, ClusterState.RETIRED);
         assertThat(world.state.faults().values()).isEmpty();
-        assertThat(world.state.inFlight().values()).isEmpty();
+        assertThat(world.state.operations().values()).isEmpty();
     }
 
     @Test
@@ -327,7 +327,7 @@ class DecisionRulesTest {
         world.cluster(PRIMARY, ClusterState.FAILED).later(3_600);
         assertThat(world.requests).hasSizeGreaterThan(1);
         world.outcome(world.requests.getLast(), Status.SUCCEEDED);
-        assertThat(world.moves.getLast().state()).isEqualTo(FailoverTransition.State.FAILED_OVER);
+        assertThat(world.moves.getLast().isStableOn(STANDBY)).isTrue();
     }
 
     @Test
@@ -353,7 +353,7 @@ class DecisionRulesTest {
         world.cluster(PRIMARY, ClusterState.FAILED).later(60).outcome(world.requests.getFirst(), Status.SUCCEEDED);
         world.cluster(PRIMARY, ClusterState.HEALTHY).later(10_000).cluster(STANDBY, ClusterState.FAILED).later(10_000);
         assertThat(world.requests).hasSize(1);
-        assertThat(world.last().decidedBy()).isEqualTo("latch");
+        assertThat(world.last().decidedBy()).contains(GateName.LATCH);
         assertThat(world.last().reason()).contains("already failed over", "a person must move traffic by hand");
     }
 
@@ -387,7 +387,7 @@ class DecisionRulesTest {
         }
         assertThat(world.requests).hasSize(3).doesNotHaveDuplicates();
         assertThat(world.last().reason()).contains("3 of 3 attempts failed");
-        assertThat(world.moves.getLast().state()).isEqualTo(FailoverTransition.State.ON_PRIMARY);
+        assertThat(world.moves.getLast().isStableOn(PRIMARY)).isTrue();
     }
 
     @Test
@@ -419,7 +419,7 @@ class DecisionRulesTest {
         postponeFor(1_800);
         world.later(60);
         world.outcome(world.requests.getLast(), Status.SUCCEEDED);
-        assertThat(world.moves.getLast().state()).isEqualTo(FailoverTransition.State.FAILED_OVER);
+        assertThat(world.moves.getLast().isStableOn(STANDBY)).isTrue();
     }
 
     /** AWS refuses each request for now. */
@@ -437,13 +437,13 @@ class DecisionRulesTest {
     void anUnknownEffectIsReadAgainAndBlocksOtherReplacementsUntilThen() {
         world.node("d3", NodeState.UP).node("d1", NodeState.DOWN).later(60);
         world.outcome(world.requests.getFirst(), Status.UNKNOWN_EFFECT);
-        assertThat(world.state.inFlight().values()).hasSize(1);
+        assertThat(world.state.operations().values()).hasSize(1);
         world.later(9);
         assertThat(world.requests).hasSize(1);
         world.later(1);
         assertThat(world.requests).hasSize(2).doesNotHaveDuplicates();
-        assertThat(world.state.inFlight().values()).extracting(InFlightRequest::request)
-                .containsExactly(world.requests.getLast());
+        assertThat(world.state.operations().values()).extracting(Operation::id)
+                .containsExactly(world.requests.getLast().id());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -161,7 +162,7 @@ class FactGatesTest {
         for (var use : List.of(Use.REQUIRED, Use.OPTIONAL)) {
             var world = worldWith(use, facts);
             assertThat(world.requests).isEmpty();
-            assertThat(world.last().decidedBy()).isEqualTo(bad.gate());
+            assertThat(world.last().decidedBy()).map(GateName::label).contains(bad.gate());
         }
         assertThat(worldWith(Use.OFF, facts).requests).hasSize(1);
     }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
@@ -43,7 +44,7 @@ class FreezesTest {
         assertThat(world.requests).isEmpty();
         assertThat(world.decisions).filteredOn(decision -> decision.subject().equals("primary/d1"))
                 .last()
-                .satisfies(waits -> assertThat(waits.decidedBy()).isEqualTo("storm"));
+                .satisfies(waits -> assertThat(waits.decidedBy()).contains(GateName.STORM));
         world.later(1);
         assertThat(world.requests).hasSize(1);
         assertThat(published(Action.FREEZE).getLast().verdict()).isEqualTo(Verdict.CLOSED);
@@ -135,7 +136,7 @@ class FreezesTest {
         braked.later(100_000);
         braked.apply(new DecisionInput.StandingOrderReleased("brake/*")).later(1);
         assertThat(braked.requests).as("a tombstone does not name a person").hasSize(1);
-        assertThat(braked.last().decidedBy()).isEqualTo("brake");
+        assertThat(braked.last().decidedBy()).contains(GateName.BRAKE);
         braked.apply(new DecisionInput.StandingOrderSet(StandingOrder.brakeRelease("ann", "looked", braked.now)))
                 .later(60);
         assertThat(braked.requests).hasSize(2);
@@ -185,7 +186,7 @@ class FreezesTest {
         });
         world.later(1).later(1);
         assertThat(published(Action.FREEZE)).as("published once").hasSize(1);
-        assertThat(world.last().decidedBy()).isEqualTo("rule-error");
+        assertThat(world.last().decidedBy()).contains(GateName.RULE_ERROR);
         world.node(STANDBY, "z9", "e1", NodeState.DOWN).later(60);
         assertThat(world.requests).as("of the other cluster").hasSize(1);
         world.node("d1", NodeState.UP).node("d2", NodeState.DOWN).later(60);
@@ -201,7 +202,7 @@ class FreezesTest {
                 .cluster(PRIMARY, ClusterState.FAILED)
                 .later(600);
         assertThat(world.requests).isEmpty();
-        assertThat(world.last().decidedBy()).isEqualTo("rule-error");
+        assertThat(world.last().decidedBy()).contains(GateName.RULE_ERROR);
     }
 
     @Test
@@ -215,7 +216,7 @@ class FreezesTest {
         });
         world.cluster(PRIMARY, ClusterState.HEALTHY).later(60);
         assertThat(world.requests).as("healthy again, but not released").isEmpty();
-        assertThat(world.last().decidedBy()).isEqualTo("rule-error");
+        assertThat(world.last().decidedBy()).contains(GateName.RULE_ERROR);
         world.release("primary").apply(thrown).later(1);
         assertThat(world.requests).as("a repeated transition isolates nothing").hasSize(1);
     }

@@ -11,6 +11,7 @@ import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
 import io.evenkeel.core.decision.state.NodeCount;
@@ -172,7 +173,10 @@ class GatesHistoryTest {
         var waiting = world.state.faults()
                 .values()
                 .stream()
-                .filter(fault -> fault.judgement().gate().equals("approval"))
+                .filter(fault -> fault.judgement()
+                        .blocks()
+                        .stream()
+                        .anyMatch(block -> block.gate() == GateName.APPROVAL))
                 .toList();
         if (!waiting.isEmpty()) {
             var incident = waiting.get(random.nextInt(waiting.size())).incident();
@@ -186,7 +190,7 @@ class GatesHistoryTest {
             var request = world.requests.get(random.nextInt(world.requests.size()));
             var statuses = Status.values();
             var status = statuses[random.nextInt(statuses.length)];
-            if (world.state.inFlight().contains(request.id())) {
+            if (world.state.operations().contains(request.id())) {
                 if (status == Status.REFUSED || status == Status.POSTPONED) {
                     refused.add(request);
                 }
@@ -246,11 +250,8 @@ class GatesHistoryTest {
     }
 
     private void limits(ActionRequest request, ReplaceInstance replace) {
-        var flying = world.state.inFlight()
-                .values()
-                .stream()
-                .map(flight -> (ReplaceInstance) flight.request().command())
-                .toList();
+        var flying =
+                world.state.operations().values().stream().map(flight -> (ReplaceInstance) flight.command()).toList();
         assertThat(flying).as("at once").hasSizeLessThanOrEqualTo(2);
         assertThat(flying).filteredOn(other -> other.node().cluster().equals(replace.node().cluster()))
                 .as("in the cluster")

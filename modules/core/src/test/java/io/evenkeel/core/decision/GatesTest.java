@@ -11,8 +11,9 @@ import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
@@ -61,28 +62,29 @@ class GatesTest {
     @Test
     void aReplacementAsksAllGatesInTheirOrder() {
         world.node("d1", NodeState.DOWN).later(60);
-        assertThat(world.last().gates()).extracting(GateAnswer::gate)
+        assertThat(world.last().gates()).extracting(answer -> answer.gate().label())
                 .containsExactly("rule-error", "brake", "hold", "maintenance", "evidence", "failure-class", "votes",
                         "input-lag", "role", "group", "master-quorum", "zone", "storm", "cluster-state",
                         "other-data-nodes", "floor", "in-flight", "at-once", "per-zone", "per-hour",
                         "foreign-operation", "membership", "voting-configuration", "instance", "capacity", "last-copy",
-                        "allocation", "disk-headroom", "attempts", "act-after", "block-period", "approval", "armed");
+                        "allocation", "disk-headroom", "attempts", "act-after", "block-period", "approval", "disarm",
+                        "armed");
         assertThat(world.last().gates()).allMatch(GateAnswer::isYes);
     }
 
     @Test
     void aFailoverAsksAllGatesInTheirOrder() {
         world.cluster(PRIMARY, ClusterState.FAILED);
-        assertThat(world.last().gates()).extracting(GateAnswer::gate)
+        assertThat(world.last().gates()).extracting(answer -> answer.gate().label())
                 .containsExactly("rule-error", "brake", "hold", "maintenance", "evidence", "votes", "input-lag",
-                        "latch", "standby", "attempts", "fail-over-after", "cool-down", "approval", "armed");
+                        "latch", "standby", "attempts", "fail-over-after", "cool-down", "approval", "disarm", "armed");
     }
 
     @Test
     void aFailoverWaitsUntilClientsCouldNotUseTheClusterForLongEnough() {
         var patient = new DecisionWorld(DecisionWorld.POLICY.withArmed(true).with(FailoverPolicy.DEFAULT));
         patient.evaluatedUpTo(patient.now).cluster(PRIMARY, ClusterState.FAILED).later(89);
-        assertThat(patient.last().decidedBy()).isEqualTo("fail-over-after");
+        assertThat(patient.last().decidedBy()).contains(GateName.FAIL_OVER_AFTER);
         patient.later(1);
         assertThat(patient.requests).hasSize(1);
     }
@@ -90,7 +92,7 @@ class GatesTest {
     @Test
     void anOverloadedClusterFailsOverOnlyIfThePolicySaysSo() {
         world.cluster(PRIMARY, ClusterState.OVERLOADED).later(600);
-        assertThat(world.last().decidedBy()).isEqualTo("evidence");
+        assertThat(world.last().decidedBy()).contains(GateName.EVIDENCE);
         var willing = new DecisionWorld(
                 DecisionWorld.POLICY.withArmed(true).with(new FailoverPolicy(Duration.ZERO, false, true)));
         willing.evaluatedUpTo(willing.now).cluster(PRIMARY, ClusterState.OVERLOADED);
@@ -100,10 +102,10 @@ class GatesTest {
     @Test
     void aDecisionSaysWhenTimeAloneMayChangeIt() {
         world.node("d1", NodeState.DOWN);
-        assertThat(world.last().decidedBy()).isEqualTo("act-after");
+        assertThat(world.last().decidedBy()).contains(GateName.ACT_AFTER);
         assertThat(world.last().nextCheckAt()).isEqualTo(world.now.plusSeconds(60));
         world.node("d2", NodeState.SUSPECT);
-        assertThat(world.last().decidedBy()).isEqualTo("other-data-nodes");
+        assertThat(world.last().decidedBy()).contains(GateName.OTHER_DATA_NODES);
         assertThat(world.last().nextCheckAt()).isEqualTo(world.last().at());
     }
 
@@ -111,7 +113,7 @@ class GatesTest {
     void aNodeThatIsNoLongerDownIsNotReplaced() {
         world.node("d1", NodeState.DOWN).node("d1", NodeState.UNREACHABLE).later(600);
         assertThat(world.requests).isEmpty();
-        assertThat(world.last().decidedBy()).isEqualTo("evidence");
+        assertThat(world.last().decidedBy()).contains(GateName.EVIDENCE);
     }
 
     @Test
@@ -130,7 +132,7 @@ class GatesTest {
     void aNodeWithoutAnAutoScalingGroupIsNotReplaced() {
         failAs(List.of("data"), "");
         assertThat(world.requests).isEmpty();
-        assertThat(world.last().decidedBy()).isEqualTo("group");
+        assertThat(world.last().decidedBy()).contains(GateName.GROUP);
     }
 
     @ParameterizedTest
@@ -138,7 +140,7 @@ class GatesTest {
     void aNodeThatMayElectMastersIsNotReplaced(String role) {
         failAs(List.of("data", role), "data-group");
         assertThat(world.requests).isEmpty();
-        assertThat(world.last().decidedBy()).isEqualTo("role");
+        assertThat(world.last().decidedBy()).contains(GateName.ROLE);
     }
 
     private void failAs(List<String> roles, String group) {
@@ -168,7 +170,7 @@ class GatesTest {
     void maintenanceOfAServiceStopsItsFailover() {
         world.set(StandingOrder.Kind.MAINTENANCE, "search").cluster(PRIMARY, ClusterState.FAILED).later(600);
         assertThat(world.requests).isEmpty();
-        assertThat(world.last().decidedBy()).isEqualTo("maintenance");
+        assertThat(world.last().decidedBy()).contains(GateName.MAINTENANCE);
     }
 
     @Test
@@ -178,7 +180,7 @@ class GatesTest {
                 .cluster(PRIMARY, ClusterState.FAILED)
                 .later(600);
         assertThat(world.requests).isEmpty();
-        assertThat(world.last().decidedBy()).isEqualTo("votes");
+        assertThat(world.last().decidedBy()).contains(GateName.VOTES);
     }
 
     @Test
@@ -187,7 +189,7 @@ class GatesTest {
         world.now = world.now.plusSeconds(60);
         world.apply(new DecisionInput.ClusterChanged(late)).laterUnjudged(4);
         assertThat(world.requests).isEmpty();
-        assertThat(world.last().decidedBy()).isEqualTo("input-lag");
+        assertThat(world.last().decidedBy()).contains(GateName.INPUT_LAG);
         world.later(1);
         assertThat(world.requests).hasSize(1);
     }
@@ -195,11 +197,11 @@ class GatesTest {
     @Test
     void aServiceThatWasFailedBackWaitsForItsCoolDown() {
         world.state.put(new ServiceSituation(
-                new ServiceStatus(DecisionWorld.SERVICE, PRIMARY, FailoverTransition.State.ON_PRIMARY, world.now, 5),
-                world.now, "", ServiceSituation.Progress.NONE));
+                new ServiceStatus(DecisionWorld.SERVICE, PRIMARY, new ServicePhase.Stable(), world.now, 5), PRIMARY,
+                world.now, ""));
         world.cluster(PRIMARY, ClusterState.FAILED).later(1_799);
         assertThat(world.requests).isEmpty();
-        assertThat(world.last().decidedBy()).isEqualTo("cool-down");
+        assertThat(world.last().decidedBy()).contains(GateName.COOL_DOWN);
         world.later(1);
         assertThat(world.requests).hasSize(1);
     }
@@ -293,14 +295,14 @@ class GatesTest {
     void maintenanceOfTheNodeAloneStopsItsReplacement() {
         world.set(StandingOrder.Kind.MAINTENANCE, "primary/d1").node("d1", NodeState.DOWN).later(600);
         assertThat(world.requests).isEmpty();
-        assertThat(world.last().decidedBy()).isEqualTo("maintenance");
+        assertThat(world.last().decidedBy()).contains(GateName.MAINTENANCE);
     }
 
     @Test
     void aHeldStandbyIsNotFailedOverTo() {
         world.hold("standby").cluster(PRIMARY, ClusterState.FAILED).later(600);
         assertThat(world.requests).isEmpty();
-        assertThat(world.last().decidedBy()).isEqualTo("hold");
+        assertThat(world.last().decidedBy()).contains(GateName.HOLD);
     }
 
     @Test
@@ -309,7 +311,7 @@ class GatesTest {
         replaceOne(blocked);
         blocked.node("d2", NodeState.DOWN).later(60);
         assertThat(blocked.requests).hasSize(1);
-        assertThat(blocked.last().decidedBy()).isEqualTo("block-period");
+        assertThat(blocked.last().decidedBy()).contains(GateName.BLOCK_PERIOD);
         blocked.later(540);
         assertThat(blocked.requests).hasSize(2);
 
@@ -338,9 +340,9 @@ class GatesTest {
     @Test
     void replacementsInAllClustersAtOnceAreLimited() {
         assertThat(inTwoClusters(new SafetyPolicy.Limits(1, 100, 100, 1), "z9").last().decidedBy())
-                .isEqualTo("at-once");
+                .contains(GateName.AT_ONCE);
         assertThat(inTwoClusters(new SafetyPolicy.Limits(100, 100, 1, 1), "z1").last().decidedBy())
-                .isEqualTo("per-zone");
+                .contains(GateName.PER_ZONE);
         assertThat(inTwoClusters(new SafetyPolicy.Limits(100, 100, 1, 1), "z9").requests).hasSize(2);
     }
 

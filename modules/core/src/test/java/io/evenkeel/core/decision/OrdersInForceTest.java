@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
@@ -102,15 +102,15 @@ class OrdersInForceTest {
         var disarmed = order("ann", Kind.DISARM, "primary", world.now, Duration.ZERO);
         assertThat(Gates.beforeTheCall(world.requests.getFirst(), List.of(disarmed), world.now))
                 .filteredOn(answer -> !answer.isYes())
-                .extracting(GateAnswer::gate)
-                .containsExactly("armed");
+                .extracting(answer -> answer.gate().label())
+                .containsExactly("disarm");
     }
 
     @Test
     void eachBlockNamesTheCommandThatEndsIt() {
         var world = give(give(world(true), "ann", Kind.HOLD, "search"), "bob", Kind.HOLD, "*");
         world.cluster(PRIMARY, ClusterState.FAILED);
-        assertThat(world.last().gates()).filteredOn(gate -> gate.gate().equals("hold"))
+        assertThat(world.last().gates()).filteredOn(gate -> gate.gate() == GateName.HOLD)
                 .singleElement()
                 .satisfies(gate -> assertThat(gate.command()).contains("evenkeel release search --id ann",
                         "evenkeel release '*' --id bob"));

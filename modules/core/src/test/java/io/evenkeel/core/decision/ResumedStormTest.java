@@ -6,6 +6,7 @@ import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.order.OneTimeOrder;
 import java.util.List;
@@ -63,7 +64,7 @@ class ResumedStormTest {
         world.node("d4", NodeState.UP);
         assertThat(requested()).containsExactly("d1", "d2");
         replaced("d2", "d5");
-        assertThat(world.state.inFlight().values()).isEmpty();
+        assertThat(world.state.operations().values()).isEmpty();
         assertThat(world.later(3_600).requests).hasSize(2);
         assertThat(world.state.freezes().values()).isEmpty();
     }
@@ -74,7 +75,7 @@ class ResumedStormTest {
         resume();
         assertThat(world.decisions).filteredOn(decision -> decision.verdict() == Verdict.ACT)
                 .last()
-                .satisfies(act -> assertThat(act.gates()).filteredOn(gate -> gate.gate().equals("other-data-nodes"))
+                .satisfies(act -> assertThat(act.gates()).filteredOn(gate -> gate.gate() == GateName.OTHER_DATA_NODES)
                         .singleElement()
                         .satisfies(gate -> assertThat(gate.detail())
                                 .isEqualTo("1 of 1 other data nodes UP, not counting the resumed storm: d2")));
@@ -88,7 +89,7 @@ class ResumedStormTest {
         assertThat(requested()).containsExactly("d1");
         assertThat(world.decisions).filteredOn(decision -> decision.subject().equals("primary/d3"))
                 .last()
-                .satisfies(waits -> assertThat(waits.decidedBy()).isEqualTo("other-data-nodes"));
+                .satisfies(waits -> assertThat(waits.decidedBy()).contains(GateName.OTHER_DATA_NODES));
         world.outcome(world.requests.getLast(), Status.FAILED).later(600);
         assertThat(requested()).as("d3 blocks d1 too").containsExactly("d1");
     }
@@ -100,7 +101,7 @@ class ResumedStormTest {
         resume();
         world.node("d2", NodeState.UP).later(600).node("d2", NodeState.DOWN).later(60).release("primary").later(600);
         assertThat(requested()).isEmpty();
-        assertThat(world.last().decidedBy()).isEqualTo("other-data-nodes");
+        assertThat(world.last().decidedBy()).contains(GateName.OTHER_DATA_NODES);
     }
 
     @Test
@@ -120,9 +121,9 @@ class ResumedStormTest {
                 .node("d1", NodeState.RETIRED)
                 .node("d2", NodeState.UP)
                 .later(60);
-        assertThat(world.state.inFlight().values()).hasSize(1);
+        assertThat(world.state.operations().values()).hasSize(1);
         world.node("d4", NodeState.UP);
-        assertThat(world.state.inFlight().values()).isEmpty();
+        assertThat(world.state.operations().values()).isEmpty();
     }
 
     @Test

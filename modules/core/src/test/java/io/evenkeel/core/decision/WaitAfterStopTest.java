@@ -2,6 +2,7 @@ package io.evenkeel.core.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.health.event.ClusterState;
@@ -21,7 +22,7 @@ class WaitAfterStopTest {
     void aNodeThatBootsWhenAHoldIsReleasedGetsItsTime(String subject) {
         world.hold(subject).node("d1", NodeState.DOWN).later(600).release(subject).later(59);
         assertThat(world.requests).isEmpty();
-        assertThat(world.last().decidedBy()).isEqualTo("act-after");
+        assertThat(world.last().decidedBy()).contains(GateName.ACT_AFTER);
         assertThat(world.last().reason()).contains("since the end of a hold, a maintenance or the brake");
         assertThat(world.later(1).requests).hasSize(1);
     }

@@ -194,12 +194,13 @@ final class NightWorld {
     /** The only request that is open has worked. */
     NightWorld succeeds() {
         assertThat(requests).as("requests; sent so far: %s", sent).isNotEmpty();
-        report(requests.removeFirst(), ActionOutcome.Status.SUCCEEDED, ActionOutcome.reversible("done", UNDO));
+        report(requests.removeFirst(), ActionOutcome.Status.SUCCEEDED, "done");
         return this;
     }
 
     private void report(ActionRequest request, ActionOutcome.Status status, String detail) {
-        read(new DecisionInput.OutcomeReported(new ActionOutcome(request, status, "run-1", 1, now, now, detail)));
+        read(new DecisionInput.OutcomeReported(
+                new ActionOutcome(request, status, "run-1", 1, now, now, detail, status.isEffective() ? UNDO : "")));
     }
 
     /** The name of the service leads there, and a search works. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.VantageState;
 import java.util.List;
@@ -26,7 +27,7 @@ class FailoverCheckTest {
         assertThat(check().active()).isEqualTo(PRIMARY);
         assertThat(check().activeState()).as("the real state").isEqualTo(ClusterState.HEALTHY);
         assertThat(check().decision().gates()).allMatch(GateAnswer::isYes)
-                .extracting(GateAnswer::gate)
+                .extracting(answer -> answer.gate().label())
                 .contains("evidence", "votes", "standby", "armed");
         assertThat(check().decision().gates()).anyMatch(
                 gate -> gate.detail().equals("assumed: FAILED, and all 3 vantages see it; it is HEALTHY now"));
@@ -77,13 +78,13 @@ class FailoverCheckTest {
     @Test
     void aHoldOnTheStandbyBlocksTheFailover() {
         fleet.hold("standby");
-        assertThat(check().decision().decidedBy()).isEqualTo("hold");
+        assertThat(check().decision().decidedBy()).contains(GateName.HOLD);
     }
 
     @Test
     void aFailoverInProgressIsReported() {
         fleet.is(PRIMARY, ClusterState.FAILED).later(90);
-        assertThat(check().decision().reason()).startsWith("latch: a failover has been in progress");
+        assertThat(check().decision().reason()).startsWith("latch: a switch has been in progress");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.facts.ClusterFacts.NodeDisk;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
@@ -60,8 +61,9 @@ class WhatIfTest {
     void oneDataNodeIsReplacedFiveMinutesAfterItsDeath() {
         var timeline = Fleet.inThreeZones().without("primary/d1");
         assertThat(moves(timeline, "primary/d1")).containsExactly("0 SUSPECT", "1 DOWN");
-        assertThat(decided(timeline, "primary/d1")).extracting(event -> event.after().toSeconds() + " "
-                + event.decision().verdict() + " " + event.decision().decidedBy())
+        assertThat(decided(timeline, "primary/d1"))
+                .extracting(event -> event.after().toSeconds() + " " + event.decision().verdict() + " "
+                        + event.decision().decidedBy().map(GateName::label).orElse(""))
                 .containsExactly("1 WAIT act-after", "300 ACT ");
         assertThat(outlook(timeline, "primary/d1"))
                 .isEqualTo(new Outlook("primary/d1", "replace", "ACT", Duration.ofMinutes(5), ""));
@@ -145,7 +147,7 @@ class WhatIfTest {
                 .asString()
                 .endsWith("SILENT");
         assertThat(decided(timeline, "primary/d1").getFirst().decision().gates())
-                .filteredOn(gate -> gate.gate().equals("votes"))
+                .filteredOn(gate -> gate.gate() == GateName.VOTES)
                 .first()
                 .satisfies(votes -> assertThat(votes.detail()).startsWith("2 of 3 vantages see it DOWN, 2 needed"));
     }
@@ -221,7 +223,7 @@ class WhatIfTest {
         var fleet = Fleet.inThreeZones().members("m1", "m2", "m3", "d1", "d2", "d3");
         assertThat(outlook(fleet.without("primary/d1"), "primary/d1").verdict()).isEqualTo("ACT");
         assertThat(decided(fleet.without("primary/d1"), "primary/d1").getLast().decision().gates())
-                .filteredOn(gate -> gate.gate().equals("membership"))
+                .filteredOn(gate -> gate.gate() == GateName.MEMBERSHIP)
                 .singleElement()
                 .satisfies(answer -> assertThat(answer.detail()).isEqualTo("not a member"));
     }

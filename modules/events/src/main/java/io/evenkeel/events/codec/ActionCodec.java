@@ -6,6 +6,7 @@ import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.events.avro.CommandKind;
 import io.evenkeel.events.avro.FailOver;
 import io.evenkeel.events.avro.OutcomeStatus;
@@ -31,8 +32,8 @@ final class ActionCodec {
         switch (request.command()) {
             case Command.ReplaceInstance(var node, var group, var instance, var overridden) ->
                 avro.setCommand(CommandKind.REPLACE_INSTANCE)
-                        .setReplaceInstance(
-                                new ReplaceInstance(node.cluster().value(), node.name(), group, instance, overridden));
+                        .setReplaceInstance(new ReplaceInstance(node.cluster().value(), node.name(), group, instance,
+                                overridden == null ? "" : overridden.label()));
             case Command.FailOver(var service, var from, var to, var epoch) -> avro.setCommand(CommandKind.FAIL_OVER)
                     .setFailOver(new FailOver(service.value(), from.value(), to.value(), epoch));
         }
@@ -54,6 +55,7 @@ final class ActionCodec {
                 .setLeaseExpiresAtMicros(AvroValues.micros(outcome.leaseExpiresAt()))
                 .setAtMicros(AvroValues.micros(outcome.at()))
                 .setDetail(outcome.detail())
+                .setUndo(outcome.undo())
                 .build();
     }
 
@@ -61,7 +63,7 @@ final class ActionCodec {
         return new ActionOutcome(decode(avro.getRequest()),
                 AvroValues.sameOr(ActionOutcome.Status.UNKNOWN_EFFECT, avro.getStatus()), avro.getOwner(),
                 avro.getAttempt(), AvroValues.instant(avro.getLeaseExpiresAtMicros()),
-                AvroValues.instant(avro.getAtMicros()), avro.getDetail());
+                AvroValues.instant(avro.getAtMicros()), avro.getDetail(), avro.getUndo());
     }
 
     private static Command command(io.evenkeel.events.avro.ActionRequest avro) {
@@ -77,7 +79,7 @@ final class ActionCodec {
             throw new IllegalArgumentException("REPLACE_INSTANCE must have replaceInstance");
         }
         return new Command.ReplaceInstance(new NodeId(new ClusterId(avro.getCluster()), avro.getNode()),
-                avro.getAutoScalingGroup(), avro.getInstanceId(), avro.getOverridden());
+                avro.getAutoScalingGroup(), avro.getInstanceId(), GateName.parse(avro.getOverridden()).orElse(null));
     }
 
     private static Command failOver(@Nullable FailOver avro) {

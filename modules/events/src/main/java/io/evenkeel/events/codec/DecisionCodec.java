@@ -2,10 +2,13 @@ package io.evenkeel.events.codec;
 
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.events.avro.DecisionAction;
 import io.evenkeel.events.avro.FactAge;
 import io.evenkeel.events.avro.GateVerdict;
 import io.evenkeel.events.avro.Verdict;
+import java.util.Objects;
 
 /** Decisions with the answers of their gates. */
 final class DecisionCodec {
@@ -20,6 +23,7 @@ final class DecisionCodec {
                 .setVerdict(AvroValues.same(Verdict.class, decision.verdict()))
                 .setReason(decision.reason())
                 .setGates(decision.gates().stream().map(DecisionCodec::gate).toList())
+                .setStep(Objects.toString(decision.step(), ""))
                 .setRequestId(decision.requestId())
                 .setAtMicros(AvroValues.micros(decision.at()))
                 .setNextCheckAtMicros(AvroValues.micros(decision.nextCheckAt()))
@@ -42,17 +46,19 @@ final class DecisionCodec {
                 avro.getFactAges()
                         .stream()
                         .map(fact -> new Decision.FactAge(fact.getGroup(), AvroValues.duration(fact.getAgeMicros())))
-                        .toList());
+                        .toList(),
+                OperationStep.parse(avro.getStep()).orElse(null));
     }
 
     private static io.evenkeel.events.avro.GateAnswer gate(GateAnswer answer) {
-        return new io.evenkeel.events.avro.GateAnswer(answer.gate(),
+        return new io.evenkeel.events.avro.GateAnswer(answer.gate().label(),
                 AvroValues.same(GateVerdict.class, answer.answer()), answer.detail(),
                 AvroValues.micros(answer.nextCheckAt()), answer.command());
     }
 
     private static GateAnswer gate(io.evenkeel.events.avro.GateAnswer avro) {
-        return new GateAnswer(avro.getGate(), AvroValues.same(GateAnswer.Answer.class, avro.getAnswer()),
-                avro.getDetail(), AvroValues.instant(avro.getNextCheckAtMicros()), avro.getCommand());
+        return new GateAnswer(GateName.parse(avro.getGate()).orElse(GateName.UNKNOWN),
+                AvroValues.same(GateAnswer.Answer.class, avro.getAnswer()), avro.getDetail(),
+                AvroValues.instant(avro.getNextCheckAtMicros()), avro.getCommand());
     }
 }

@@ -3,9 +3,10 @@ package io.evenkeel.events.codec;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.facts.TrafficCheck;
-import io.evenkeel.events.avro.FailoverState;
+import org.jspecify.annotations.Nullable;
 
 /** Failover transitions, the states of services, and where their traffic goes. */
 final class FailoverCodec {
@@ -16,7 +17,7 @@ final class FailoverCodec {
         return io.evenkeel.events.avro.FailoverTransition.newBuilder()
                 .setService(transition.service().value())
                 .setActive(transition.active().value())
-                .setState(AvroValues.same(FailoverState.class, transition.state()))
+                .setSwitchingTo(switchingTo(transition.phase()))
                 .setAtMicros(AvroValues.micros(transition.at()))
                 .setVersion(transition.version())
                 .setPreviousVersion(transition.previousVersion())
@@ -27,16 +28,15 @@ final class FailoverCodec {
 
     static FailoverTransition decode(io.evenkeel.events.avro.FailoverTransition avro) {
         return new FailoverTransition(new ServiceId(avro.getService()), new ClusterId(avro.getActive()),
-                AvroValues.same(FailoverTransition.State.class, avro.getState()),
-                AvroValues.instant(avro.getAtMicros()), avro.getVersion(), avro.getPreviousVersion(),
-                avro.getIncident(), avro.getReason());
+                phase(avro.getSwitchingTo()), AvroValues.instant(avro.getAtMicros()), avro.getVersion(),
+                avro.getPreviousVersion(), avro.getIncident(), avro.getReason());
     }
 
     static io.evenkeel.events.avro.ServiceStatus encode(ServiceStatus status) {
         return io.evenkeel.events.avro.ServiceStatus.newBuilder()
                 .setService(status.service().value())
                 .setActive(status.active().value())
-                .setState(AvroValues.same(FailoverState.class, status.state()))
+                .setSwitchingTo(switchingTo(status.phase()))
                 .setSinceMicros(AvroValues.micros(status.since()))
                 .setVersion(status.version())
                 .build();
@@ -44,8 +44,7 @@ final class FailoverCodec {
 
     static ServiceStatus decode(io.evenkeel.events.avro.ServiceStatus avro) {
         return new ServiceStatus(new ServiceId(avro.getService()), new ClusterId(avro.getActive()),
-                AvroValues.same(FailoverTransition.State.class, avro.getState()),
-                AvroValues.instant(avro.getSinceMicros()), avro.getVersion());
+                phase(avro.getSwitchingTo()), AvroValues.instant(avro.getSinceMicros()), avro.getVersion());
     }
 
     static io.evenkeel.events.avro.TrafficCheck encode(TrafficCheck check) {
@@ -56,5 +55,13 @@ final class FailoverCodec {
     static TrafficCheck decode(io.evenkeel.events.avro.TrafficCheck avro) {
         return new TrafficCheck(new ServiceId(avro.getService()), AvroValues.duration(avro.getAgeAtSendMicros()),
                 avro.getRecord(), avro.getDnsName(), avro.getSearchable(), avro.getProblems(), avro.getNotChecked());
+    }
+
+    private static @Nullable String switchingTo(ServicePhase phase) {
+        return phase instanceof ServicePhase.Switching(var to) ? to.value() : null;
+    }
+
+    private static ServicePhase phase(@Nullable String switchingTo) {
+        return switchingTo == null ? new ServicePhase.Stable() : new ServicePhase.Switching(new ClusterId(switchingTo));
     }
 }

@@ -7,6 +7,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.lab.Indices;
@@ -48,8 +49,8 @@ final class ClusterScenarios {
 
     private static void goBack(Stage stage) throws InterruptedException {
         stage.act("primary restarted, traffic moved back", stage.lab()::restore);
-        stage.await("on the primary again", FailoverTransition.class,
-                t -> t.state() == FailoverTransition.State.ON_PRIMARY, FailoverTransition::reason, ACTED_WITHIN);
+        stage.await("on the primary again", FailoverTransition.class, t -> t.isStableOn(LabPlan.PRIMARY),
+                FailoverTransition::reason, ACTED_WITHIN);
     }
 
     /** Evenkeel must not argue with a person about Route 53, even if the person is wrong. */
@@ -59,8 +60,7 @@ final class ClusterScenarios {
         stage.await("page", Alert.class, alert -> alert.severity() == Alert.Severity.PAGE
                 && alert.lines().toString().contains("changed Route 53 back"), Alert::title, ACTED_WITHIN);
         stage.stays("no second failover",
-                () -> stage.all(FailoverTransition.class, t -> t.state() == FailoverTransition.State.FAILING_OVER)
-                        .size() == 1,
+                () -> stage.all(FailoverTransition.class, FailoverTransition::isSwitching).size() == 1,
                 LabPlan.ACT_AFTER.multipliedBy(3));
         goBack(stage);
     }
@@ -80,8 +80,8 @@ final class ClusterScenarios {
     private static void awaitMoved(Stage stage, List<String> standby) throws InterruptedException {
         stage.await("DNS resolves to the standby", () -> stage.resolved().equals(standby), ACTED_WITHIN);
         stage.reach("a client of that name got an answer", NamedClient.search(stage.lab()));
-        stage.await("failed over, latched", FailoverTransition.class,
-                t -> t.state() == FailoverTransition.State.FAILED_OVER, t -> "active: " + t.active(), ACTED_WITHIN);
+        stage.await("failed over, latched", FailoverTransition.class, t -> t.isStableOn(LabPlan.STANDBY),
+                t -> "active: " + t.active(), ACTED_WITHIN);
     }
 
     /** {@code run} dies after it sent the call to Route 53. The call takes effect later. */
@@ -110,15 +110,12 @@ final class ClusterScenarios {
                                 decision -> decision.verdict() == Verdict.ACT
                                         && decision.action() == Decision.Action.FAIL_OVER)
                         .size() == 1);
-        stage.require("the service went FAILING_OVER, FAILED_OVER, each version after the other",
+        stage.require("the service began and completed one switch, each version after the other",
                 () -> movedInOrder(stage.all(FailoverTransition.class, _ -> true)));
     }
 
     private static boolean movedInOrder(List<FailoverTransition> moves) {
-        return moves.stream()
-                .map(FailoverTransition::state)
-                .toList()
-                .equals(List.of(FailoverTransition.State.FAILING_OVER, FailoverTransition.State.FAILED_OVER))
+        return moves.size() == 2 && moves.getFirst().isSwitching() && moves.getLast().isStableOn(LabPlan.STANDBY)
                 && moves.getLast().previousVersion() == moves.getFirst().version()
                 && moves.getLast().version() > moves.getFirst().version();
     }
@@ -137,7 +134,7 @@ final class ClusterScenarios {
                 Alert::title, ACTED_WITHIN);
         stage.await(
                 "decided to wait: standby", Decision.class, decision -> decision.action() == Decision.Action.FAIL_OVER
-                        && decision.verdict() == Verdict.WAIT && decision.decidedBy().equals("standby"),
+                        && decision.verdict() == Verdict.WAIT && decision.isDecidedBy(GateName.STANDBY),
                 Decision::reason, ACTED_WITHIN);
         stage.stays("no failover, DNS unchanged",
                 () -> stage.noneSinceFault(FailoverTransition.class, _ -> true)

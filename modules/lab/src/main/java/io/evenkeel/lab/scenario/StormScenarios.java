@@ -9,6 +9,7 @@ import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
@@ -115,7 +116,7 @@ final class StormScenarios {
             if (lab.instances().containsKey(node.spec().name())) {
                 stage.await("no replacement", Decision.class,
                         decision -> decision.subject().equals(LabPlan.PRIMARY + "/" + node.spec().name())
-                                && decision.decidedBy().equals("zone") && decision.verdict() == Verdict.REFUSE,
+                                && decision.isDecidedBy(GateName.ZONE) && decision.verdict() == Verdict.REFUSE,
                         Decision::reason, ACTED_WITHIN);
             }
         }

@@ -11,6 +11,7 @@ import io.evenkeel.core.cluster.AwsPlace;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -94,7 +95,7 @@ class GroupCasesTest {
     @Test
     void aSecondNodeOnTheInstanceProtectsIt() throws Exception {
         var ids = group(2, "");
-        assertThat(blocking(ids.getFirst(), Map.of("d1-b", ids.getFirst()))).extracting(GateAnswer::gate)
+        assertThat(blocking(ids.getFirst(), Map.of("d1-b", ids.getFirst()))).extracting(answer -> answer.gate().label())
                 .containsExactly("instance");
     }
 
@@ -161,9 +162,11 @@ class GroupCasesTest {
         launcher.holdLaunches();
         client.setInstanceHealth(
                 request -> request.instanceId(ids.get(1)).healthStatus("Unhealthy").shouldRespectGracePeriod(false));
-        assertThat(blocking(ids.getFirst(), Map.of())).extracting(GateAnswer::gate).containsExactly("capacity");
+        assertThat(blocking(ids.getFirst(), Map.of())).extracting(answer -> answer.gate().label())
+                .containsExactly("capacity");
         await().untilAsserted(() -> assertThat(launcher.terminated()).containsExactly(ids.get(1)));
-        assertThat(blocking(ids.getFirst(), Map.of())).extracting(GateAnswer::gate).containsExactly("capacity");
+        assertThat(blocking(ids.getFirst(), Map.of())).extracting(answer -> answer.gate().label())
+                .containsExactly("capacity");
         launcher.letLaunchesGo();
         await().untilAsserted(() -> assertThat(blocking(ids.getFirst(), Map.of())).isEmpty());
     }
@@ -181,7 +184,7 @@ class GroupCasesTest {
         assertThat(requireNonNull(leaving.instances().get(ids.get(1))).lifecycleState()).isEqualTo("Terminating:Wait");
         assertThat(leaving.inService()).isEqualTo(2);
         assertThat(blocking(ids.getFirst(), Map.of("d2", ids.get(1)))).singleElement()
-                .satisfies(answer -> assertThat(answer.gate()).isEqualTo("last-copy"));
+                .satisfies(answer -> assertThat(answer.gate()).isEqualTo(GateName.LAST_COPY));
     }
 
     @Test
@@ -192,9 +195,10 @@ class GroupCasesTest {
                 .instanceIds(ids.get(1))
                 .shouldDecrementDesiredCapacity(true));
         assertThat(blocking(ids.getFirst(), Map.of())).as("nothing is missing").isEmpty();
-        assertThat(blocking(ids.get(1), Map.of())).extracting(GateAnswer::gate).containsExactly("instance");
+        assertThat(blocking(ids.get(1), Map.of())).extracting(answer -> answer.gate().label())
+                .containsExactly("instance");
         client.startInstanceRefresh(request -> request.autoScalingGroupName("data"));
-        assertThat(blocking(ids.getFirst(), Map.of())).extracting(GateAnswer::gate)
+        assertThat(blocking(ids.getFirst(), Map.of())).extracting(answer -> answer.gate().label())
                 .containsExactly("foreign-operation");
     }
 

@@ -9,6 +9,7 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
@@ -74,7 +75,7 @@ final class ProgressIT {
                 await().atMost(LIMIT)
                         .untilAsserted(() -> assertThat(read(parts, TOPICS.decisions(), Decision.class)).last()
                                 .satisfies(decided -> {
-                                    assertThat(decided.decidedBy()).isEqualTo("input-lag");
+                                    assertThat(decided.decidedBy()).contains(GateName.INPUT_LAG);
                                     assertThat(decided.reason()).contains("health of shop is");
                                 }));
                 await().during(ACT_AFTER)

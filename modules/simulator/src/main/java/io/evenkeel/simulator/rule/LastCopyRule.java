@@ -33,7 +33,7 @@ final class LastCopyRule extends Rule {
             case PipelineEvent.TookEffect(var request) when request.command() instanceof ReplaceInstance replace ->
                 ended.put(replace.instanceId(), replace);
             case PipelineEvent.Requested(var request) when request.command() instanceof ReplaceInstance replace
-                    && replace.overridden().isEmpty() ->
+                    && replace.overridden() == null ->
                 context.world()
                         .cluster(replace.node().cluster())
                         .nodes()

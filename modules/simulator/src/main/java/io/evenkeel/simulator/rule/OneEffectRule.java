@@ -22,6 +22,9 @@ final class OneEffectRule extends Rule {
         private int newestAttempt;
         private String owner = "";
         private boolean done;
+        /** An operator may have made or undone its change meanwhile, so its effects cannot be counted. */
+        private boolean disturbed;
+        private String subject = "";
     }
 
     OneEffectRule() {
@@ -35,11 +38,17 @@ final class OneEffectRule extends Rule {
                 require(histories.put(request.id(), new RequestHistory()) == null,
                         request.id() + " was requested twice");
                 open.put(request.id(), now);
+                history(request).subject = request.command().subject();
             }
             case PipelineEvent.OutcomeWritten(var outcome) -> written(outcome);
             case PipelineEvent.Called(var claim) -> called(claim, now);
-            case PipelineEvent.TookEffect(var request) -> require(++history(request).effects == 1,
-                    request.id() + " took effect " + history(request).effects + " times");
+            case PipelineEvent.TookEffect(var request) ->
+                require(++history(request).effects == 1 || history(request).disturbed,
+                        request.id() + " took effect " + history(request).effects + " times");
+            case PipelineEvent.MovedByHand(var service, _) -> histories.values()
+                    .stream()
+                    .filter(history -> !history.done && history.subject.equals(service.value()))
+                    .forEach(history -> history.disturbed = true);
             default -> {
                 // Not about effects.
             }
@@ -58,7 +67,8 @@ final class OneEffectRule extends Rule {
         if (outcome.status().isEnd()) {
             history.done |= outcome.attempt() == history.newestAttempt;
             open.remove(outcome.request().id());
-            require(!outcome.status().equals(ActionOutcome.Status.SUCCEEDED) || history.effects == 1,
+            require(!outcome.status().equals(ActionOutcome.Status.SUCCEEDED) || history.effects == 1
+                    || history.disturbed,
                     outcome.request().id() + " ended as SUCCEEDED after " + history.effects + " effects");
         } else {
             require(outcome.attempt() == history.newestAttempt + 1, outcome.request().id() + " was claimed as attempt "

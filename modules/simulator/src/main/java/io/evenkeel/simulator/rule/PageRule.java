@@ -5,6 +5,7 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Instant;
@@ -147,7 +148,7 @@ final class PageRule extends Rule {
 
     /** If it fails again before the incident has ended, it is the same incident. */
     private static String subject(String key) {
-        return key.substring(0, key.lastIndexOf('@'));
+        return IncidentId.parse(key).orElseThrow().subject();
     }
 
     private void sentAtOnce(Alert alert, Instant at) {

@@ -3,6 +3,8 @@ package io.evenkeel.simulator.rule;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
@@ -50,6 +52,9 @@ public sealed interface PipelineEvent {
 
     /** A call changed something at AWS. */
     record TookEffect(ActionRequest request) implements PipelineEvent {}
+
+    /** An operator changed Route 53 without Evenkeel. */
+    record MovedByHand(ServiceId service, ClusterId to) implements PipelineEvent {}
 
     /** On the topic standing-orders: acknowledged to the operator. */
     record StandingOrderSet(StandingOrder order) implements PipelineEvent {}

@@ -1,5 +1,7 @@
 package io.evenkeel.topology.decision;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionOutput;
 import io.evenkeel.core.decision.DecisionRules;
@@ -14,6 +16,7 @@ import io.evenkeel.topology.policy.PolicySource;
 import io.evenkeel.topology.state.StateStores;
 import io.evenkeel.topology.state.StoredRows;
 import io.evenkeel.topology.state.StoredTables;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import org.apache.kafka.common.KafkaException;
@@ -28,11 +31,15 @@ import org.apache.kafka.streams.state.StoreBuilder;
 /** Runs {@link DecisionRules}. The state is in memory. Changes go to the store as well, to survive a restart. */
 final class DecisionProcessor extends ContextualProcessor<String, Object, String, Object> {
 
+    /** Clients follow DNS instead when the newest state of a service is 30 s old. */
+    private static final Duration REPEAT_EVERY = Duration.ofSeconds(10);
+
     private final PolicyInForce policies;
     private final PromptCommits commits;
     private KeyValueStore<String, byte[]> store;
     private DecisionState state = new DecisionState(Partitioning.SPREAD::forCluster);
     private Instant now = Instant.EPOCH;
+    private Instant repeatAt = Instant.EPOCH;
 
     private DecisionProcessor(PolicySource policies, PromptCommits commits) {
         this.policies = new PolicyInForce(policies);
@@ -70,7 +77,20 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
         if (record.value() instanceof Tick tick) {
             policies.adopt(tick, store);
         }
+        if (!now.isBefore(repeatAt)) {
+            repeatServiceStates();
+        }
         DecisionInputs.of(record).ifPresent(input -> applyOrIsolate(input));
+    }
+
+    private void repeatServiceStates() {
+        repeatAt = now.plus(REPEAT_EVERY);
+        for (var service : policies.now().decision().services()) {
+            var known = state.services().get(service.id().value());
+            if (known != null) {
+                forward(known.status());
+            }
+        }
     }
 
     private void applyOrIsolate(DecisionInput input) {
@@ -105,9 +125,19 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
             case DecisionOutput.StandingOrderRaised(var order) -> forward(order, DecisionTopology.STANDING_ORDERS);
             case DecisionOutput.ServiceChanged(var transition) -> {
                 forward(transition, DecisionTopology.FAILOVER_TRANSITIONS);
-                forward(ServiceStatus.of(transition), DecisionTopology.SERVICE_STATES);
+                forward(ServiceStatus.of(transition));
             }
         }
+    }
+
+    /** The headers let applications follow a service without Avro and without the schema registry. */
+    private void forward(ServiceStatus status) {
+        var record = new Record<String, Object>(Keys.of(status), status, now.toEpochMilli());
+        record.headers()
+                .add("evenkeel.active", status.active().value().getBytes(UTF_8))
+                .add("evenkeel.version", Long.toString(status.version()).getBytes(UTF_8))
+                .add("evenkeel.decided-by", "evenkeel".getBytes(UTF_8));
+        context().forward(record, DecisionTopology.SERVICE_STATES);
     }
 
     private void forward(Object event, String sink) {

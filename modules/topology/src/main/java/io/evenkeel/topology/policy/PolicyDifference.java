@@ -48,7 +48,7 @@ public final class PolicyDifference {
     }
 
     private static JsonNode tree(Object value) {
-        return Json.tree(new String(StateJson.written(value), UTF_8));
+        return Json.tree(new String(StateJson.write(value), UTF_8));
     }
 
     private static void collect(String path, JsonNode node, SortedMap<String, String> settings) {

@@ -46,7 +46,7 @@ public final class PolicyInForce {
             return false;
         }
         pointer = tick.policy();
-        store.put(KEY, StateJson.written(pointer));
+        store.put(KEY, StateJson.write(pointer));
         var found = source.find(pointer).filter(known -> !known.equals(policies));
         found.ifPresent(known -> policies = known);
         return found.isPresent();

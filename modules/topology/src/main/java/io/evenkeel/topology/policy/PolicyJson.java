@@ -80,7 +80,7 @@ public final class PolicyJson {
     }
 
     private static String text(PolicySet policies) {
-        return new String(StateJson.written(Content.of(policies.withRevision(NO_REVISION))), UTF_8);
+        return new String(StateJson.write(Content.of(policies.withRevision(NO_REVISION))), UTF_8);
     }
 
     /** The first 12 hex digits of the SHA-256 of a text. */

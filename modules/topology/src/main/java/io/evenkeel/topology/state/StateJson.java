@@ -8,7 +8,11 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.decision.event.ServicePhase;
+import io.evenkeel.core.decision.operation.Operation;
+import io.evenkeel.core.decision.operation.OperationCause;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.errors.SerializationException;
 
@@ -18,20 +22,30 @@ import org.apache.kafka.common.errors.SerializationException;
  */
 public final class StateJson {
 
-    private static final ObjectMapper JSON = JsonMapper.builder()
-            .addModule(new JavaTimeModule())
-            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .addMixIn(Command.class, CommandByClass.class)
-            .registerSubtypes(Objects.requireNonNull(Command.class.getPermittedSubclasses()))
-            .build();
+    /** Their JSON names the record that implements them. */
+    private static final List<Class<?>> SEALED =
+            List.of(Command.class, Operation.class, OperationCause.class, ServicePhase.class);
+    private static final ObjectMapper JSON = mapper();
 
     private StateJson() {}
 
-    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "command")
-    private interface CommandByClass {}
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "type")
+    private interface NamedByClass {}
 
-    public static byte[] written(Object value) {
+    private static ObjectMapper mapper() {
+        var mapper = JsonMapper.builder()
+                .addModule(new JavaTimeModule())
+                .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
+                        SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+        for (var type : SEALED) {
+            mapper.addMixIn(type, NamedByClass.class)
+                    .registerSubtypes(Objects.requireNonNull(type.getPermittedSubclasses()));
+        }
+        return mapper.build();
+    }
+
+    public static byte[] write(Object value) {
         try {
             return JSON.writeValueAsBytes(value);
         } catch (JsonProcessingException impossible) {

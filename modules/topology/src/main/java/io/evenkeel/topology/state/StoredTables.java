@@ -35,7 +35,7 @@ public final class StoredTables {
     private static <V> void save(Table<V> table, BiConsumer<String, byte @Nullable []> store) {
         for (String key : table.takeChanges()) {
             var value = table.get(key);
-            store.accept(table.name() + "/" + key, value == null ? null : StateJson.written(value));
+            store.accept(table.name() + "/" + key, value == null ? null : StateJson.write(value));
         }
     }
 }

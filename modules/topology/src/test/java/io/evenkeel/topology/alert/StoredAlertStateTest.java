@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.alert.KnownDecision;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.topology.state.StateJson;
 import java.time.Instant;
 import java.util.List;
@@ -15,9 +16,9 @@ class StoredAlertStateTest {
     @Test
     void aDecisionIsReadAsItWasWritten() {
         var known = new KnownDecision(
-                "primary@1", Decision.Verdict.WAIT, List.of(new GateAnswer("hold", GateAnswer.Answer.WAIT,
+                "primary@1", Decision.Verdict.WAIT, List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.WAIT,
                         "ann holds search", Instant.EPOCH.plusSeconds(60), "evenkeel release search")),
                 "the last attempt failed");
-        assertThat(StateJson.read(KnownDecision.class, StateJson.written(known))).isEqualTo(known);
+        assertThat(StateJson.read(KnownDecision.class, StateJson.write(known))).isEqualTo(known);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
@@ -62,11 +63,11 @@ class IsolationTest {
         anotherTakesOver();
         moved(ClusterState.FAILED, "");
         assertThat(decisions()).singleElement()
-                .satisfies(decision -> assertThat(decision.decidedBy()).isEqualTo("rule-error"));
+                .satisfies(decision -> assertThat(decision.decidedBy()).contains(GateName.RULE_ERROR));
         write(new Tombstone("standing-orders", "hold/bad"));
         anotherTakesOver();
         moved(ClusterState.HEALTHY, "");
         moved(ClusterState.FAILED, "");
-        assertThat(decisions()).last().satisfies(decision -> assertThat(decision.decidedBy()).isEqualTo("votes"));
+        assertThat(decisions()).last().satisfies(decision -> assertThat(decision.decidedBy()).contains(GateName.VOTES));
     }
 }

@@ -2,22 +2,25 @@ package io.evenkeel.topology.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.operation.Operation;
+import io.evenkeel.core.decision.operation.OperationCause;
+import io.evenkeel.core.decision.operation.Progress;
 import io.evenkeel.core.decision.state.ClusterSituation;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.DryRuns;
 import io.evenkeel.core.decision.state.EndedStop;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.decision.state.Freeze;
-import io.evenkeel.core.decision.state.InFlightRequest;
 import io.evenkeel.core.decision.state.Isolation;
 import io.evenkeel.core.decision.state.KnownTraffic;
 import io.evenkeel.core.decision.state.MissingFacts;
@@ -43,6 +46,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -51,6 +55,16 @@ class StoredDecisionStateTest {
 
     private static final Instant T0 = Instant.parse("2026-11-22T10:00:00.123456Z");
     private static final ClusterId CLUSTER = new ClusterId("primary");
+
+    private static final Command.FailOver MOVE =
+            new Command.FailOver(new ServiceId("search"), CLUSTER, new ClusterId("standby"), 7);
+    private static final List<Operation> OPERATIONS = List.of(
+            new Operation.Replacement("req-1", new OperationCause.ByFault("inc-1", "fault-1", 3),
+                    new Command.ReplaceInstance(new NodeId(CLUSTER, "d1"), "group", "i-1", GateName.CAPACITY),
+                    Progress.start(OperationStep.JOINING, T0, T0.plusSeconds(900)).overdue(), 2,
+                    new TreeSet<>(List.of("d2"))),
+            new Operation.Switch("req-2", new OperationCause.External("inc-2"), MOVE,
+                    Progress.start(OperationStep.AWAITING_CLIENTS, T0, T0.plusSeconds(300))));
 
     /** A value for every table that is stored. */
     private static Map<String, Object> values() {
@@ -62,29 +76,26 @@ class StoredDecisionStateTest {
                 new TreeMap<>(Map.of("d2", new ClusterFacts.Shutdown("RESTART", "upgrade"))),
                 new TreeMap<>(Map.of("d1", new ClusterFacts.NodeDisk(7, 8))),
                 new TreeMap<>(Map.of("group", ScalingGroup.complete(List.of("i-1"), List.of("Launch"), "InProgress"))));
-        var request = new ActionRequest("req-1", "inc-1",
-                new Command.ReplaceInstance(new NodeId(CLUSTER, "d1"), "group", "i-1"), T0, T0.plusSeconds(60), 3, "r1",
-                "because");
+
         return Map.ofEntries(
                 Map.entry("cluster",
                         new ClusterSituation(CLUSTER, ClusterState.DEGRADED, ClusterCause.CANARY_REFUSED, T0, 3,
                                 List.of(new Vote("va", "z1", Vote.State.DOWN, 3)), new TreeMap<>(),
-                                new TreeMap<>(Map.of("va", VantageState.VOTING)),
-                                new TreeMap<>(Map.of("z1", new NodeCount(1, 3))))),
+                                new TreeMap<>(Map.of("va", VantageState.VOTING)), new TreeMap<>(
+                                        Map.of("z1", new NodeCount(1, 3))))),
                 Map.entry("service",
                         new ServiceSituation(
                                 new ServiceStatus(new ServiceId("search"), CLUSTER,
-                                        FailoverTransition.State.FAILING_OVER, T0, 5),
-                                T0, "inc-1", ServiceSituation.Progress.WAITING)),
+                                        new ServicePhase.Switching(new ClusterId("standby")), T0, 5),
+                                CLUSTER, T0, "inc-1")),
                 Map.entry("standing-order",
                         new StandingOrder(StandingOrder.Kind.BRAKE, "*", "evenkeel", "too many", T0, Instant.MAX)),
                 Map.entry("fault",
                         new Fault("inc-1", Action.REPLACE_INSTANCE, CLUSTER, "d1", T0, 3,
                                 new Fault.Requests(2, 1, 1, T0, new Fault.Delay(1, T0, "Throttling")),
-                                new Fault.Judgement(Verdict.WAIT, "capacity", true, "capacity"))),
-                Map.entry("in-flight",
-                        new InFlightRequest(request, "fault-1", CLUSTER, 2, new TreeSet<>(List.of("d2")), false,
-                                T0.plusSeconds(900), "IN_PROGRESS JOINING")),
+                                new Fault.Judgement(Verdict.WAIT, List.of(new Fault.Block(GateName.CAPACITY, "")), true,
+                                        GateName.CAPACITY))),
+                Map.entry("operation", OPERATIONS.getFirst()),
                 Map.entry("traffic",
                         new KnownTraffic(new TrafficCheck(new ServiceId("search"), Duration.ofSeconds(1), "primary",
                                 "standby", true, List.of("a problem"), List.of("a right")), T0)),
@@ -106,7 +117,7 @@ class StoredDecisionStateTest {
     void everyTableIsReadAsItWasWritten() {
         // Given
         var stored = new TreeMap<String, byte[]>();
-        values().forEach((table, value) -> stored.put(table + "/key", StateJson.written(value)));
+        values().forEach((table, value) -> stored.put(table + "/key", StateJson.write(value)));
         // When
         var state = new DecisionState(_ -> 0);
         StoredTables.load(state.tables(), StoredRows.in(stored));
@@ -115,6 +126,15 @@ class StoredDecisionStateTest {
             if (!table.name().equals("health-watermark")) {
                 assertThat(table.rows()).as(table.name()).isEqualTo(Map.of("key", values().get(table.name())));
             }
+        }
+    }
+
+    @Test
+    void everyKindOfOperationIsReadAsItWasWritten() {
+        assertThat(OPERATIONS).<Class<?>>map(Operation::getClass)
+                .containsOnly(Objects.requireNonNull(Operation.class.getPermittedSubclasses()));
+        for (var operation : OPERATIONS) {
+            assertThat(StateJson.read(Operation.class, StateJson.write(operation))).isEqualTo(operation);
         }
     }
 }

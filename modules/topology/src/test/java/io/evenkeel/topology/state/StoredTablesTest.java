@@ -66,8 +66,8 @@ class StoredTablesTest {
 
     @Test
     void aChangelogIsReadByTheNameOfTheTable() {
-        var entries = new TreeMap<>(Map.of("value/a", StateJson.written(new Value(1)), "value/z/9",
-                StateJson.written(new Value(2)), "valuer/b", StateJson.written(new Value(3)), "policy", new byte[0]));
+        var entries = new TreeMap<>(Map.of("value/a", StateJson.write(new Value(1)), "value/z/9",
+                StateJson.write(new Value(2)), "valuer/b", StateJson.write(new Value(3)), "policy", new byte[0]));
         var tables = new Tables();
         var values = values(tables);
         StoredTables.load(tables, StoredRows.in(entries));

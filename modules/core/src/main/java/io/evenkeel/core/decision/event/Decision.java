@@ -1,9 +1,10 @@
 package io.evenkeel.core.decision.event;
 
-import io.evenkeel.core.action.Command;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What was decided about an incident and why, also when nothing is done.
@@ -18,10 +19,11 @@ import java.util.List;
  *     person can
  * @param transitionVersion version of the transition that opened the fault
  * @param factAges ages of the cluster's facts
+ * @param step of the operation that it starts or follows; null if there is none
  */
 public record Decision(String incident, String subject, Action action, Verdict verdict, String reason,
         List<GateAnswer> gates, String requestId, Instant at, Instant nextCheckAt, long transitionVersion,
-        String policyRevision, List<FactAge> factAges) {
+        String policyRevision, List<FactAge> factAges, @Nullable OperationStep step) {
 
     public enum Action {
         REPLACE_INSTANCE,
@@ -30,13 +32,6 @@ public record Decision(String incident, String subject, Action action, Verdict v
         ZONAL_SHIFT,
         /** Stop acting on a cluster, or at all: storm, brake or rule error. */
         FREEZE;
-
-        public static Action of(Command command) {
-            return switch (command) {
-                case Command.ReplaceInstance _ -> REPLACE_INSTANCE;
-                case Command.FailOver _ -> FAIL_OVER;
-            };
-        }
 
         /** The name on the command line. */
         public String label() {
@@ -73,16 +68,20 @@ public record Decision(String incident, String subject, Action action, Verdict v
         factAges = List.copyOf(factAges);
     }
 
-    /** Without facts. */
+    /** Without facts and without an operation. */
     public Decision(String incident, String subject, Action action, Verdict verdict, String reason,
             List<GateAnswer> gates, String requestId, Instant at, Instant nextCheckAt, long transitionVersion,
             String policyRevision) {
         this(incident, subject, action, verdict, reason, gates, requestId, at, nextCheckAt, transitionVersion,
-                policyRevision, List.of());
+                policyRevision, List.of(), null);
     }
 
     /** The first gate that did not pass; empty when all passed, or none was asked. */
-    public String decidedBy() {
-        return gates.stream().filter(gate -> !gate.isYes()).map(GateAnswer::gate).findFirst().orElse("");
+    public Optional<GateName> decidedBy() {
+        return gates.stream().filter(gate -> !gate.isYes()).map(GateAnswer::gate).findFirst();
+    }
+
+    public boolean isDecidedBy(GateName gate) {
+        return decidedBy().equals(Optional.of(gate));
     }
 }

@@ -8,13 +8,16 @@ import java.time.Instant;
  * Traffic of a service has moved, or is about to.
  *
  * @param active the cluster that clients should use
- * @param state only a person leads back from FAILED_OVER
- * @param version max(previous + 1, append time in µs), per service; also the fencing epoch of the failover's actions
+ * @param version max(previous + 1, append time in µs), per service; also the fencing epoch of a switch's requests
  */
-public record FailoverTransition(ServiceId service, ClusterId active, State state, Instant at, long version,
+public record FailoverTransition(ServiceId service, ClusterId active, ServicePhase phase, Instant at, long version,
         long previousVersion, String incident, String reason) {
 
-    public enum State {
-        ON_PRIMARY, FAILING_OVER, FAILED_OVER
+    public boolean isSwitching() {
+        return phase instanceof ServicePhase.Switching;
+    }
+
+    public boolean isStableOn(ClusterId cluster) {
+        return !isSwitching() && active.equals(cluster);
     }
 }

@@ -5,30 +5,29 @@ import java.time.Instant;
 /**
  * One gate's answer.
  *
- * @param gate the gate's name, such as {@code hold} or {@code act-after}
  * @param detail what it found, such as {@code 1 of 2 other data nodes UP}, and for a gate that blocks what a person can
  *     do
  * @param nextCheckAt when time alone may change the answer; {@link Instant#EPOCH} when it does not
  * @param command what a person types to end the block; empty if no command does
  */
-public record GateAnswer(String gate, Answer answer, String detail, Instant nextCheckAt, String command) {
-
-    private static final String NO_DATA = "no data: ";
+public record GateAnswer(GateName gate, Answer answer, String detail, Instant nextCheckAt, String command) {
 
     public enum Answer {
         YES,
+        /** Passes without data, because facts are optional. */
+        SKIPPED,
         /** Not now: time, new data or a person may change it. */
         WAIT,
         NO
     }
 
     /** An answer that time alone does not change. */
-    public GateAnswer(String gate, Answer answer, String detail) {
+    public GateAnswer(GateName gate, Answer answer, String detail) {
         this(gate, answer, detail, Instant.EPOCH);
     }
 
     /** An answer that no command changes. */
-    public GateAnswer(String gate, Answer answer, String detail, Instant nextCheckAt) {
+    public GateAnswer(GateName gate, Answer answer, String detail, Instant nextCheckAt) {
         this(gate, answer, detail, nextCheckAt, "");
     }
 
@@ -36,33 +35,41 @@ public record GateAnswer(String gate, Answer answer, String detail, Instant next
         return new GateAnswer(gate, answer, detail, nextCheckAt, next);
     }
 
-    public static GateAnswer yes(String gate, String detail) {
+    public static GateAnswer yes(GateName gate, String detail) {
         return new GateAnswer(gate, Answer.YES, detail);
     }
 
-    public static GateAnswer notYet(String gate, String detail) {
+    public static GateAnswer notYet(GateName gate, String detail) {
         return new GateAnswer(gate, Answer.WAIT, detail);
     }
 
-    public static GateAnswer waitUntil(Instant time, String gate, String detail) {
+    public static GateAnswer waitUntil(Instant time, GateName gate, String detail) {
         return new GateAnswer(gate, Answer.WAIT, detail, time);
     }
 
-    public static GateAnswer no(String gate, String detail) {
+    public static GateAnswer no(GateName gate, String detail) {
         return new GateAnswer(gate, Answer.NO, detail);
     }
 
     /** The gate passes without data, because facts are optional. */
-    public static GateAnswer skipped(String gate, String why) {
-        return yes(gate, NO_DATA + why + "; skipped, facts are optional");
+    public static GateAnswer skipped(GateName gate, String why) {
+        return new GateAnswer(gate, Answer.SKIPPED, "no data: " + why + "; skipped, facts are optional");
     }
 
     public boolean isYes() {
-        return answer == Answer.YES;
+        return answer == Answer.YES || answer == Answer.SKIPPED;
     }
 
     /** It passed only because facts are optional: there was no data. */
     public boolean isSkipped() {
-        return isYes() && detail.startsWith(NO_DATA);
+        return answer == Answer.SKIPPED;
+    }
+
+    /** The verdict if this is the first gate that does not pass. */
+    public Decision.Verdict verdict() {
+        if (gate.isDryRun()) {
+            return Decision.Verdict.DRY_RUN;
+        }
+        return answer == Answer.WAIT ? Decision.Verdict.WAIT : Decision.Verdict.REFUSE;
     }
 }

@@ -5,10 +5,10 @@ import static io.evenkeel.core.decision.event.GateAnswer.notYet;
 import static io.evenkeel.core.decision.event.GateAnswer.waitUntil;
 import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
-import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.state.Freeze;
-import io.evenkeel.core.decision.state.InFlightRequest;
 import io.evenkeel.core.decision.state.NodeSituation;
 import io.evenkeel.core.decision.state.RecentAction;
 import io.evenkeel.core.health.event.ClusterState;
@@ -33,10 +33,11 @@ final class BlastRadiusGates {
     static GateAnswer zone(GateContext.Replacement context) {
         String zone = context.node().target().zone();
         var impaired = context.state().freeze(Freeze.Kind.ZONE, zone).filter(freeze -> !freeze.resumed());
-        return impaired.map(
-                freeze -> no("zone", "zone impaired: " + freeze.numbers() + " in " + zone + " since " + freeze.since())
+        return impaired
+                .map(freeze -> no(GateName.ZONE,
+                        "zone impaired: " + freeze.numbers() + " in " + zone + " since " + freeze.since())
                         .endedBy(OneTimeOrder.resumeCommand(freeze.orderSubject())))
-                .orElseGet(() -> yes("zone", zone.isEmpty() ? "unknown" : zone + " is not impaired"));
+                .orElseGet(() -> yes(GateName.ZONE, zone.isEmpty() ? "unknown" : zone + " is not impaired"));
     }
 
     static GateAnswer storm(GateContext.Replacement context) {
@@ -44,18 +45,18 @@ final class BlastRadiusGates {
                 .freeze(Freeze.Kind.STORM, context.fault().cluster().value())
                 .filter(freeze -> !freeze.resumed());
         return storm
-                .map(freeze -> waitUntil(freeze.overAt(context.safety().storm().coolDown()), "storm",
+                .map(freeze -> waitUntil(freeze.overAt(context.safety().storm().coolDown()), GateName.STORM,
                         freeze.numbers() + " since " + freeze.since()
                                 + (freeze.isCalm() ? ", fewer since " + freeze.calmSince() : ""))
                         .endedBy(OneTimeOrder.resumeCommand(freeze.orderSubject())))
-                .orElseGet(() -> yes("storm", "none"));
+                .orElseGet(() -> yes(GateName.STORM, "none"));
     }
 
     static GateAnswer clusterState(GateContext.Replacement context) {
         var state = context.cluster().state();
         return state == ClusterState.HEALTHY || state == ClusterState.DEGRADED
-                ? yes("cluster-state", state.name())
-                : notYet("cluster-state", "the cluster is " + state);
+                ? yes(GateName.CLUSTER_STATE, state.name())
+                : notYet(GateName.CLUSTER_STATE, "the cluster is " + state);
     }
 
     static GateAnswer otherDataNodes(GateContext.Replacement context) {
@@ -67,61 +68,63 @@ final class BlastRadiusGates {
         long up = up(context, others);
         String numbers = up + " of " + others.size() + " other data nodes UP"
                 + (excused.isEmpty() ? "" : ", not counting the resumed storm: " + String.join(", ", excused));
-        return up == others.size() && up > 0 ? yes("other-data-nodes", numbers) : notYet("other-data-nodes", numbers);
+        return up == others.size() && up > 0
+                ? yes(GateName.OTHER_DATA_NODES, numbers)
+                : notYet(GateName.OTHER_DATA_NODES, numbers);
     }
 
     static GateAnswer floor(GateContext.Replacement context) {
         int floor = context.safety().limits().floor();
         long up = up(context, context.otherDataNodes());
         String numbers = up + " other data nodes UP, " + floor + " needed";
-        return up >= floor ? yes("floor", numbers) : notYet("floor", numbers);
+        return up >= floor ? yes(GateName.FLOOR, numbers) : notYet(GateName.FLOOR, numbers);
     }
 
     private static long up(GateContext.Replacement context, List<NodeSituation> nodes) {
         return nodes.stream()
                 .filter(node -> node.state() == NodeState.UP)
-                .filter(node -> replacements(context).noneMatch(
-                        request -> ((ReplaceInstance) request.request().command()).node().equals(node.target().node())))
+                .filter(node -> replacements(context)
+                        .noneMatch(other -> other.command().node().equals(node.target().node())))
                 .count();
     }
 
     static GateAnswer inFlight(GateContext.Replacement context) {
-        return replacements(context).filter(request -> request.cluster().equals(context.fault().cluster()))
+        return replacements(context).filter(other -> other.cluster().equals(context.fault().cluster()))
                 .findFirst()
-                .map(request -> {
-                    String numbers = request.request().command().describe() + ", "
-                            + context.cluster().dataNodesUp(request.excused()) + " of " + request.dataNodes()
-                            + " data nodes UP";
-                    return request.isOverdue(context.now())
-                            ? no("in-flight",
-                                    "overdue: " + numbers + ". If " + request.cluster()
-                                            + " needs no new node, hold and release it")
-                                    .endedBy(CommandLine.evenkeel("hold", request.cluster().value()) + " "
-                                            + CommandLine.REASON + " && "
-                                            + CommandLine.evenkeel("release", request.cluster().value()))
-                            : notYet("in-flight", "in progress: " + numbers);
-                })
-                .orElseGet(() -> yes("in-flight", "none"));
+                .map(other -> blockedBy(other, context))
+                .orElseGet(() -> yes(GateName.IN_FLIGHT, "none"));
+    }
+
+    private static GateAnswer blockedBy(Operation.Replacement other, GateContext.Replacement context) {
+        String cluster = other.cluster().value();
+        String numbers = other.command().describe() + ", " + context.cluster().dataNodesUp(other.excused()) + " of "
+                + other.dataNodes() + " data nodes UP";
+        if (!other.progress().isPastDeadline(context.now())) {
+            return notYet(GateName.IN_FLIGHT, "in progress: " + numbers);
+        }
+        return no(GateName.IN_FLIGHT,
+                "overdue: " + numbers + ". If " + cluster + " needs no new node, hold and release it")
+                .endedBy(CommandLine.evenkeel("hold", cluster) + " " + CommandLine.REASON + " && "
+                        + CommandLine.evenkeel("release", cluster));
     }
 
     static GateAnswer atOnce(GateContext.Replacement context) {
         int limit = context.safety().limits().atOnce();
         long inProgress = replacements(context).count();
-        return answer("at-once", inProgress < limit,
+        return answer(GateName.AT_ONCE, inProgress < limit,
                 inProgress + " replacements in progress in all clusters, at most " + limit);
     }
 
     static GateAnswer perZone(GateContext.Replacement context) {
         int limit = context.safety().limits().perZone();
         String zone = context.node().target().zone();
-        long inProgress = replacements(context).filter(request -> zoneOf(context, request).equals(zone)).count();
-        return answer("per-zone", inProgress < limit,
+        long inProgress = replacements(context).filter(other -> zoneOf(context, other).equals(zone)).count();
+        return answer(GateName.PER_ZONE, inProgress < limit,
                 inProgress + " replacements in progress in zone " + zone + ", at most " + limit);
     }
 
-    private static String zoneOf(GateContext.Replacement context, InFlightRequest request) {
-        var replace = (ReplaceInstance) request.request().command();
-        return Optional.ofNullable(context.state().cluster(request.cluster()).nodes().get(replace.node().name()))
+    private static String zoneOf(GateContext.Replacement context, Operation.Replacement other) {
+        return Optional.ofNullable(context.state().cluster(other.cluster()).nodes().get(other.command().node().name()))
                 .map(node -> node.target().zone())
                 .orElse("");
     }
@@ -139,8 +142,8 @@ final class BlastRadiusGates {
                 .toList();
         String numbers = recent.size() + " replacements in the last hour, at most " + limit;
         return recent.size() < limit
-                ? yes("per-hour", numbers)
-                : waitUntil(freeAgain(recent, limit), "per-hour", numbers);
+                ? yes(GateName.PER_HOUR, numbers)
+                : waitUntil(freeAgain(recent, limit), GateName.PER_HOUR, numbers);
     }
 
     /** When the oldest of the replacements that count is an hour old. */
@@ -148,17 +151,15 @@ final class BlastRadiusGates {
         return Objects.requireNonNull(recent.get(recent.size() - limit)).plus(HOUR);
     }
 
-    private static GateAnswer answer(String gate, boolean allowed, String numbers) {
+    private static GateAnswer answer(GateName gate, boolean allowed, String numbers) {
         return allowed ? yes(gate, numbers) : notYet(gate, numbers);
     }
 
     /** Without an earlier request for the same node whose effect is unknown: the next one reads it from AWS. */
-    private static Stream<InFlightRequest> replacements(GateContext.Replacement context) {
+    private static Stream<Operation.Replacement> replacements(GateContext.Replacement context) {
         return context.state()
-                .inFlight()
-                .values()
+                .operations(Operation.Replacement.class)
                 .stream()
-                .filter(request -> !request.faultKey().equals(context.fault().key()))
-                .filter(request -> request.request().command() instanceof ReplaceInstance);
+                .filter(other -> !other.answers(context.fault().key()));
     }
 }

@@ -6,6 +6,7 @@ import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.health.event.Ballot;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
@@ -36,26 +37,26 @@ final class EvidenceGates {
     static GateAnswer nodeIsDown(GateContext.Replacement context) {
         var node = context.node();
         return node.state() == NodeState.DOWN
-                ? yes("evidence", "DOWN since " + node.since())
-                : notYet("evidence", "the node is " + node.state() + ", not DOWN");
+                ? yes(GateName.EVIDENCE, "DOWN since " + node.since())
+                : notYet(GateName.EVIDENCE, "the node is " + node.state() + ", not DOWN");
     }
 
     static GateAnswer clusterHasFailed(GateContext.Failover context) {
         var cluster = context.cluster();
         return switch (cluster.state()) {
-            case FAILED -> yes("evidence", "FAILED since " + cluster.since());
+            case FAILED -> yes(GateName.EVIDENCE, "FAILED since " + cluster.since());
             case QUORUM_LOST -> context.policy().failover().onQuorumLost()
-                    ? yes("evidence",
+                    ? yes(GateName.EVIDENCE,
                             "QUORUM_LOST since " + cluster.since() + ", and decision.failOverOnQuorumLost is set")
-                    : no("evidence", "master quorum lost: " + cluster.voters()
+                    : no(GateName.EVIDENCE, "master quorum lost: " + cluster.voters()
                             + "; searches still work, and decision.failOverOnQuorumLost is not set");
             case OVERLOADED -> context.policy().failover().onOverload()
-                    ? yes("evidence",
+                    ? yes(GateName.EVIDENCE,
                             "OVERLOADED since " + cluster.since() + ", and decision.failOverOnOverload is set")
-                    : no("evidence", "the cluster rejects searches with 429, and " + context.service().standby()
+                    : no(GateName.EVIDENCE, "the cluster rejects searches with 429, and " + context.to()
                             + " would be overloaded next; decision.failOverOnOverload is not set");
             case HEALTHY, DEGRADED, UNKNOWN, RETIRED ->
-                notYet("evidence", "the cluster is " + cluster.state() + ", not FAILED");
+                notYet(GateName.EVIDENCE, "the cluster is " + cluster.state() + ", not FAILED");
         };
     }
 
@@ -65,8 +66,8 @@ final class EvidenceGates {
         String seen = cause.reasons().stream().map(Enum::name).collect(Collectors.joining(", "))
                 + (cause.confirmed() ? ", confirmed" : "");
         return cause.mayFollow() == Consequence.REPLACE
-                ? yes("failure-class", seen)
-                : no("failure-class", seen + " does not prove that the node is dead");
+                ? yes(GateName.FAILURE_CLASS, seen)
+                : no(GateName.FAILURE_CLASS, seen + " does not prove that the node is dead");
     }
 
     static GateAnswer nodeVotes(GateContext.Replacement context) {
@@ -78,7 +79,7 @@ final class EvidenceGates {
         var cluster = context.cluster();
         return cluster.state() == ClusterState.FAILED || cluster.state() == ClusterState.OVERLOADED
                 ? votes(cluster.votes(), cluster.vantages())
-                : yes("votes", "not needed while the cluster is " + cluster.state());
+                : yes(GateName.VOTES, "not needed while the cluster is " + cluster.state());
     }
 
     /** The votes of HEALTH's transition, without vantages that have become SILENT or UNRELIABLE since. */
@@ -93,7 +94,7 @@ final class EvidenceGates {
                 + ballot.quorum() + " needed; from " + votes.stream().filter(down).map(Vote::zone).distinct().count()
                 + " zones, " + ballot.zonesNeeded() + " needed"
                 + (muted.isEmpty() ? "" : "; not counted, silent or unreliable: " + String.join(", ", muted));
-        return ballot.decides(down) ? yes("votes", numbers) : notYet("votes", numbers);
+        return ballot.decides(down) ? yes(GateName.VOTES, numbers) : notYet(GateName.VOTES, numbers);
     }
 
     /** An input that HEALTH has not processed yet may show a recovery. */
@@ -103,21 +104,21 @@ final class EvidenceGates {
                 .map(cluster -> inputLag(context, cluster))
                 .filter(answer -> !answer.isYes())
                 .findFirst()
-                .orElseGet(() -> yes("input-lag", "up to date"));
+                .orElseGet(() -> yes(GateName.INPUT_LAG, "up to date"));
     }
 
     private static GateAnswer inputLag(GateContext context, ClusterId cluster) {
         var upTo = context.state().watermarks().of(cluster);
         if (upTo.isEmpty()) {
-            return notYet("input-lag", "the probe results of " + cluster + " have not been evaluated yet");
+            return notYet(GateName.INPUT_LAG, "the probe results of " + cluster + " have not been evaluated yet");
         }
         var lag = Duration.between(upTo.get(), context.now());
         return lag.compareTo(MAX_INPUT_LAG) > 0
-                ? notYet("input-lag",
+                ? notYet(GateName.INPUT_LAG,
                         "health of " + cluster + " is " + lag.toSeconds() + " s old, from "
                                 + upTo.get().truncatedTo(ChronoUnit.SECONDS) + "; at most " + MAX_INPUT_LAG.toSeconds()
                                 + " s are allowed")
-                : yes("input-lag", "up to date");
+                : yes(GateName.INPUT_LAG, "up to date");
     }
 
     static GateAnswer ruleError(GateContext context) {
@@ -126,9 +127,9 @@ final class EvidenceGates {
                 .map(cluster -> context.state().isolations().get(cluster.value()))
                 .filter(Objects::nonNull)
                 .findFirst()
-                .map(isolation -> no("rule-error",
+                .map(isolation -> no(GateName.RULE_ERROR,
                         "a rule of Evenkeel failed for " + isolation.cluster() + ": " + isolation.error())
                         .endedBy(CommandLine.evenkeel("release", isolation.cluster().value())))
-                .orElseGet(() -> yes("rule-error", "none"));
+                .orElseGet(() -> yes(GateName.RULE_ERROR, "none"));
     }
 }

@@ -6,6 +6,7 @@ import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
 import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -52,11 +53,11 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
 
     /** Another tool is at work: a node shutdown in Elasticsearch, an instance refresh, or suspended processes. */
     GateAnswer foreignOperation() {
-        var shutdown = answer("foreign-operation", FactGroup.SHUTDOWNS, this::noShutdown);
+        var shutdown = answer(GateName.FOREIGN_OPERATION, FactGroup.SHUTDOWNS, this::noShutdown);
         if (!shutdown.isYes() || autoScalingGroup().isEmpty()) {
             return shutdown;
         }
-        return answer("foreign-operation", FactGroup.SCALING, this::groupAtRest);
+        return answer(GateName.FOREIGN_OPERATION, FactGroup.SCALING, this::groupAtRest);
     }
 
     private GateAnswer noShutdown(ClusterFacts facts) {
@@ -64,20 +65,20 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
                 .entrySet()
                 .stream()
                 .findFirst()
-                .map(entry -> notYet("foreign-operation",
+                .map(entry -> notYet(GateName.FOREIGN_OPERATION,
                         entry.getKey() + " has a shutdown registered in Elasticsearch: " + entry.getValue().type()
                                 + ", " + entry.getValue().reason()))
-                .orElseGet(() -> yes("foreign-operation", "none"));
+                .orElseGet(() -> yes(GateName.FOREIGN_OPERATION, "none"));
     }
 
     private GateAnswer groupAtRest(ClusterFacts facts) {
         var group = facts.scalingGroups().get(autoScalingGroup());
         if (group == null) {
-            return notYet("foreign-operation", "AWS does not list the Auto Scaling group " + autoScalingGroup());
+            return notYet(GateName.FOREIGN_OPERATION, "AWS does not list the Auto Scaling group " + autoScalingGroup());
         }
         var suspended = group.suspended().stream().filter(HANDS_OFF::contains).toList();
         if (!suspended.isEmpty()) {
-            return notYet("foreign-operation",
+            return notYet(GateName.FOREIGN_OPERATION,
                     autoScalingGroup() + " has " + String.join(", ", suspended) + " suspended");
         }
         return facts.scalingGroups()
@@ -85,37 +86,38 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
                 .stream()
                 .filter(entry -> !entry.getValue().instanceRefresh().isEmpty())
                 .findFirst()
-                .map(entry -> notYet("foreign-operation",
+                .map(entry -> notYet(GateName.FOREIGN_OPERATION,
                         entry.getKey() + " has an instance refresh: " + entry.getValue().instanceRefresh()))
-                .orElseGet(() -> yes("foreign-operation", "none"));
+                .orElseGet(() -> yes(GateName.FOREIGN_OPERATION, "none"));
     }
 
     /** AWS would end the whole machine, so nothing else may run on it. */
     GateAnswer machine() {
-        var inGroup = answer("instance", FactGroup.SCALING, this::inService);
-        return inGroup.isYes() ? answer("instance", FactGroup.MEMBERSHIP, this::aloneOnMachine) : inGroup;
+        var inGroup = answer(GateName.INSTANCE, FactGroup.SCALING, this::inService);
+        return inGroup.isYes() ? answer(GateName.INSTANCE, FactGroup.MEMBERSHIP, this::aloneOnMachine) : inGroup;
     }
 
     private GateAnswer inService(ClusterFacts facts) {
         String instance = command.instanceId();
         return facts.instance(instance)
                 .map(known -> known.lifecycleState().equals("InService")
-                        ? yes("instance", instance + " is InService")
-                        : notYet("instance", instance + " is " + known.lifecycleState() + " in its Auto Scaling group"))
-                .orElseGet(() -> notYet("instance", "no Auto Scaling group lists " + instance));
+                        ? yes(GateName.INSTANCE, instance + " is InService")
+                        : notYet(GateName.INSTANCE,
+                                instance + " is " + known.lifecycleState() + " in its Auto Scaling group"))
+                .orElseGet(() -> notYet(GateName.INSTANCE, "no Auto Scaling group lists " + instance));
     }
 
     private GateAnswer aloneOnMachine(ClusterFacts facts) {
         var others = facts.membership().on(command.instanceId()).stream().filter(name -> !name.equals(node())).toList();
         return others.isEmpty()
-                ? yes("instance", "no other member runs on " + command.instanceId())
-                : notYet("instance", command.instanceId() + " also runs " + String.join(", ", others)
+                ? yes(GateName.INSTANCE, "no other member runs on " + command.instanceId())
+                : notYet(GateName.INSTANCE, command.instanceId() + " also runs " + String.join(", ", others)
                         + ", which the elected master lists as members");
     }
 
     /** A group that cannot start instances would not replace this one. While a group shrinks, AWS ends another node. */
     GateAnswer capacity() {
-        return answer("capacity", FactGroup.SCALING, facts -> {
+        return answer(GateName.CAPACITY, FactGroup.SCALING, facts -> {
             var groups = facts.scalingGroups();
             String numbers = groups.entrySet()
                     .stream()
@@ -123,42 +125,43 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
                     .collect(Collectors.joining(", "));
             var incomplete = groups.entrySet().stream().filter(entry -> !entry.getValue().isComplete()).findFirst();
             if (incomplete.isEmpty()) {
-                return yes("capacity", numbers);
+                return yes(GateName.CAPACITY, numbers);
             }
             String failure = incomplete.get().getValue().launchFailure();
             String why = incomplete.get().getKey() + " has " + incomplete.get().getValue().capacity()
                     + (failure.isEmpty() ? "" : ", and its last launch failed: " + failure);
-            return command.overridden().equals("capacity")
-                    ? yes("capacity", why + "; an operator has overridden this gate")
-                    : notYet("capacity", why);
+            return command.overridden() == GateName.CAPACITY
+                    ? yes(GateName.CAPACITY, why + "; an operator has overridden this gate")
+                    : notYet(GateName.CAPACITY, why);
         });
     }
 
     /** A member of the cluster is alive, whatever the probes say. */
     GateAnswer membership() {
-        return answer("membership", FactGroup.MEMBERSHIP,
+        return answer(GateName.MEMBERSHIP, FactGroup.MEMBERSHIP,
                 facts -> facts.membership().members().contains(node())
-                        ? notYet("membership", "the elected master still lists the node as a member")
-                        : yes("membership", "not a member"));
+                        ? notYet(GateName.MEMBERSHIP, "the elected master still lists the node as a member")
+                        : yes(GateName.MEMBERSHIP, "not a member"));
     }
 
     /** A node that votes in master elections is never replaced, whatever its roles are. */
     GateAnswer votingConfiguration() {
-        return answer("voting-configuration", FactGroup.MEMBERSHIP,
+        return answer(GateName.VOTING_CONFIGURATION, FactGroup.MEMBERSHIP,
                 facts -> facts.membership().voters().contains(node())
-                        ? no("voting-configuration",
+                        ? no(GateName.VOTING_CONFIGURATION,
                                 "the node is one of " + facts.membership().voters().size() + " voters")
-                        : yes("voting-configuration", "not one of " + facts.membership().voters().size() + " voters"));
+                        : yes(GateName.VOTING_CONFIGURATION,
+                                "not one of " + facts.membership().voters().size() + " voters"));
     }
 
     /** @param neighbours names of nodes that ran on the same machine, and may have left the cluster too */
     GateAnswer lastCopy(Collection<String> neighbours) {
-        return answer("last-copy", FactGroup.COPIES, facts -> {
+        return answer(GateName.LAST_COPY, FactGroup.COPIES, facts -> {
             var leaving = facts.leaving();
             leaving.retainAll(facts.membership().machines().values());
             leaving.removeAll(facts.copies().leaving());
             if (!leaving.isEmpty()) {
-                return notYet("last-copy", "waiting for a new list of shard copies. Instances that are leaving: "
+                return notYet(GateName.LAST_COPY, "waiting for a new list of shard copies. Instances that are leaving: "
                         + String.join(", ", leaving));
             }
             var holders = new TreeSet<>(facts.membership().on(command.instanceId()));
@@ -168,38 +171,39 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
                     .filter(holder -> facts.copies().lastOn().containsKey(holder))
                     .findFirst()
                     .map(holder -> lastCopies(holder, facts.copies()))
-                    .orElseGet(() -> yes("last-copy", "every shard has a copy on another instance"));
+                    .orElseGet(() -> yes(GateName.LAST_COPY, "every shard has a copy on another instance"));
         });
     }
 
     private GateAnswer lastCopies(String holder, Copies copies) {
         var last = Objects.requireNonNull(copies.lastOn().get(holder));
-        return no("last-copy",
-                (holder.isEmpty()
-                        ? "it is unknown which node had the last copy of "
-                        : holder.equals(node())
-                                ? "the node holds the last copy of "
-                                : holder + " on the same instance holds the last copy of ")
-                        + last.shards() + " shards, such as " + String.join(", ", last.examples())
-                        + (copies.leaving().isEmpty()
-                                ? ""
-                                : ", not counting copies on " + String.join(", ", copies.leaving())
-                                        + " (being removed from service)"));
+        String uncounted = copies.leaving().isEmpty()
+                ? ""
+                : ", not counting copies on " + String.join(", ", copies.leaving()) + " (being removed from service)";
+        return no(GateName.LAST_COPY, whoHolds(holder) + " the last copy of " + last.shards() + " shards, such as "
+                + String.join(", ", last.examples()) + uncounted);
+    }
+
+    private String whoHolds(String holder) {
+        if (holder.isEmpty()) {
+            return "it is unknown which node had";
+        }
+        return holder.equals(node()) ? "the node holds" : holder + " on the same instance holds";
     }
 
     /** Elasticsearch delays the allocation of shards while it waits for the node to come back. */
     GateAnswer allocation() {
-        return answer("allocation", FactGroup.ALLOCATION, facts -> {
+        return answer(GateName.ALLOCATION, FactGroup.ALLOCATION, facts -> {
             var shards = facts.allocation();
             String numbers = shards.delayed() + " delayed, " + shards.relocating() + " relocating, "
                     + shards.initializing() + " initializing, " + shards.unassigned() + " unassigned";
-            return shards.delayed() > 0 ? notYet("allocation", numbers) : yes("allocation", numbers);
+            return shards.delayed() > 0 ? notYet(GateName.ALLOCATION, numbers) : yes(GateName.ALLOCATION, numbers);
         });
     }
 
     /** The other nodes must be able to hold the node's data, in case no new node starts. */
     GateAnswer diskHeadroom() {
-        return answer("disk-headroom", FactGroup.DISKS, facts -> {
+        return answer(GateName.DISK_HEADROOM, FactGroup.DISKS, facts -> {
             long room = facts.disks()
                     .entrySet()
                     .stream()
@@ -210,7 +214,7 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
             long needed = own == null ? 1 : own.usedBytes();
             String numbers = "the other nodes have " + gibibytes(room) + " free below the high watermark"
                     + (own == null ? "" : ", " + gibibytes(needed) + " needed");
-            return room >= needed ? yes("disk-headroom", numbers) : notYet("disk-headroom", numbers);
+            return room >= needed ? yes(GateName.DISK_HEADROOM, numbers) : notYet(GateName.DISK_HEADROOM, numbers);
         });
     }
 
@@ -218,7 +222,7 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
         return (bytes >> 30) + " GiB";
     }
 
-    private GateAnswer answer(String gate, FactGroup group, Function<ClusterFacts, GateAnswer> fresh) {
+    private GateAnswer answer(GateName gate, FactGroup group, Function<ClusterFacts, GateAnswer> fresh) {
         var age = known.age(group, now);
         if (policy.use() != Use.OFF && age.isPresent() && age.get().compareTo(policy.maxAge()) <= 0) {
             return fresh.apply(known.facts());
@@ -229,7 +233,7 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
     }
 
     /** Without data the gate blocks, or is skipped while facts are optional. */
-    static GateAnswer unknown(String gate, String why, Use use) {
+    static GateAnswer unknown(GateName gate, String why, Use use) {
         return switch (use) {
             case REQUIRED -> notYet(gate, "no data: " + why);
             case OPTIONAL -> GateAnswer.skipped(gate, why);

@@ -2,6 +2,7 @@ package io.evenkeel.core.decision.gate;
 
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
@@ -20,16 +21,16 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What the gates may look at to decide on one fault's action. */
+/** What the gates may look at to decide on one action. */
 public sealed interface GateContext {
 
     DecisionState state();
 
     DecisionPolicy policy();
 
-    Fault fault();
-
     Instant now();
+
+    Decision.Action action();
 
     /** Names that an order may give to stop the action. */
     List<String> subjects();
@@ -37,25 +38,58 @@ public sealed interface GateContext {
     /** Clusters whose state the answer depends on. */
     List<ClusterId> clusters();
 
-    /**
-     * Since when the fault counts. {@code actAfter} and {@code failOverAfter} run from here: what happened during a
-     * hold or a maintenance does not count.
-     */
-    default Instant failingSince() {
-        var ended = state().lastStopEnded(subjects());
-        return ended.isAfter(fault().firstFailureAt()) ? ended : fault().firstFailureAt();
-    }
-
     default OrdersInForce orders() {
         return new OrdersInForce(state().standingOrders().values(), now());
     }
 
-    default ClusterSituation cluster() {
-        return state().cluster(fault().cluster());
-    }
-
     default SafetyPolicy safety() {
         return policy().safety();
+    }
+
+    /** An action that answers a fault, without an order of a person. */
+    sealed interface Automatic extends GateContext {
+
+        Fault fault();
+
+        @Override
+        default Decision.Action action() {
+            return fault().action();
+        }
+
+        default ClusterSituation cluster() {
+            return state().cluster(fault().cluster());
+        }
+
+        /**
+         * Since when the fault counts. {@code actAfter} and {@code failOverAfter} run from here: what happened during a
+         * hold or a maintenance does not count.
+         */
+        default Instant failingSince() {
+            var ended = state().lastStopEnded(subjects());
+            return ended.isAfter(fault().firstFailureAt()) ? ended : fault().firstFailureAt();
+        }
+    }
+
+    /** An action that moves the traffic of a service, in either direction. */
+    sealed interface Move extends GateContext {
+
+        Service service();
+
+        ClusterId from();
+
+        default ClusterId to() {
+            return service().other(from());
+        }
+
+        @Override
+        default List<String> subjects() {
+            return List.of(service().id().value(), from().value(), to().value());
+        }
+
+        @Override
+        default List<ClusterId> clusters() {
+            return List.of(from(), to());
+        }
     }
 
     /**
@@ -64,7 +98,7 @@ public sealed interface GateContext {
      * @param voters of its cluster
      */
     record Replacement(DecisionState state, DecisionPolicy policy, Fault fault, NodeSituation node, Voters voters,
-            Instant now) implements GateContext {
+            Instant now) implements Automatic {
 
         @Override
         public List<String> subjects() {
@@ -133,18 +167,13 @@ public sealed interface GateContext {
         }
     }
 
-    /** May this service's traffic move to its standby? */
+    /** May this service's traffic leave the cluster that has failed? */
     record Failover(DecisionState state, DecisionPolicy policy, Fault fault, Service service, Instant now)
-            implements GateContext {
+            implements Automatic, Move {
 
         @Override
-        public List<String> subjects() {
-            return List.of(service.id().value(), fault.cluster().value(), service.standby().value());
-        }
-
-        @Override
-        public List<ClusterId> clusters() {
-            return List.of(fault.cluster(), service.standby());
+        public ClusterId from() {
+            return fault.cluster();
         }
     }
 }

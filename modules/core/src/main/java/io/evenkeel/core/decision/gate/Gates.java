@@ -2,8 +2,8 @@ package io.evenkeel.core.decision.gate;
 
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command.ReplaceInstance;
-import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
 import io.evenkeel.core.facts.NodePreflight;
@@ -33,29 +33,31 @@ public final class Gates {
             node -> node.facts().foreignOperation(), node -> node.facts().membership(),
             node -> node.facts().votingConfiguration(), NodeGates::machine, node -> node.facts().capacity(),
             NodeGates::lastCopy, node -> node.facts().allocation(), node -> node.facts().diskHeadroom(),
-            PaceGates::attempts, PaceGates::actAfter, PaceGates::blockPeriod, ModeGates::approval, ModeGates::armed);
+            PaceGates::attempts, PaceGates::actAfter, PaceGates::blockPeriod, ModeGates::approval,
+            OrderGates.on(Kind.DISARM), ModeGates::armed);
 
-    private static final List<Gate<GateContext.Failover>> FAILOVER = List.of(OrderGates.on(Kind.BRAKE),
-            OrderGates.on(Kind.HOLD), OrderGates.on(Kind.MAINTENANCE), EvidenceGates::clusterHasFailed,
-            EvidenceGates::clusterVotes, EvidenceGates::inputLag, ServiceGates::latch, ServiceGates::standby,
-            PaceGates::attempts, PaceGates::failOverAfter, PaceGates::coolDown, ModeGates::approval, ModeGates::armed);
+    private static final List<Gate<GateContext.Failover>> FAILOVER =
+            List.of(OrderGates.on(Kind.BRAKE), OrderGates.on(Kind.HOLD), OrderGates.on(Kind.MAINTENANCE),
+                    EvidenceGates::clusterHasFailed, EvidenceGates::clusterVotes, EvidenceGates::inputLag,
+                    ServiceGates::latch, ServiceGates::standby, PaceGates::attempts, PaceGates::failOverAfter,
+                    PaceGates::coolDown, ModeGates::approval, OrderGates.on(Kind.DISARM), ModeGates::armed);
 
     private Gates() {}
 
     /** After a rule error no other gate is asked: what they look at can't be trusted. */
-    public static List<GateAnswer> answers(GateContext context) {
+    public static List<GateAnswer> answers(GateContext.Automatic context) {
         var ruleError = EvidenceGates.ruleError(context);
         return ruleError.isYes() ? Stream.concat(Stream.of(ruleError), others(context)).toList() : List.of(ruleError);
     }
 
     /** The first that does not pass. Skips those after it: a storm has thousands of faults to evaluate each second. */
-    public static Optional<GateAnswer> deciding(GateContext context) {
+    public static Optional<GateAnswer> deciding(GateContext.Automatic context) {
         return Stream.concat(Stream.of(EvidenceGates.ruleError(context)), others(context))
                 .filter(answer -> !answer.isYes())
                 .findFirst();
     }
 
-    private static Stream<GateAnswer> others(GateContext context) {
+    private static Stream<GateAnswer> others(GateContext.Automatic context) {
         return switch (context) {
             case GateContext.Replacement node -> REPLACEMENT.stream().map(gate -> gate.ask(node));
             case GateContext.Failover service -> FAILOVER.stream().map(gate -> gate.ask(service));
@@ -71,7 +73,7 @@ public final class Gates {
     public static List<GateAnswer> beforeTheCall(ActionRequest request, Collection<StandingOrder> standingOrders,
             Instant now) {
         var orders = new OrdersInForce(standingOrders, now);
-        var action = Action.of(request.command());
+        var action = request.command().action();
         return Stream.concat(
                 Stream.of(Kind.BRAKE, Kind.HOLD, Kind.MAINTENANCE, Kind.DISARM)
                         .map(kind -> OrderGates.check(kind, orders, action, request.command().names())),
@@ -104,7 +106,7 @@ public final class Gates {
 
     private static GateAnswer deadline(ActionRequest request, Instant now) {
         return now.isAfter(request.expiresAt())
-                ? GateAnswer.no("deadline", "the request expired at " + request.expiresAt() + ", it is " + now)
-                : GateAnswer.yes("deadline", "expires at " + request.expiresAt());
+                ? GateAnswer.no(GateName.DEADLINE, "the request expired at " + request.expiresAt() + ", it is " + now)
+                : GateAnswer.yes(GateName.DEADLINE, "expires at " + request.expiresAt());
     }
 }

@@ -5,6 +5,7 @@ import static io.evenkeel.core.decision.event.GateAnswer.notYet;
 import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
@@ -18,27 +19,27 @@ final class ModeGates {
     private ModeGates() {}
 
     /** A dry run asks nobody to approve. */
-    static GateAnswer approval(GateContext context) {
+    static GateAnswer approval(GateContext.Automatic context) {
         var fault = context.fault();
         if (!context.safety().approval().contains(fault.action())) {
-            return yes("approval", "not needed");
+            return yes(GateName.APPROVAL, "not needed");
         }
-        if (armedBy(context).isEmpty()) {
-            return yes("approval", "needed once it is armed");
+        if (armedBy(context).isEmpty() || !OrderGates.on(StandingOrder.Kind.DISARM).ask(context).isYes()) {
+            return yes(GateName.APPROVAL, "needed once it is armed");
         }
         if (fault.requests().delay().requests() > 0) {
-            return yes("approval", "approved; AWS has not accepted the call yet");
+            return yes(GateName.APPROVAL, "approved; AWS has not accepted the call yet");
         }
         var approved = context.state()
                 .order(OneTimeOrder.Kind.APPROVE, fault.incident(), fault.subject())
                 .filter(order -> order.activeAt(context.now()));
         if (approved.isEmpty()) {
-            return notYet("approval", "a person must approve it").endedBy(approve(fault));
+            return notYet(GateName.APPROVAL, "a person must approve it").endedBy(approve(fault));
         }
         var order = approved.get();
         return order.version() == 0 || order.version() == fault.version()
-                ? yes("approval", "by " + order.by() + ": " + order.reason())
-                : notYet("approval",
+                ? yes(GateName.APPROVAL, "by " + order.by() + ": " + order.reason())
+                : notYet(GateName.APPROVAL,
                         "the failure has changed since " + order.by() + " approved the action. Approve it again")
                         .endedBy(approve(fault));
     }
@@ -48,26 +49,19 @@ final class ModeGates {
         return OneTimeOrder.approveCommand(fault.incident(), fault.action(), fault.subject());
     }
 
-    static GateAnswer armed(GateContext context) {
-        var disarmed = OrderGates.<GateContext>on(StandingOrder.Kind.DISARM).ask(context);
-        return disarmed.isYes() ? armedOrDryRun(context) : disarmed;
-    }
-
-    private static GateAnswer armedOrDryRun(GateContext context) {
-        return armedBy(context).map(by -> yes("armed", by)).orElseGet(() -> {
+    static GateAnswer armed(GateContext.Automatic context) {
+        return armedBy(context).map(by -> yes(GateName.ARMED, by)).orElseGet(() -> {
             var fault = context.fault();
             var runs = context.state().dryRuns(fault).including(fault, context.now());
-            return no("armed", "dry run: would have acted " + runs.times() + " times here since " + runs.since())
+            return no(GateName.ARMED, "dry run: would have acted " + runs.times() + " times here since " + runs.since())
                     .endedBy(CommandLine.evenkeel("arm", fault.dryRunSubject(), fault.action().label()) + " "
                             + CommandLine.REASON);
         });
     }
 
-    private static Optional<String> armedBy(GateContext context) {
+    private static Optional<String> armedBy(GateContext.Automatic context) {
         var fault = context.fault();
-        if (!context.orders().stopping(StandingOrder.Kind.DISARM, fault.action(), context.subjects()).isEmpty()) {
-            return Optional.empty();
-        }
+
         if (context.policy().armed()) {
             return Optional.of("by configuration");
         }

@@ -6,6 +6,7 @@ import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.health.event.NodeState;
 
 /** May a node like this be replaced at all? */
@@ -16,29 +17,29 @@ final class NodeGates {
     static GateAnswer role(GateContext.Replacement context) {
         var target = context.node().target();
         if (target.masterEligible()) {
-            return no("role", "master-eligible nodes are never replaced automatically; " + context.voters());
+            return no(GateName.ROLE, "master-eligible nodes are never replaced automatically; " + context.voters());
         }
         if (target.hasUnknownRole()) {
-            return no("role", "Evenkeel does not know all of its roles: " + String.join(",", target.roles()));
+            return no(GateName.ROLE, "Evenkeel does not know all of its roles: " + String.join(",", target.roles()));
         }
         return target.holdsData() || target.roles().contains("ingest")
-                ? yes("role", String.join(",", target.roles()))
-                : no("role", "neither a data nor an ingest node: " + String.join(",", target.roles()));
+                ? yes(GateName.ROLE, String.join(",", target.roles()))
+                : no(GateName.ROLE, "neither a data nor an ingest node: " + String.join(",", target.roles()));
     }
 
     static GateAnswer group(GateContext.Replacement context) {
         String group = context.node().target().autoScalingGroup();
         return group.isEmpty()
-                ? no("group", "the node is in no Auto Scaling group that could replace it")
-                : yes("group", group);
+                ? no(GateName.GROUP, "the node is in no Auto Scaling group that could replace it")
+                : yes(GateName.GROUP, group);
     }
 
     /** Without a quorum of masters every other node must stay. */
     static GateAnswer masterQuorum(GateContext.Replacement context) {
         var voters = context.voters();
         return voters.expected() == 0 || voters.up() >= voters.needed()
-                ? yes("master-quorum", voters.toString())
-                : notYet("master-quorum", voters.toString());
+                ? yes(GateName.MASTER_QUORUM, voters.toString())
+                : notYet(GateName.MASTER_QUORUM, voters.toString());
     }
 
     static GateAnswer lastCopy(GateContext.Replacement context) {
@@ -56,10 +57,11 @@ final class NodeGates {
         String instance = context.node().target().incarnation();
         for (var other : context.neighbours()) {
             if (other.target().masterEligible()) {
-                return no("instance", instance + " also runs " + other.target().node() + ", which is master-eligible");
+                return no(GateName.INSTANCE,
+                        instance + " also runs " + other.target().node() + ", which is master-eligible");
             }
             if (other.state() != NodeState.DOWN) {
-                return notYet("instance", instance + " also runs " + other.target().node() + ", which is "
+                return notYet(GateName.INSTANCE, instance + " also runs " + other.target().node() + ", which is "
                         + other.state() + ", not DOWN");
             }
         }

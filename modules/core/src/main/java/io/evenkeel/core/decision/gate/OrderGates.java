@@ -2,13 +2,13 @@ package io.evenkeel.core.decision.gate;
 
 import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.order.OrdersInForce;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import io.evenkeel.core.text.Times;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Gates on orders that stop an action: brake, hold, maintenance and disarming. */
@@ -18,12 +18,18 @@ final class OrderGates {
 
     /** The gate of DECISION, on the orders that it has read. */
     static <C extends GateContext> Gate<C> on(Kind kind) {
-        return context -> check(kind, context.orders(), context.fault().action(), context.subjects());
+        return context -> check(kind, context.orders(), context.action(), context.subjects());
     }
 
     /** @param subjects cluster, node or service that the action affects; an order on any one of them stops it */
     static GateAnswer check(Kind kind, OrdersInForce orders, Action action, List<String> subjects) {
-        String gate = kind == Kind.DISARM ? "armed" : kind.name().toLowerCase(Locale.ROOT);
+        var gate = switch (kind) {
+            case BRAKE -> GateName.BRAKE;
+            case HOLD -> GateName.HOLD;
+            case MAINTENANCE -> GateName.MAINTENANCE;
+            case DISARM -> GateName.DISARM;
+            case SILENCE, ARM -> throw new IllegalArgumentException(kind + " stops nothing");
+        };
         var stopping = orders.stopping(kind, action, subjects);
         if (stopping.isEmpty()) {
             return GateAnswer.yes(gate, "none");

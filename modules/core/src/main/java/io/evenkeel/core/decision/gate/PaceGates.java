@@ -5,12 +5,12 @@ import static io.evenkeel.core.decision.event.GateAnswer.waitUntil;
 import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.state.RecentAction;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.facts.ScalingInstance.Machine;
 import io.evenkeel.core.order.OneTimeOrder;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 
 /** Has enough time passed since the first failure, the last attempt and the last action? */
@@ -25,21 +25,21 @@ final class PaceGates {
 
     private PaceGates() {}
 
-    static GateAnswer attempts(GateContext context) {
+    static GateAnswer attempts(GateContext.Automatic context) {
         var requests = context.fault().requests();
         var delay = requests.delay();
         int limit = context.policy().maxAttempts();
         if (requests.failed() >= limit) {
-            return no("attempts", requests.failed() + " of " + limit + " attempts failed")
+            return no(GateName.ATTEMPTS, requests.failed() + " of " + limit + " attempts failed")
                     .endedBy(ModeGates.approve(context.fault()));
         }
         if (delay.requests() > 0 && !context.now().isBefore(delay.since().plus(RETRY_FOR))) {
-            return no("attempts", "tried for " + RETRY_FOR.toMinutes() + " min: " + delay.cause())
+            return no(GateName.ATTEMPTS, "tried for " + RETRY_FOR.toMinutes() + " min: " + delay.cause())
                     .endedBy(ModeGates.approve(context.fault()));
         }
         return context.now().isBefore(requests.notBefore())
-                ? waitUntil(requests.notBefore(), "attempts", "next attempt not before " + requests.notBefore())
-                : yes("attempts", requests.failed() + " of " + limit + " attempts failed");
+                ? waitUntil(requests.notBefore(), GateName.ATTEMPTS, "next attempt not before " + requests.notBefore())
+                : yes(GateName.ATTEMPTS, requests.failed() + " of " + limit + " attempts failed");
     }
 
     static GateAnswer actAfter(GateContext.Replacement context) {
@@ -55,7 +55,9 @@ final class PaceGates {
         String failing = Duration.between(begun, context.now()).toSeconds() + " s of " + needed.toSeconds()
                 + " s since " + (begun.equals(context.fault().firstFailureAt()) ? "the first failure" : STOP_ENDED)
                 + (machine == Machine.UNKNOWN ? "" : "; the instance is " + machine);
-        return context.now().isBefore(due) ? waitUntil(due, "act-after", failing) : yes("act-after", failing);
+        return context.now().isBefore(due)
+                ? waitUntil(due, GateName.ACT_AFTER, failing)
+                : yes(GateName.ACT_AFTER, failing);
     }
 
     /** Counts from the first probe that found the cluster unusable. Time in DEGRADED does not count. */
@@ -67,8 +69,8 @@ final class PaceGates {
                         ? "clients cannot use " + context.fault().cluster()
                         : STOP_ENDED);
         return context.now().isBefore(begun.plus(after))
-                ? waitUntil(begun.plus(after), "fail-over-after", failing)
-                : yes("fail-over-after", failing);
+                ? waitUntil(begun.plus(after), GateName.FAIL_OVER_AFTER, failing)
+                : yes(GateName.FAIL_OVER_AFTER, failing);
     }
 
     /** Time between two replacements in a cluster. A person can end it with {@code resume}. */
@@ -81,32 +83,32 @@ final class PaceGates {
                         && !action.incident().equals(context.fault().incident()))
                 .max(Comparator.comparing(RecentAction::at));
         if (last.isEmpty()) {
-            return yes("block-period", "no recent replacement in this cluster");
+            return yes(GateName.BLOCK_PERIOD, "no recent replacement in this cluster");
         }
         var action = last.get();
         var over = action.at().plus(context.safety().blockPeriod());
         if (!context.now().isBefore(over)) {
-            return yes("block-period", "last replacement at " + action.at());
+            return yes(GateName.BLOCK_PERIOD, "last replacement at " + action.at());
         }
         String cluster = context.fault().cluster().value();
         return context.state()
                 .order(OneTimeOrder.Kind.RESUME, "", cluster)
                 .filter(order -> order.givenAt().isAfter(action.at()))
-                .map(order -> yes("block-period", "resumed by " + order.by() + ": " + order.reason()))
-                .orElseGet(() -> waitUntil(over, "block-period",
+                .map(order -> yes(GateName.BLOCK_PERIOD, "resumed by " + order.by() + ": " + order.reason()))
+                .orElseGet(() -> waitUntil(over, GateName.BLOCK_PERIOD,
                         "last replacement in this cluster at " + action.at() + ", the next one not before " + over)
                         .endedBy(OneTimeOrder.resumeCommand(cluster)));
     }
 
     static GateAnswer coolDown(GateContext.Failover context) {
         var situation = context.state().services().get(context.service().id().value());
-        var last = situation == null ? Instant.EPOCH : situation.lastFailoverAt();
-        if (last.equals(Instant.EPOCH)) {
-            return yes("cool-down", "never failed over");
+        var last = situation == null ? null : situation.lastFailoverAt();
+        if (last == null) {
+            return yes(GateName.COOL_DOWN, "never failed over");
         }
         var over = last.plus(context.policy().coolDown());
         return context.now().isBefore(over)
-                ? waitUntil(over, "cool-down", "last failover at " + last + ", the next one not before " + over)
-                : yes("cool-down", "last failover at " + last);
+                ? waitUntil(over, GateName.COOL_DOWN, "last failover at " + last + ", the next one not before " + over)
+                : yes(GateName.COOL_DOWN, "last failover at " + last);
     }
 }

@@ -5,6 +5,7 @@ import static io.evenkeel.core.decision.event.GateAnswer.yes;
 import static io.evenkeel.core.decision.gate.FactGates.unknown;
 
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ClusterView.Master;
@@ -21,15 +22,15 @@ final class PreflightGates {
     static GateAnswer noSignOfLife(Optional<Outcome> answer, Use use) {
         return answer.filter(_ -> use != Use.OFF)
                 .map(PreflightGates::silence)
-                .orElseGet(() -> unknown("evidence", "the node could not be probed", use));
+                .orElseGet(() -> unknown(GateName.EVIDENCE, "the node could not be probed", use));
     }
 
     private static GateAnswer silence(Outcome answer) {
         return switch (answer) {
-            case Outcome.Success() -> notYet("evidence", "the node answers now");
+            case Outcome.Success() -> notYet(GateName.EVIDENCE, "the node answers now");
             case Outcome.Failure(var reason, var detail) -> Proof.of(reason).isDeath()
-                    ? yes("evidence", "still failing: " + reason + ", " + detail)
-                    : notYet("evidence", "the node may be alive: " + reason + ", " + detail);
+                    ? yes(GateName.EVIDENCE, "still failing: " + reason + ", " + detail)
+                    : notYet(GateName.EVIDENCE, "the node may be alive: " + reason + ", " + detail);
         };
     }
 
@@ -41,24 +42,26 @@ final class PreflightGates {
      */
     static GateAnswer stillFailed(Optional<ClusterView> seen, Use use) {
         if (seen.isEmpty() || use == Use.OFF) {
-            return unknown("evidence", "the failed cluster could not be probed", use);
+            return unknown(GateName.EVIDENCE, "the failed cluster could not be probed", use);
         }
         var view = seen.get();
         boolean usable = view.canary() == Proof.SERVED || view.canary() == Proof.ALIVE;
         return usable && view.master() != Master.ABSENT
-                ? notYet("evidence", "the cluster answers again: " + view.summary())
-                : yes("evidence", "still failing: " + view.summary());
+                ? notYet(GateName.EVIDENCE, "the cluster answers again: " + view.summary())
+                : yes(GateName.EVIDENCE, "still failing: " + view.summary());
     }
 
     /** @param seen empty when the standby could not be probed */
     static GateAnswer standby(Optional<ClusterView> seen, Use use) {
         if (seen.isEmpty() || use == Use.OFF) {
-            return unknown("standby", "the standby could not be probed", use);
+            return unknown(GateName.STANDBY, "the standby could not be probed", use);
         }
         var view = seen.get();
         if (view.canary().isOutage() || view.canary() == Proof.OVERLOADED || view.master() == Master.ABSENT) {
-            return notYet("standby", view.summary());
+            return notYet(GateName.STANDBY, view.summary());
         }
-        return view.canary() == Proof.SERVED ? yes("standby", view.summary()) : unknown("standby", view.summary(), use);
+        return view.canary() == Proof.SERVED
+                ? yes(GateName.STANDBY, view.summary())
+                : unknown(GateName.STANDBY, view.summary(), use);
     }
 }

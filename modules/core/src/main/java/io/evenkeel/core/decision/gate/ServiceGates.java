@@ -6,6 +6,7 @@ import static io.evenkeel.core.decision.event.GateAnswer.waitUntil;
 import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -17,22 +18,23 @@ final class ServiceGates {
     static GateAnswer latch(GateContext.Failover context) {
         var situation = context.state().services().get(context.service().id().value());
         if (situation == null) {
-            return notYet("latch", "the state of the service is not known yet");
+            return notYet(GateName.LATCH, "the state of the service is not known yet");
         }
         var status = situation.status();
-        if (!status.active().equals(context.fault().cluster())) {
-            return no("latch", "traffic already goes to " + status.active());
+        if (!status.active().equals(context.from())) {
+            return no(GateName.LATCH, "traffic already goes to " + status.active());
         }
-        return switch (status.state()) {
-            case ON_PRIMARY -> yes("latch", "active on its primary");
-            case FAILING_OVER -> notYet("latch", "a failover has been in progress since " + status.since());
-            case FAILED_OVER ->
-                no("latch", "already failed over at " + status.since() + "; a person must move traffic by hand");
-        };
+        if (status.isSwitching()) {
+            return notYet(GateName.LATCH, "a switch has been in progress since " + status.since());
+        }
+        return status.active().equals(context.service().primary())
+                ? yes(GateName.LATCH, "active on its primary")
+                : no(GateName.LATCH,
+                        "already failed over at " + status.since() + "; a person must move traffic by hand");
     }
 
-    static GateAnswer standby(GateContext.Failover context) {
-        var standby = context.state().cluster(context.service().standby());
+    static GateAnswer standby(GateContext.Move context) {
+        var standby = context.state().cluster(context.to());
         var proof = context.policy().standbyProof();
         var known = standby.since().equals(Instant.EPOCH)
                 ? Duration.ZERO
@@ -40,9 +42,11 @@ final class ServiceGates {
         String numbers = standby.cluster() + " is " + standby.state() + " for " + known.toSeconds() + " s, "
                 + proof.toSeconds() + " s needed";
         if (!standby.servesSearches()) {
-            return notYet("standby", numbers);
+            return notYet(GateName.STANDBY, numbers);
         }
         var provedAt = standby.since().plus(proof);
-        return context.now().isBefore(provedAt) ? waitUntil(provedAt, "standby", numbers) : yes("standby", numbers);
+        return context.now().isBefore(provedAt)
+                ? waitUntil(provedAt, GateName.STANDBY, numbers)
+                : yes(GateName.STANDBY, numbers);
     }
 }

@@ -4,7 +4,6 @@ import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.action.Command.FailOver;
 import io.evenkeel.core.action.Command.ReplaceInstance;
-import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.order.OrdersInForce;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
@@ -120,8 +119,8 @@ public final class StopSignals {
             case ReplaceInstance replace -> List.of(replace.node().cluster().value());
             case FailOver over -> List.of(over.service().value(), over.from().value());
         };
-        return armed || new OrdersInForce(standingOrders.values(), now).arming(Action.of(request.command()), names)
-                .isPresent()
+        return armed
+                || new OrdersInForce(standingOrders.values(), now).arming(request.command().action(), names).isPresent()
                         ? Optional.empty()
                         : Optional.of("armed: the configuration file of this process says armed: false");
     }

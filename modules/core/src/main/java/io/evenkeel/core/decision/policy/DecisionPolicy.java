@@ -4,6 +4,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The section of the configuration about decisions.
@@ -68,6 +69,11 @@ public record DecisionPolicy(String revision, boolean armed, Duration actAfter, 
                 services);
     }
 
+    /** Empty if the policy has no service of this name. */
+    public Optional<Service> service(String name) {
+        return services.stream().filter(service -> service.id().value().equals(name)).findFirst();
+    }
+
     public DecisionPolicy withRevision(String next) {
         return new DecisionPolicy(next, armed, actAfter, standbyProof, coolDown, actWithin, replaceWithin, retryAfter,
                 maxAttempts, failover, services, safety);
@@ -93,4 +99,5 @@ public record DecisionPolicy(String revision, boolean armed, Duration actAfter, 
             throw new IllegalArgumentException(key + " must be longer than 0, was " + value);
         }
     }
+
 }

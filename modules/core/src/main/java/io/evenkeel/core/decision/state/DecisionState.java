@@ -1,6 +1,7 @@
 package io.evenkeel.core.decision.state;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.facts.KnownFacts;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
@@ -24,7 +25,7 @@ public final class DecisionState {
     private final Table<ServiceSituation> services = tables.table("service", ServiceSituation.class);
     private final Table<StandingOrder> standingOrders = tables.table("standing-order", StandingOrder.class);
     private final Table<Fault> faults = tables.table("fault", Fault.class);
-    private final Table<InFlightRequest> inFlight = tables.table("in-flight", InFlightRequest.class);
+    private final Table<Operation> operations = tables.table("operation", Operation.class);
     private final Table<KnownFacts> facts = tables.table("facts", KnownFacts.class);
     private final Table<RecentAction> recentActions = tables.table("asked", RecentAction.class);
     private final Table<Freeze> freezes = tables.table("freeze", Freeze.class);
@@ -124,13 +125,17 @@ public final class DecisionState {
         faults.put(fault.key(), fault);
     }
 
-    /** By request id. */
-    public Table<InFlightRequest> inFlight() {
-        return inFlight;
+    /** In progress, by their id. */
+    public Table<Operation> operations() {
+        return operations;
     }
 
-    public void put(InFlightRequest request) {
-        inFlight.put(request.request().id(), request);
+    public <T extends Operation> List<T> operations(Class<T> type) {
+        return operations.values().stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    public void put(Operation operation) {
+        operations.put(operation.id(), operation);
     }
 
     public KnownFacts facts(ClusterId cluster) {

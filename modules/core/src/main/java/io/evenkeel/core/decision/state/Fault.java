@@ -3,9 +3,12 @@ package io.evenkeel.core.decision.state;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node that is DOWN or a cluster that has failed, and the action that may answer it. Stays open until it recovers.
@@ -61,21 +64,24 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
     /**
      * What the gates decided last.
      *
-     * @param gate what blocked; empty for ACT
+     * @param blocks empty for ACT
      * @param dryRun whether this fault was counted as a dry run
-     * @param overridden the gate that a person has overridden for the next request; empty when none
+     * @param overridden the gate that a person has overridden for the next request
      */
-    public record Judgement(Verdict verdict, String gate, boolean dryRun, String overridden) {
+    public record Judgement(Verdict verdict, List<Block> blocks, boolean dryRun, @Nullable GateName overridden) {
 
-        private Judgement next(Verdict verdict, String gate) {
-            return new Judgement(verdict, gate, dryRun || verdict == Verdict.DRY_RUN, overridden);
+        private Judgement next(Verdict verdict, List<Block> blocks) {
+            return new Judgement(verdict, blocks, dryRun || verdict == Verdict.DRY_RUN, overridden);
         }
 
         /** No verdict: the next evaluation is published whatever it is. */
         private Judgement cleared() {
-            return next(Verdict.CLOSED, "");
+            return next(Verdict.CLOSED, List.of());
         }
     }
+
+    /** A gate that does not pass, and the command that ends this, if an alert names it. */
+    public record Block(GateName gate, String command) {}
 
     /** Pauses between refused requests grow from 30 s to 16 min. */
     private static final int MAX_DOUBLINGS = 5;
@@ -83,7 +89,7 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
     public static Fault opened(String incident, Action action, ClusterId cluster, String name, Instant at,
             Instant firstFailureAt, long version) {
         return new Fault(incident, action, cluster, name, firstFailureAt, version,
-                new Requests(0, 0, 0, at, Delay.NONE), new Judgement(Verdict.CLOSED, "", false, ""));
+                new Requests(0, 0, 0, at, Delay.NONE), new Judgement(Verdict.CLOSED, List.of(), false, null));
     }
 
     /** Unique among open faults: one failed cluster is a fault for each service that uses it. */
@@ -111,12 +117,12 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
         return new Fault(incident, action, cluster, name, firstFailureAt, version, nextRequests, nextJudgement);
     }
 
-    public Fault judged(Verdict verdict, String gate) {
-        return with(requests, judgement.next(verdict, gate));
+    public Fault judged(Verdict verdict, List<Block> blocks) {
+        return with(requests, judgement.next(verdict, blocks));
     }
 
     public Fault requested() {
-        return with(requests.plusOne(), new Judgement(Verdict.ACT, "", judgement.dryRun(), ""));
+        return with(requests.plusOne(), new Judgement(Verdict.ACT, List.of(), judgement.dryRun(), null));
     }
 
     /** The new failure may justify more than the old one did, so {@code actAfter} starts again. */
@@ -159,12 +165,12 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
 
     /** A person allows all attempts again, and overrides {@code capacity} for one request if that gate blocks now. */
     public Fault approved(Instant now) {
-        var cleared = judgement.cleared();
-        return judgement.verdict() == Verdict.ACT
-                ? this
-                : with(new Requests(requests.made(), 0, requests.refused(), now, Delay.NONE),
-                        judgement.gate().equals("capacity")
-                                ? new Judgement(cleared.verdict(), "", cleared.dryRun(), judgement.gate())
-                                : cleared);
+        if (judgement.verdict() == Verdict.ACT) {
+            return this;
+        }
+        boolean lacksCapacity = judgement.blocks().stream().anyMatch(block -> block.gate() == GateName.CAPACITY);
+        var overridden = lacksCapacity ? GateName.CAPACITY : judgement.overridden();
+        return with(new Requests(requests.made(), 0, requests.refused(), now, Delay.NONE),
+                new Judgement(Verdict.CLOSED, List.of(), judgement.dryRun(), overridden));
     }
 }

@@ -1,6 +1,6 @@
 package io.evenkeel.core.decision.state;
 
-import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.event.IncidentId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -46,7 +46,7 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
     }
 
     public String incident() {
-        return Incidents.of(key(), since);
+        return new IncidentId(key(), since).toString();
     }
 
     /** Subject of its decisions and alerts. No node, cluster or service can have this name. */

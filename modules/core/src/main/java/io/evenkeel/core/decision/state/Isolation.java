@@ -1,7 +1,7 @@
 package io.evenkeel.core.decision.state;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.event.IncidentId;
 import java.time.Instant;
 
 /**
@@ -10,7 +10,7 @@ import java.time.Instant;
 public record Isolation(ClusterId cluster, String error, Instant since) {
 
     public String incident() {
-        return Incidents.of(cluster + "/rule-error", since);
+        return new IncidentId(cluster + "/rule-error", since).toString();
     }
 
     public String decisionSubject() {

@@ -1,7 +1,7 @@
 package io.evenkeel.core.decision.state;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Incidents;
+import io.evenkeel.core.decision.event.IncidentId;
 import java.time.Instant;
 
 /**
@@ -17,7 +17,7 @@ public record MissingFacts(ClusterId cluster, Instant since, String problem, boo
     }
 
     public String incident() {
-        return Incidents.of("facts/" + cluster, since);
+        return new IncidentId("facts/" + cluster, since).toString();
     }
 
     public String decisionSubject() {

@@ -1,32 +1,17 @@
 package io.evenkeel.core.decision.state;
 
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The current state of a service.
  *
- * @param lastFailoverAt {@link Instant#EPOCH} when it has never failed over
- * @param incident that moved it last
- * @param progress of the newest failover
+ * @param primary as it was configured at the newest transition
+ *
+ * @param lastFailoverAt when Evenkeel last moved its traffic because of a fault; null if it never has
+ * @param incident that changed it last
  */
-public record ServiceSituation(ServiceStatus status, Instant lastFailoverAt, String incident, Progress progress) {
-
-    /** How far clients have followed a failover. */
-    public enum Progress {
-        /** No failover, or it was not reported yet. */
-        NONE,
-        /** Clients may still use the old answer of their resolver. */
-        WAITING,
-        /** They should have followed by now. */
-        LATE,
-        /** Somebody has changed Route 53 back, and the primary still fails. */
-        CHANGED_BACK,
-        /** The name leads to the standby, and a search works there. */
-        REACHED
-    }
-
-    public ServiceSituation at(Progress next) {
-        return new ServiceSituation(status, lastFailoverAt, incident, next);
-    }
-}
+public record ServiceSituation(ServiceStatus status, ClusterId primary, @Nullable Instant lastFailoverAt,
+        String incident) {}

@@ -8,7 +8,6 @@ import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.event.FailoverTransition.State;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterState;
 import java.time.Duration;
@@ -16,11 +15,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A failover lasts until clients have followed, and Evenkeel never changes Route 53 a second time by itself. */
-class TrafficRulesTest {
+class TrafficChecksTest {
 
     private final DecisionWorld world = new DecisionWorld(true);
 
-    private TrafficRulesTest failedOver() {
+    private TrafficChecksTest failedOver() {
         world.cluster(PRIMARY, ClusterState.FAILED);
         world.outcome(world.requests.getFirst(), Status.SUCCEEDED);
         return this;
@@ -33,14 +32,10 @@ class TrafficRulesTest {
                         record, name, searchable, List.of(), List.of())));
     }
 
-    private State state() {
-        return world.moves.getLast().state();
-    }
-
     @Test
     void aFailoverEndsWhenTheNameLeadsToTheStandbyAndASearchWorksThere() {
         failedOver();
-        assertThat(state()).as("at once").isEqualTo(State.FAILED_OVER);
+        assertThat(world.moves.getLast().isStableOn(STANDBY)).as("at once").isTrue();
         assertThat(world.last().verdict()).isEqualTo(Verdict.IN_PROGRESS);
         check("standby", "primary", true);
         check("standby", "standby", false);
@@ -56,7 +51,7 @@ class TrafficRulesTest {
         failedOver();
         world.cluster(PRIMARY, ClusterState.DEGRADED);
         check("primary", "primary", true);
-        assertThat(state()).isEqualTo(State.ON_PRIMARY);
+        assertThat(world.moves.getLast().isStableOn(PRIMARY)).isTrue();
     }
 
     @Test
@@ -79,7 +74,7 @@ class TrafficRulesTest {
         assertThat(world.last().reason()).contains("changed Route 53 back to primary, which is FAILED");
         world.later(10_000);
         assertThat(world.requests).hasSize(1);
-        assertThat(state()).isEqualTo(State.FAILED_OVER);
+        assertThat(world.moves.getLast().isStableOn(STANDBY)).isTrue();
     }
 
     @Test
@@ -87,7 +82,7 @@ class TrafficRulesTest {
         failedOver();
         world.cluster(PRIMARY, ClusterState.HEALTHY);
         check("primary", "primary", true);
-        assertThat(state()).isEqualTo(State.ON_PRIMARY);
+        assertThat(world.moves.getLast().isStableOn(PRIMARY)).isTrue();
         assertThat(world.moves.getLast().active()).isEqualTo(PRIMARY);
         world.later(1_800).cluster(PRIMARY, ClusterState.FAILED).later(1);
         assertThat(world.requests).hasSize(2);
@@ -104,7 +99,7 @@ class TrafficRulesTest {
     @Test
     void trafficThatAPersonMovesToTheStandbyIsFollowed() {
         check("standby", "standby", true);
-        assertThat(state()).isEqualTo(State.FAILED_OVER);
+        assertThat(world.moves.getLast().isStableOn(STANDBY)).isTrue();
         assertThat(world.moves.getLast().active()).isEqualTo(STANDBY);
         assertThat(world.requests).isEmpty();
     }

@@ -1,0 +1,104 @@
+package io.evenkeel.core.decision;
+
+import io.evenkeel.core.action.Command;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.ServicePhase;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.operation.Operation.Switch;
+import io.evenkeel.core.decision.operation.OperationCause;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.state.ServiceSituation;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All transitions of a service. They are the same in both directions: A is its active cluster, and B the other one.
+ *
+ * <pre>
+ * (new)             -> stable on its primary   also if the configuration names other clusters
+ * stable on A       -> A, switching to B       a switch begins
+ * A, switching to B -> stable on B             Route 53 has accepted the change
+ * A, switching to B -> stable on A             the switch was given up
+ * stable on A       -> stable on B             somebody else has changed Route 53
+ * </pre>
+ */
+final class ServiceRules {
+
+    private final DecisionStep step;
+
+    ServiceRules(DecisionStep step) {
+        this.step = step;
+    }
+
+    /** A service starts on its primary when it is new, and when the configuration gives it other clusters. */
+    void introduce() {
+        for (var service : step.policy().services()) {
+            var known = step.state().services().get(service.id().value());
+            if (known == null) {
+                start(service, 0, "first seen");
+            } else if (!fits(known, service)) {
+                String reason = "the configuration names other clusters";
+                new SwitchRules(step).forget(service.id(), reason);
+                start(service, known.status().version(), reason);
+            }
+        }
+    }
+
+    /** A service that has not left its primary follows the configuration to a new primary. */
+    private static boolean fits(ServiceSituation known, Service service) {
+        var active = known.status().active();
+        boolean atRest = active.equals(known.primary()) && !known.status().isSwitching();
+        return atRest ? active.equals(service.primary()) : service.uses(active);
+    }
+
+    private void start(Service service, long previousVersion, String reason) {
+        publish(new FailoverTransition(service.id(), service.primary(), new ServicePhase.Stable(), step.now(),
+                step.nextVersion(previousVersion), previousVersion, "", reason), null);
+    }
+
+    /** Returns the change that moves traffic. Its epoch fences the requests of earlier switches. */
+    Command.FailOver beginSwitch(Service service, String incident, String reason) {
+        var known = known(service.id());
+        var from = known.status().active();
+        var to = service.other(from);
+        var transition = next(known, from, new ServicePhase.Switching(to), incident, reason);
+        publish(transition, known.lastFailoverAt());
+        return new Command.FailOver(service.id(), from, to, transition.version());
+    }
+
+    /** Route 53 leads to the other cluster now. Only a failover starts the cool-down. */
+    void complete(Switch move, String reason) {
+        var known = known(move.command().service());
+        publish(next(known, move.command().to(), new ServicePhase.Stable(), move.cause().incident(), reason),
+                move.cause() instanceof OperationCause.ByFault ? step.now() : known.lastFailoverAt());
+    }
+
+    void giveUp(Switch move, String reason) {
+        var known = known(move.command().service());
+        publish(next(known, move.command().from(), new ServicePhase.Stable(), move.cause().incident(), reason),
+                known.lastFailoverAt());
+    }
+
+    private ServiceSituation known(ServiceId service) {
+        return Objects.requireNonNull(step.state().services().get(service.value()));
+    }
+
+    private FailoverTransition next(ServiceSituation known, ClusterId active, ServicePhase phase, String incident,
+            String reason) {
+        var status = known.status();
+        return new FailoverTransition(status.service(), active, phase, step.now(), step.nextVersion(status.version()),
+                status.version(), incident, reason);
+    }
+
+    private void publish(FailoverTransition transition, @Nullable Instant lastFailoverAt) {
+        var primary =
+                step.policy().service(transition.service().value()).map(Service::primary).orElse(transition.active());
+        step.state()
+                .put(new ServiceSituation(ServiceStatus.of(transition), primary, lastFailoverAt,
+                        transition.incident()));
+        step.publish(new DecisionOutput.ServiceChanged(transition));
+    }
+}

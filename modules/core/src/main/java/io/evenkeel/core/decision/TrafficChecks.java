@@ -1,0 +1,88 @@
+package io.evenkeel.core.decision;
+
+import io.evenkeel.core.action.Command;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.operation.Operation.Switch;
+import io.evenkeel.core.decision.operation.OperationCause;
+import io.evenkeel.core.decision.operation.Progress;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.state.ClusterSituation;
+import io.evenkeel.core.decision.state.KnownTraffic;
+import io.evenkeel.core.decision.state.ServiceSituation;
+import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.core.health.event.ClusterState;
+
+/**
+ * Compares where traffic should go with where it goes. A switch ends when clients have followed it. If somebody else
+ * moves traffic, the service follows. Nothing here changes Route 53.
+ */
+final class TrafficChecks {
+
+    private final DecisionStep step;
+    private final SwitchRules switches;
+
+    TrafficChecks(DecisionStep step) {
+        this.step = step;
+        this.switches = new SwitchRules(step);
+    }
+
+    void on(TrafficCheck check) {
+        step.state().put(new KnownTraffic(check, step.now()));
+        var known = step.state().services().get(check.service().value());
+        // A switch reads Route 53 itself, and what was read before the newest move says nothing about it.
+        if (known != null && !known.status().isSwitching()
+                && step.now().minus(check.age()).isAfter(known.status().since())) {
+            step.policy().service(check.service().value()).ifPresent(service -> compare(check, service, known));
+        }
+    }
+
+    private void compare(TrafficCheck check, Service service, ServiceSituation known) {
+        var active = known.status().active();
+        var other = step.state().cluster(service.other(active));
+        boolean works = other.state() == ClusterState.HEALTHY || other.state() == ClusterState.DEGRADED;
+        if (!check.record().equals(other.cluster().value())) {
+            confirm(check, active);
+        } else if (works || active.equals(service.primary())) {
+            adopt(known.status(), other.cluster());
+            confirm(check, other.cluster());
+        } else {
+            reportChangedBack(known, other);
+        }
+    }
+
+    private void confirm(TrafficCheck check, ClusterId active) {
+        if (check.name().equals(active.value()) && check.searchable()) {
+            switches.forget(check.service(), "clients reach " + active);
+        }
+    }
+
+    private void adopt(ServiceStatus status, ClusterId to) {
+        switches.forget(status.service(), "somebody has moved traffic to " + to);
+        String incident = new IncidentId(status.service().value(), step.now()).toString();
+        var command = new Command.FailOver(status.service(), status.active(), to, status.version());
+        switches.awaitClients(external(incident, command), "Route 53 leads to " + to);
+    }
+
+    /** Evenkeel does not argue with a person about Route 53, even if the person is wrong. */
+    private void reportChangedBack(ServiceSituation known, ClusterSituation failed) {
+        var status = known.status();
+        var command = new Command.FailOver(status.service(), failed.cluster(), status.active(), status.version());
+        var move = switches.of(status.service()).orElseGet(() -> external(known.incident(), command));
+        if (move.step() != OperationStep.CHANGED_BACK) {
+            var next = move.with(move.progress().at(OperationStep.CHANGED_BACK, step.now()).overdue());
+            step.state().put(next);
+            step.report(next, Verdict.OVERDUE,
+                    next.step().text() + " to " + failed.cluster() + ", which is " + failed.state()
+                            + ". Evenkeel does not change it again: move traffic to " + status.active() + " by hand");
+        }
+    }
+
+    private Switch external(String incident, Command.FailOver command) {
+        return new Switch(command.service() + "#" + command.epoch(), new OperationCause.External(incident), command,
+                Progress.start(OperationStep.AWAITING_CLIENTS, step.now(), step.now()));
+    }
+}

@@ -1,0 +1,48 @@
+package io.evenkeel.core.decision.event;
+
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.event.Versions;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Identifies an incident from its first failure until it is resolved. Events and commands have its text, such as
+ * {@code primary/data-1@1795343512000000}. Only this class writes and reads that text.
+ *
+ * @param subject a node, a cluster, a service, or another thing that fails, such as a storm
+ * @param openedAt of the first failure, in broker time; kept to the microsecond
+ */
+public record IncidentId(String subject, Instant openedAt) {
+
+    private static final Pattern TEXT = Pattern.compile("(.+)@([0-9]{1,18})");
+
+    public IncidentId {
+        openedAt = openedAt.truncatedTo(ChronoUnit.MICROS);
+    }
+
+    public static IncidentId of(NodeTransition transition) {
+        return new IncidentId(transition.node().toString(), transition.firstFailureAt());
+    }
+
+    public static IncidentId of(ClusterTransition transition) {
+        return new IncidentId(transition.cluster().value(), transition.firstFailureAt());
+    }
+
+    /** Empty for a text that is not the id of an incident. */
+    public static Optional<IncidentId> parse(String text) {
+        var parts = TEXT.matcher(text);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        var openedAt = Instant.EPOCH.plus(Long.parseLong(parts.group(2)), ChronoUnit.MICROS);
+        return Optional.of(new IncidentId(parts.group(1), openedAt));
+    }
+
+    @Override
+    public String toString() {
+        return subject + "@" + Versions.micros(openedAt);
+    }
+}
