@@ -31,7 +31,7 @@ final class AlertsReader {
     AlertsReader(List<Service> services, String topicPrefix) {
         this.services = services.stream()
                 .filter(service -> !service.primary().equals(service.standby()))
-                .map(service -> new DecisionPolicy.Service(service.id(), service.primary(), service.standby()))
+                .map(Service::policy)
                 .toList();
         this.topicPrefix = topicPrefix;
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.cli.config;
 
+import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.cli.config.EvenkeelConfig.Actions;
 import io.evenkeel.cli.config.EvenkeelConfig.Agent;
 import io.evenkeel.cli.config.EvenkeelConfig.Cluster;
@@ -236,7 +237,17 @@ final class ConfigReader {
         if (!resolver.isEmpty() && !resolver.matches("[A-Za-z0-9.-]+:[0-9]{1,5}")) {
             dns.complain("resolver", "must be the host:port of a name server, was '" + resolver + "'");
         }
-        return new Service(id, primary, standby, dns(dns, primary, standby), dns.text("role", ""), resolver);
+        return new Service(id, primary, standby, dns(dns, primary, standby), dns.text("role", ""), resolver,
+                section.has("catchUp") ? Optional.of(catchUp(section.section("catchUp"))) : Optional.empty());
+    }
+
+    private static CatchUp catchUp(Section section) {
+        var indices = section.texts("indices");
+        if (indices.isEmpty() || !indices.stream().allMatch(index -> index.matches("[a-z0-9.][a-z0-9._*-]*"))) {
+            section.complain("indices", "must list names or patterns such as orders or logs-*, was " + indices);
+        }
+        return new CatchUp(indices, section.text("timeField"),
+                section.duration("maxLag", CatchUp.MAX_LAG, SECOND, DAY));
     }
 
     private static ClusterId clusterOf(Section section, String key, List<Cluster> clusters) {
@@ -285,7 +296,7 @@ final class ConfigReader {
                         section.flag("failOverOnQuorumLost", false), section.flag("failOverOnOverload", false)),
                 services.stream()
                         .filter(service -> !service.primary().equals(service.standby()))
-                        .map(service -> new DecisionPolicy.Service(service.id(), service.primary(), service.standby()))
+                        .map(Service::policy)
                         .toList(),
                 new SafetyReader(section).read());
     }

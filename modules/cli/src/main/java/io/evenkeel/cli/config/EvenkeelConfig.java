@@ -1,5 +1,7 @@
 package io.evenkeel.cli.config;
 
+import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.cluster.AwsPlace;
 import io.evenkeel.core.cluster.ClusterId;
@@ -85,7 +87,14 @@ public record EvenkeelConfig(String source, Kafka kafka, Registry registry, List
      * @param role ARN of the IAM role to assume for calls to Route 53; empty for the credentials of the process
      * @param resolver name server that the clients of the service use, {@code host:port}; empty for that of the host
      */
-    public record Service(ServiceId id, ClusterId primary, ClusterId standby, Dns dns, String role, String resolver) {}
+    public record Service(ServiceId id, ClusterId primary, ClusterId standby, Dns dns, String role, String resolver,
+            Optional<CatchUp> catchUp) {
+
+        /** The part that the rules know. */
+        public DecisionPolicy.Service policy() {
+            return new DecisionPolicy.Service(id, primary, standby, catchUp.orElse(null));
+        }
+    }
 
     /** How a failover changes DNS. */
     public sealed interface Dns {

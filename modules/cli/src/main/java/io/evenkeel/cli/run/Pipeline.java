@@ -256,8 +256,8 @@ final class Pipeline implements AutoCloseable {
 
     static FailoverRehearsal rehearsal(EvenkeelConfig.Service service, AwsAdapters aws, PreflightProbe probe,
             Duration timeout) {
-        return new FailoverRehearsal(new DecisionPolicy.Service(service.id(), service.primary(), service.standby()),
-                traffic(service, aws), new NameLookup(service.resolver()), probe, timeout);
+        return new FailoverRehearsal(service.policy(), traffic(service, aws), new NameLookup(service.resolver()), probe,
+                timeout);
     }
 
     private void startChannels() {

@@ -1,5 +1,6 @@
 package io.evenkeel.cli.config;
 
+import io.evenkeel.core.decision.policy.CatchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -385,5 +386,22 @@ class ConfigFileTest {
                 .hasMessageContaining("schema.registry.ssl.trust: is not a setting of the registry");
         parse(SMALLEST.replaceFirst("schemaRegistry:[^\n]*\n(  [^\n]*\n)*",
                 registry.formatted("schema.registry.ssl.truststore.location")));
+    }
+
+    @Test
+    void catchUpIsPartOfThePolicyAndNamesItsIndices() {
+        String file = SMALLEST + """
+                  - {id: standby, seeds: ["http://es-2:9200"]}
+                services:
+                  - name: search
+                    primary: primary
+                    standby: standby
+                    dns: {healthCheckId: h, hostedZoneId: Z1, recordName: es.example.com}
+                    catchUp: {indices: [orders, logs-*], timeField: at, maxLag: 30s}
+                """;
+        assertThat(parse(file).policies().decision().services().getFirst().catchUp())
+                .isEqualTo(new CatchUp(List.of("orders", "logs-*"), "at", Duration.ofSeconds(30)));
+        assertThatThrownBy(() -> parse(file.replace("orders", "_all")))
+                .hasMessageContaining("services[0].catchUp.indices: must list names or patterns");
     }
 }

@@ -1,6 +1,5 @@
 package io.evenkeel.lab.plugin;
 
-import io.evenkeel.core.notification.Route;
 import java.io.IOException;
 import java.util.List;
 import org.elasticsearch.Build;

@@ -1,5 +1,6 @@
 package io.evenkeel.core.decision.policy;
 
+import org.jspecify.annotations.Nullable;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import java.time.Duration;
@@ -26,12 +27,20 @@ public record DecisionPolicy(String revision, boolean armed, Duration actAfter, 
     /** A reboot takes less. A replacement costs the instance its disk. */
     public static final Duration ACT_AFTER = Duration.ofMinutes(5);
 
-    /** A service has one primary and one standby cluster. */
-    public record Service(ServiceId id, ClusterId primary, ClusterId standby) {
+    /**
+     * A service has one primary and one standby cluster.
+     *
+     * @param catchUp null if their data is not compared
+     */
+    public record Service(ServiceId id, ClusterId primary, ClusterId standby, @Nullable CatchUp catchUp) {
         public Service {
             if (primary.equals(standby)) {
                 throw new IllegalArgumentException("service " + id + ": standby must be another cluster than primary");
             }
+        }
+
+        public Service(ServiceId id, ClusterId primary, ClusterId standby) {
+            this(id, primary, standby, null);
         }
 
         public boolean uses(ClusterId cluster) {
