@@ -23,6 +23,7 @@
     <module>modules/topology</module>
     <module>modules/actions</module>
     <module>modules/channels</module>
+    <module>modules/admin</module>
     <module>modules/dashboard</module>
     <module>modules/lab-plugin</module>
     <module>modules/lab</module>
@@ -78,6 +79,7 @@
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-topology</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-actions</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-channels</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-dashboard</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-lab-plugin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-lab</artifactId><version>${project.version}</version></dependency>

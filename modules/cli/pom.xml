@@ -19,6 +19,7 @@
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-bench</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-simulator</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-channels</artifactId></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-admin</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-dashboard</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>

@@ -10,9 +10,10 @@
   </parent>
   <artifactId>evenkeel-dashboard</artifactId>
   <name>Evenkeel dashboard</name>
-  <description>Read model of the topics, and the HTTP API</description>
+  <description>The HTTP API</description>
   <dependencies>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-events</artifactId></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-admin</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>

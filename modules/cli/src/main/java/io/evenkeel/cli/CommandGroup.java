@@ -27,6 +27,7 @@ import io.evenkeel.cli.run.PublishPolicyCommand;
 import io.evenkeel.cli.run.RunCommand;
 import io.evenkeel.cli.serve.ServeCommand;
 import io.evenkeel.cli.simulate.SimulateCommand;
+import io.evenkeel.cli.status.StatusCommand;
 import io.evenkeel.cli.whatif.CanFailOverCommand;
 import io.evenkeel.cli.whatif.WhatIfCommand;
 import java.util.Arrays;
@@ -35,7 +36,7 @@ import java.util.Set;
 
 /** The commands, as {@code evenkeel --help} groups them. */
 enum CommandGroup {
-    LOOK("Look", "alerts", "why", "can-failover", "what-if", "orders"),
+    LOOK("Look", "status", "alerts", "why", "can-failover", "what-if", "orders"),
     DECIDE("Decide", "acknowledge", "approve", "resume", "accept", "silence", "arm", "disarm", "retire"),
     STOP("Stop", "hold", "maintenance", "brake", "release"),
     RUN("Run", "run", "agent", "serve", "check-config", "publish-policy", "doctor", "rights", "topics"),
@@ -74,6 +75,7 @@ enum CommandGroup {
     /** A switch, since it loads only the class that is asked for. All of them take 0.2 s. */
     static Class<?> type(String command) {
         return switch (command) {
+            case "status" -> StatusCommand.class;
             case "alerts" -> AlertsCommand.class;
             case "why" -> WhyCommand.class;
             case "can-failover" -> CanFailOverCommand.class;

@@ -1,5 +1,6 @@
 package io.evenkeel.cli;
 
+import io.evenkeel.admin.OrderRefusedException;
 import io.evenkeel.cli.config.ConfigException;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.events.kafka.KafkaFailures;
@@ -27,7 +28,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 " 1:failed", " 2:wrong command line or configuration", " 3:something is missing on this machine"},
         footer = """
                 evenkeel lab --scenario kill-primary   try it: a failure and the recovery
-                evenkeel why primary                   explain the state of a cluster
+                evenkeel status                        show what needs attention
                 evenkeel hold '*' --reason "upgrade"   stop all actions""")
 public final class Evenkeel implements Runnable {
 
@@ -84,11 +85,7 @@ public final class Evenkeel implements Runnable {
             String word = unmatched.getUnmatched().getFirst();
             String kind = word.startsWith("-") ? "option" : command.getSubcommands().isEmpty() ? "argument" : "command";
             err.println(command.getColorScheme().errorText("unknown " + kind + " '" + word + "'"));
-            if (word.equals("status") && command.getParent() == null) {
-                err.println("Did you mean: evenkeel alerts, evenkeel can-failover or evenkeel why CLUSTER?");
-            } else {
-                UnmatchedArgumentException.printSuggestions(wrong, err);
-            }
+            UnmatchedArgumentException.printSuggestions(wrong, err);
         } else {
             err.println(command.getColorScheme().errorText(wrong.getMessage()));
             err.println("Example: " + HelpLayout.examples(command.getCommandSpec()).getFirst());
@@ -100,6 +97,9 @@ public final class Evenkeel implements Runnable {
 
     /** Prints one line that says what to do. The stack trace is logged with {@code EVENKEEL_LOG_LEVEL=DEBUG}. */
     private static int explain(Exception error, CommandLine command, CommandLine.ParseResult parsed) {
+        if (error instanceof OrderRefusedException) {
+            return correct(new ParameterException(command, error.getMessage(), error), new String[0]);
+        }
         LoggerFactory.getLogger(Evenkeel.class).atDebug().setCause(error).log("command failed");
         String message = error.getMessage() == null ? error.getClass().getSimpleName() : error.getMessage();
         command.getErr()

@@ -20,6 +20,12 @@ public final class OutputOption {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
+    /** Whether a write has failed. */
+    public boolean isClosed() {
+        // System.out hides its errors from a writer around it.
+        return spec.commandLine().getOut().checkError() || System.out.checkError();
+    }
+
     public boolean isJson() {
         return format == Format.JSON;
     }
@@ -28,8 +34,7 @@ public final class OutputOption {
     public void printJson(Object value) throws JsonProcessingException {
         var out = spec.commandLine().getOut();
         out.println(Json.pretty(value));
-        // System.out hides its errors from a writer around it.
-        if (out.checkError() || System.out.checkError()) {
+        if (isClosed()) {
             throw new IllegalStateException("failed to write the output: the disk is full, or the pipe is closed");
         }
     }

@@ -41,6 +41,12 @@ public final class ShutdownSignal implements AutoCloseable {
         end.await();
     }
 
+    /** As {@link #await()}. Returns false after the timeout. */
+    public boolean await(Duration timeout) throws InterruptedException {
+        awaited.set(true);
+        return end.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
     /** Stops the process from within. */
     public void raise() {
         end.countDown();

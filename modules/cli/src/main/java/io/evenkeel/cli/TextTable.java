@@ -18,9 +18,13 @@ public final class TextTable {
 
     /** @param cells one for each heading */
     public TextTable row(String... cells) {
-        // Cells can contain user input, so replace line breaks and escape characters.
-        rows.add(Stream.of(cells).map(cell -> cell.replaceAll("\\p{Cc}", " ")).toList());
+        rows.add(Stream.of(cells).map(TextTable::printable).toList());
         return this;
+    }
+
+    /** Replaces line breaks and escape characters, for text that can contain user input. */
+    public static String printable(String text) {
+        return text.replaceAll("\\p{Cc}", " ");
     }
 
     public boolean isEmpty() {

@@ -1,6 +1,9 @@
 package io.evenkeel.cli;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -10,6 +13,18 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.evenkeel.admin.log.EventLog;
+import io.evenkeel.admin.log.KafkaEventLog;
+import io.evenkeel.admin.log.TopicTable;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.Subjects;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.events.kafka.KafkaClients;
+import io.evenkeel.events.kafka.KafkaOperatorLog;
+import io.evenkeel.events.kafka.OperatorLog;
+import io.evenkeel.events.kafka.TopicReader;
 import org.assertj.core.api.Assertions;
 
 /** The rules of docs/understand/architecture.md that Maven can't enforce. */
@@ -64,12 +79,40 @@ class ArchitectureTest {
             .resideInAPackage("org.apache.avro..");
 
     @ArchTest
-    static final ArchRule THE_DASHBOARD_KNOWS_CORE_AND_EVENTS_ALONE = noClasses().that()
+    static final ArchRule THE_DASHBOARD_KNOWS_NO_PART_OF_THE_PIPELINE = noClasses().that()
             .resideInAPackage("io.evenkeel.dashboard..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.evenkeel.probe..", "io.evenkeel.topology..", "io.evenkeel.actions..",
                     "io.evenkeel.channels..", "io.evenkeel.cli..");
+
+    @ArchTest
+    static final ArchRule USER_INTERFACES_READ_THROUGH_ADMIN = noClasses().that()
+            .resideInAnyPackage("io.evenkeel.cli..", "io.evenkeel.dashboard..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.apache.kafka.clients.consumer..")
+            .orShould()
+            .dependOnClassesThat()
+            .belongToAnyOf(TopicReader.class, KafkaClients.class, EventLog.class, KafkaEventLog.class, TopicTable.class)
+            .because("commands and the API must give the same answers: use FleetView or History");
+
+    @ArchTest
+    static final ArchRule USER_INTERFACES_ORDER_THROUGH_ADMIN = noClasses().that()
+            .resideInAnyPackage("io.evenkeel.cli..", "io.evenkeel.dashboard..")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(OperatorLog.class, KafkaOperatorLog.class, OneTimeOrder.class, Subjects.class)
+            .orShould()
+            .callConstructorWhere(target(owner(type(StandingOrder.class))))
+            .because("commands and the API must accept the same orders: use Orders");
+
+    @ArchTest
+    static final ArchRule ORDER_COMMANDS_AND_THE_API_PUBLISH_NOTHING_THEMSELVES = noClasses().that()
+            .resideInAnyPackage("io.evenkeel.cli.orders..", "io.evenkeel.dashboard..")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(EventPublisher.class, Topics.class);
 
     @ArchTest
     static final ArchRule THE_API_ASKS_THROUGH_PORTS = noClasses().that()

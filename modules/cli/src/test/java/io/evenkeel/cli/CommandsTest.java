@@ -167,7 +167,7 @@ class CommandsTest {
     @ParameterizedTest
     @CsvSource({"hodl primary, hold", "can-fail-over, can-failover", "alert, alerts", "acknowledged x, acknowledge",
             "hold primary --raeson r, --reason", "orders --ouput json, --output", "aproove x, approve",
-            "status, can-failover"})
+            "staus, status"})
     void aWrongWordIsAnsweredWithTheRightOne(String line, String meant) {
         var answer = call(line);
         assertThat(answer.code()).isEqualTo(2);

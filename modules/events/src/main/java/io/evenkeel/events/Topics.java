@@ -20,6 +20,14 @@ public record Topics(String prefix) {
      */
     public static final int SPREAD = 12;
 
+    /**
+     * Kafka never compacts the newest segment, which by default covers a week. Readers would have to read all of it.
+     */
+    public static final String SEGMENT_MS = "segment.ms";
+
+    /** Ten minutes. */
+    public static final String SHORT_SEGMENT = "600000";
+
     private static final String SUFFIX = ".v1";
     private static final String PROBE_RESULTS = "probe-results";
     private static final String DECISION_INPUTS = "decision-inputs";
@@ -43,7 +51,8 @@ public record Topics(String prefix) {
 
     /** Expected nodes and clusters. Key: {@code cluster/node} or the cluster id; partitioned by cluster. */
     public TopicSpec targets() {
-        return compacted("targets", SPREAD, 0);
+        // A replay of probe results needs the targets of their time.
+        return compacted("targets", SPREAD, 7);
     }
 
     /** Facts that agents read from clusters and from AWS, partitioned by cluster. */
@@ -127,7 +136,8 @@ public record Topics(String prefix) {
     }
 
     public TopicSpec standingOrders() {
-        return compacted("standing-orders", 1, 0);
+        // DECISION must still find a release after it was down for days.
+        return compacted("standing-orders", 1, 7);
     }
 
     /** Orders of operators that are about one incident and take effect once. */
@@ -162,8 +172,9 @@ public record Topics(String prefix) {
     }
 
     private TopicSpec compacted(String noun, int partitions, int minimumLagDays) {
-        return new TopicSpec(prefix + noun + SUFFIX, partitions, Map.of("cleanup.policy", "compact",
-                "min.compaction.lag.ms", millis(minimumLagDays), "message.timestamp.type", "LogAppendTime"));
+        return new TopicSpec(prefix + noun + SUFFIX, partitions,
+                Map.of("cleanup.policy", "compact", "min.compaction.lag.ms", millis(minimumLagDays), SEGMENT_MS,
+                        minimumLagDays == 0 ? SHORT_SEGMENT : millis(1), "message.timestamp.type", "LogAppendTime"));
     }
 
     private static String millis(int days) {

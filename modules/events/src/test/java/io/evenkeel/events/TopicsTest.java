@@ -44,6 +44,13 @@ class TopicsTest {
     }
 
     @Test
+    void compactedTopicsCloseASegmentAtLeastDaily() {
+        assertThat(new Topics().all()).filteredOn(topic -> topic.configs().containsValue("compact"))
+                .extracting(topic -> topic.configs().get("segment.ms"))
+                .containsOnly("600000", "86400000");
+    }
+
+    @Test
     void onlyTwoTopicsHaveSeveralTypes() {
         var topics = new Topics("any.");
         assertThat(topics.all()).filteredOn(topic -> Topics.carriesSeveralTypes(topic.name()))

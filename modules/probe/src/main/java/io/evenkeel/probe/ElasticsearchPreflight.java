@@ -6,6 +6,10 @@ import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.NodePreflight;
 import io.evenkeel.core.facts.PreflightProbe;
 import io.evenkeel.core.facts.SearchPreflight;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.TopicReader;
+import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
 import io.evenkeel.probe.discovery.TargetBook;
 import java.time.Duration;
@@ -28,6 +32,7 @@ public final class ElasticsearchPreflight implements PreflightProbe, AutoCloseab
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("preflight-", 0).factory());
     private final Map<String, ClusterPreflight> clusters = new HashMap<>();
     private final TargetBook book = new TargetBook();
+    private volatile @Nullable TopicReader targets;
 
     /**
      * @param groups where to read the Auto Scaling group of a node
@@ -36,6 +41,19 @@ public final class ElasticsearchPreflight implements PreflightProbe, AutoCloseab
     public ElasticsearchPreflight(List<ClusterSettings> clusters, AutoScalingGroups groups) {
         clusters.forEach(settings -> this.clusters.put(settings.cluster().value(),
                 new ClusterPreflight(settings, groups, book, threads)));
+    }
+
+    /** Starts to follow {@code targets}, which has the addresses of nodes. */
+    public void followTargets(KafkaSettings kafka, Topics topics, EventSerdes serdes, String clientId) {
+        targets = TopicReader.fromBeginning(kafka, clientId, serdes.deserializer())
+                .follow(topics.targets(), Object.class,
+                        entry -> targetChanged(entry.key(), entry.value(), entry.appendedAt()))
+                .start();
+    }
+
+    /** Waits until {@link #followTargets} has read the present targets. Returns false after the timeout. */
+    public boolean awaitTargets(Duration timeout) throws InterruptedException {
+        return targets != null && targets.awaitCaughtUp(timeout);
     }
 
     /**
@@ -71,6 +89,9 @@ public final class ElasticsearchPreflight implements PreflightProbe, AutoCloseab
 
     @Override
     public void close() {
+        if (targets != null) {
+            targets.close();
+        }
         threads.shutdownNow();
         clusters.values().forEach(ClusterPreflight::close);
     }

@@ -1,16 +1,14 @@
 package io.evenkeel.cli.alerts;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
-import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.TextTable;
-import io.evenkeel.cli.explain.ReportTimes;
-import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.notification.FiringAlert;
-import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.text.ReportTimes;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
@@ -39,16 +37,14 @@ public final class AlertsCommand implements Callable<Integer> {
     public Integer call() throws JsonProcessingException {
         var now = Instant.now();
         var read = config.read();
-        try (var kafka = new KafkaSession(read)) {
-            var firing =
-                    FiringAlert.of(read.alerts().policy(), kafka.reader().current(kafka.topics().alerts(), Alert.class),
-                            kafka.reader().current(kafka.topics().standingOrders(), StandingOrder.class), now);
+        try (var session = AdminSessions.open(read)) {
+            var firing = session.fleet().rankedAlerts();
             if (output.isJson()) {
                 output.printJson(firing);
             } else {
                 print(spec.commandLine().getOut(), firing, now);
             }
-            kafka.age().warnIfOld(spec.commandLine().getErr());
+            session.fleet().age().warning().ifPresent(spec.commandLine().getErr()::println);
         }
         return 0;
     }

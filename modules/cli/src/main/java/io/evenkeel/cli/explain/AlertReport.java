@@ -1,6 +1,7 @@
 package io.evenkeel.cli.explain;
 
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.text.ReportTimes;
 import java.io.PrintWriter;
 import java.time.Instant;
 

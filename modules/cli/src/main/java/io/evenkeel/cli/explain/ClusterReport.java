@@ -5,6 +5,7 @@ import io.evenkeel.core.health.ClusterExplanation;
 import io.evenkeel.core.health.NodeExplanation;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.Vote.State;
+import io.evenkeel.core.text.ReportTimes;
 import io.evenkeel.core.time.Durations;
 import java.io.PrintWriter;
 import java.time.Instant;

@@ -2,6 +2,7 @@ package io.evenkeel.cli.explain;
 
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.text.ReportTimes;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;

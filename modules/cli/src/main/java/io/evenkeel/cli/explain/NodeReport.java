@@ -4,6 +4,7 @@ import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.health.NodeExplanation;
 import io.evenkeel.core.health.event.Evidence;
 import io.evenkeel.core.health.event.NodeStatus;
+import io.evenkeel.core.text.ReportTimes;
 import io.evenkeel.core.time.Durations;
 import java.io.PrintWriter;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.evenkeel.cli.explain;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
-import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.config.ConfigFile;
 import io.evenkeel.cli.config.EvenkeelConfig;
@@ -11,7 +11,6 @@ import io.evenkeel.core.time.Durations;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.topology.policy.PolicySource;
-import io.evenkeel.topology.replay.PartitionReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -63,7 +61,7 @@ public final class ReplayCommand implements Callable<Integer> {
     private Instant nextProgress = Instant.now().plus(PROGRESS_EVERY);
 
     @Override
-    public Integer call() throws InterruptedException, JsonProcessingException {
+    public Integer call() throws JsonProcessingException {
         var read = config.read();
         var tried = ConfigFile.read(policy).policies();
         var now = Instant.now();
@@ -74,16 +72,16 @@ public final class ReplayCommand implements Callable<Integer> {
                     "--from must be before --to, was " + begin + " and " + end);
         }
         var wanted = new HashSet<>(clusters);
-        Predicate<String> selected = wanted.isEmpty() ? key -> !PartitionReader.isTickWriter(key) : wanted::contains;
-        try (var kafka = new KafkaSession(read)) {
-            var comparison = new Comparison(kafka.policies(), PolicySource.fixed(tried), begin);
+
+        try (var session = AdminSessions.open(read)) {
+            var comparison = new Comparison(session.fleet().policies(), PolicySource.fixed(tried), begin);
+            var probes = session.history().probes(wanted);
             long records = 0;
             for (int partition : partitions(wanted)) {
-                records += kafka.reader()
-                        .read(partition, begin.minus(warmUp(read)), end, selected, (appended, event, left) -> {
-                            progress(partition, left);
-                            comparison.apply(appended, event);
-                        });
+                records += probes.replay(partition, begin.minus(warmUp(read)), end, (appended, event, left) -> {
+                    progress(partition, left);
+                    comparison.apply(appended, event);
+                });
                 comparison.endOfPartition();
             }
             print(comparison, begin, end, records, tried.revision());

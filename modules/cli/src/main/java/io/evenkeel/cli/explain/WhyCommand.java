@@ -1,18 +1,18 @@
 package io.evenkeel.cli.explain;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.admin.AdminSession;
+import io.evenkeel.admin.History;
+import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
-import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.config.EvenkeelConfig;
-import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeSearch;
-import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.health.ClusterExplanation;
 import io.evenkeel.core.health.ClusterHealth;
 import io.evenkeel.core.health.NodeExplanation;
@@ -20,7 +20,6 @@ import io.evenkeel.core.health.NodeHealth;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.health.policy.NodePolicy;
-import io.evenkeel.core.notification.Notification;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.topology.replay.ClusterReplay;
@@ -31,8 +30,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -51,10 +50,6 @@ import picocli.CommandLine.Spec;
         evenkeel why primary/data-1 --window 2h
         evenkeel why primary/data-1@1795341720000000""")
 public final class WhyCommand implements Callable<Integer> {
-
-    /** Names of nodes may have an @ too. A second incident that begins with the same alert has a number at the end. */
-    private static final Pattern INCIDENT = Pattern.compile(".+@\\d+(\\+\\d+)?");
-    private static final Instant NOW_AND_LATER = Instant.ofEpochMilli(Long.MAX_VALUE / 2);
     /** Rules remember 16 results of a vantage. */
     private static final int RESULTS = 17;
     private static final Duration SHORTEST = Duration.ofMinutes(10);
@@ -73,31 +68,31 @@ public final class WhyCommand implements Callable<Integer> {
     private OutputOption output = new OutputOption();
 
     @Override
-    public Integer call() throws InterruptedException, JsonProcessingException {
+    public Integer call() throws JsonProcessingException {
         var read = config.read();
         boolean isCluster = read.clusters().stream().anyMatch(known -> known.id().value().equals(subject));
-        try (var kafka = new KafkaSession(read)) {
-            if (INCIDENT.matcher(subject).matches()) {
-                incident(kafka);
+        try (var session = AdminSessions.open(read)) {
+            if (History.isIncident(subject)) {
+                incident(session);
             } else if (!isCluster && read.services().stream().anyMatch(known -> known.id().value().equals(subject))) {
-                service(read, kafka);
+                service(read, session);
             } else if (!isCluster && AlertName.labels().contains(subject)) {
-                firingAlerts(kafka);
+                firingAlerts(session);
             } else {
-                clusterOrNode(read, kafka);
+                clusterOrNode(read, session);
             }
-            kafka.age().warnIfOld(spec.commandLine().getErr());
+            session.fleet().age().warning().ifPresent(spec.commandLine().getErr()::println);
         }
         return 0;
     }
 
-    private void clusterOrNode(EvenkeelConfig read, KafkaSession kafka)
-            throws InterruptedException, JsonProcessingException {
+    private void clusterOrNode(EvenkeelConfig read, AdminSession session) throws JsonProcessingException {
         var cluster = cluster();
         var from = Instant.now().minus(window(read, cluster));
-        var replay = new ClusterReplay(cluster, kafka.policies());
-        long records = kafka.reader()
-                .read(Partitioning.SPREAD.forCluster(cluster), from, NOW_AND_LATER, cluster.value()::equals,
+        var replay = new ClusterReplay(cluster, session.fleet().policies());
+        long records = session.history()
+                .probes(Set.of(cluster.value()))
+                .replay(Partitioning.SPREAD.forCluster(cluster), from, null,
                         (appended, event, _) -> replay.apply(appended, event));
         if (replay.cluster().nodes().isEmpty() && replay.cluster().clusterLevel().vantages().isEmpty()) {
             throw new ParameterException(spec.commandLine(), read.clusterIds().contains(cluster)
@@ -106,19 +101,17 @@ public final class WhyCommand implements Callable<Integer> {
                             + String.join(", ", read.clusters().stream().map(known -> known.id().value()).toList()));
         }
         if (subject.indexOf('/') > 0) {
-            node(kafka, replay, from, records);
+            node(session, replay, from, records);
         } else {
-            cluster(kafka, replay, from, records);
+            cluster(session, replay, from, records);
         }
     }
 
-    private void incident(KafkaSession kafka) throws InterruptedException, JsonProcessingException {
-        var decisions = kafka.reader()
-                .all(kafka.topics().decisions(), 0, KnownIncidents.decidedOn(kafka.reader(), kafka.topics(), subject),
-                        Decision.class);
-        var alerts = alerts(kafka);
+    private void incident(AdminSession session) throws JsonProcessingException {
+        var decisions = session.history().decisions(subject);
+        var alerts = session.history().alerts(subject);
         if (decisions.isEmpty() && alerts.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), KnownIncidents.unknown(subject));
+            throw new ParameterException(spec.commandLine(), History.unknown(subject));
         }
         var out = spec.commandLine().getOut();
         if (output.isJson()) {
@@ -131,23 +124,9 @@ public final class WhyCommand implements Callable<Integer> {
         }
     }
 
-    /** The alert with this key, otherwise those of the notification about this incident. */
-    private List<Alert> alerts(KafkaSession kafka) {
-        return kafka.reader()
-                .newest(kafka.topics().alerts(), 0, subject, Alert.class)
-                .map(List::of)
-                .or(() -> kafka.reader()
-                        .newest(kafka.topics().notifications(), 0, subject, Notification.class)
-                        .map(Notification::alerts))
-                .orElse(List.of());
-    }
-
-    private void firingAlerts(KafkaSession kafka) throws JsonProcessingException {
-        var alerts = kafka.reader()
-                .current(kafka.topics().alerts(), Alert.class)
-                .stream()
-                .filter(alert -> alert.fires() && alert.label(Labels.NAME).equals(subject))
-                .toList();
+    private void firingAlerts(AdminSession session) throws JsonProcessingException {
+        var alerts =
+                session.fleet().alerts().stream().filter(alert -> alert.label(Labels.NAME).equals(subject)).toList();
         var out = spec.commandLine().getOut();
         if (output.isJson()) {
             output.printJson(alerts);
@@ -158,12 +137,12 @@ public final class WhyCommand implements Callable<Integer> {
         }
     }
 
-    private void service(EvenkeelConfig read, KafkaSession kafka) throws InterruptedException, JsonProcessingException {
-        var status = kafka.reader().newest(kafka.topics().serviceStates(), 0, subject, ServiceStatus.class);
-        var alerts = kafka.reader()
-                .current(kafka.topics().alerts(), Alert.class)
+    private void service(EvenkeelConfig read, AdminSession session) throws JsonProcessingException {
+        var status = session.fleet().service(new ServiceId(subject));
+        var alerts = session.fleet()
+                .alerts()
                 .stream()
-                .filter(Alert::fires)
+
                 .filter(alert -> ServiceReport.concerns(alert, subject, read.services()))
                 .toList();
         if (output.isJson()) {
@@ -200,14 +179,12 @@ public final class WhyCommand implements Callable<Integer> {
         return enough.compareTo(SHORTEST) > 0 ? enough : SHORTEST;
     }
 
-    private void node(KafkaSession kafka, ClusterReplay replay, Instant from, long records)
+    private void node(AdminSession session, ClusterReplay replay, Instant from, long records)
             throws JsonProcessingException {
         var id = node(replay.cluster());
         var explanation =
                 replay.cluster().explain(id.name(), replay.policies().of(id.cluster()), replay.moment()).orElseThrow();
-        var status = kafka.reader()
-                .newest(kafka.topics().nodeStates(), Partitioning.SPREAD.forCluster(id.cluster()), id.toString(),
-                        NodeStatus.class);
+        var status = session.fleet().node(id);
         if (output.isJson()) {
             print(status, explanation, replay, from, records);
         } else {
@@ -227,13 +204,11 @@ public final class WhyCommand implements Callable<Integer> {
         }
     }
 
-    private void cluster(KafkaSession kafka, ClusterReplay replay, Instant from, long records)
+    private void cluster(AdminSession session, ClusterReplay replay, Instant from, long records)
             throws JsonProcessingException {
         var id = replay.cluster().id();
         ClusterExplanation explanation = replay.cluster().explain(replay.policies().of(id), replay.moment());
-        var status = kafka.reader()
-                .newest(kafka.topics().clusterStates(), Partitioning.SPREAD.forCluster(id), subject,
-                        ClusterStatus.class);
+        var status = session.fleet().cluster(id);
         if (output.isJson()) {
             print(status, explanation, replay, from, records);
         } else {

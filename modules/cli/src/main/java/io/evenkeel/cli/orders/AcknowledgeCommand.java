@@ -1,15 +1,7 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.cli.KafkaSession;
-import io.evenkeel.cli.explain.KnownIncidents;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.events.registry.RegistryUnavailableException;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.Optional;
-import java.util.UUID;
+import io.evenkeel.cli.AdminSessions;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -28,25 +20,9 @@ public final class AcknowledgeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var kafka = new KafkaSession(options.read())) {
-            String what = described(kafka).orElseThrow(() -> options.refused(KnownIncidents.unknown(incident)));
-            kafka.operatorLog()
-                    .give(OneTimeOrder.acknowledgement(UUID.randomUUID().toString(), incident, options.by(),
-                            reason.text(), Instant.now().truncatedTo(ChronoUnit.MILLIS)));
-            options.print("acknowledged: " + what);
+        try (var session = AdminSessions.open(options.read())) {
+            options.print("acknowledged: " + session.orders().acknowledge(incident, options.author(reason.text())));
         }
         return 0;
-    }
-
-    /** Without the schema registry only the keys of records can be read. */
-    private Optional<String> described(KafkaSession kafka) {
-        try {
-            return KnownIncidents.described(kafka.reader(), kafka.topics(), incident);
-        } catch (RegistryUnavailableException _) {
-            return Stream.of(kafka.topics().decisions(), kafka.topics().notifications(), kafka.topics().alerts())
-                    .anyMatch(topic -> kafka.reader().keys(topic).contains(incident))
-                            ? Optional.of(incident)
-                            : Optional.empty();
-        }
     }
 }

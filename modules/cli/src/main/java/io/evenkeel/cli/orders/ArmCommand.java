@@ -1,7 +1,7 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.cli.KafkaSession;
-import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.admin.ActiveOrders;
+import io.evenkeel.cli.AdminSessions;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -28,23 +28,14 @@ public final class ArmCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var read = options.read();
-        try (var kafka = new KafkaSession(read)) {
-            String subject = armed.checked(options, read, kafka);
-            var order = options.give(kafka, Kind.ARM, subject, reason.text(), lasting);
-            var orders = StandingOrders.read(kafka);
-            if (lasting == null) {
-                orders.end(orders.of(Kind.DISARM, subject));
-            }
-            var disarmed = orders.active()
-                    .stream()
-                    .filter(other -> other.kind() == Kind.DISARM && !other.subject().equals(subject))
-                    .toList();
-            options.print(subject + " is armed" + (lasting == null ? "" : " until " + order.expiresAt())
+        try (var session = AdminSessions.open(options.read())) {
+            var result = session.orders().arm(armed.subject(), armed.action(), lasting, options.author(reason.text()));
+            var order = result.order();
+            options.print(order.subject() + " is armed" + (lasting == null ? "" : " until " + order.expiresAt())
                     + ". To end it: " + order.releaseCommand());
-            if (!disarmed.isEmpty()) {
-                options.print(
-                        "These orders still disarm what they cover. To end them:" + StandingOrders.listed(disarmed));
+            if (!result.stillDisarmed().isEmpty()) {
+                options.print("These orders still disarm what they cover. To end them:"
+                        + ActiveOrders.releaseCommands(result.stillDisarmed()));
             }
         }
         return 0;

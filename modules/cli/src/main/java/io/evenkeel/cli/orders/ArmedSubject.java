@@ -1,10 +1,5 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.cli.KafkaSession;
-import io.evenkeel.cli.config.EvenkeelConfig;
-import io.evenkeel.core.decision.event.Decision.Action;
-import io.evenkeel.core.decision.policy.SafetyPolicy;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 
@@ -16,17 +11,12 @@ final class ArmedSubject {
     @Parameters(index = "1", arity = "0..1", paramLabel = "ACTION", description = "replace or failover; default: both")
     private @Nullable String action;
 
-    /** The subject of the order. */
-    String checked(OrderOptions options, EvenkeelConfig config, KafkaSession kafka) {
-        var _ = options.checked(() -> options.subjects(config, kafka).check(subject));
-        if (action == null) {
-            return subject;
-        }
-        var actions = SafetyPolicy.doable().stream().map(Action::label).toList();
-        if (!actions.contains(action)) {
-            throw options.refused("ACTION must be " + actions.stream().collect(Collectors.joining(" or ")) + ", was '"
-                    + action + "'");
-        }
-        return subject + "/" + action;
+    String subject() {
+        return subject;
+    }
+
+    @Nullable
+    String action() {
+        return action;
     }
 }

@@ -1,8 +1,6 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.cli.KafkaSession;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.cli.AdminSessions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,8 +19,8 @@ public final class BrakeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var kafka = new KafkaSession(options.read())) {
-            var brake = options.give(kafka, Kind.BRAKE, StandingOrder.EVERYTHING, reason.text(), null);
+        try (var session = AdminSessions.open(options.read())) {
+            var brake = session.orders().brake(options.author(reason.text()));
             options.print("the brake is on: all actions on all clusters are stopped. To release it: "
                     + brake.releaseCommand());
         }

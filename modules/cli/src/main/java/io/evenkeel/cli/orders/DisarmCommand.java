@@ -1,7 +1,6 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.cli.KafkaSession;
-import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.cli.AdminSessions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,17 +18,14 @@ public final class DisarmCommand implements Callable<Integer> {
     @Mixin
     private ArmedSubject disarmed = new ArmedSubject();
     @Option(names = "--reason", paramLabel = "TEXT", description = "why you give this order; your colleagues see it")
-    private String reason = "";
+    private String reason = "no reason given";
 
     @Override
     public Integer call() throws InterruptedException {
         var read = options.read();
-        try (var kafka = new KafkaSession(read)) {
-            String subject = disarmed.checked(options, read, kafka);
-            var order = options.give(kafka, Kind.DISARM, subject, reason, null);
-            var orders = StandingOrders.read(kafka);
-            orders.end(orders.of(Kind.ARM, subject));
-            options.print(subject + " is disarmed until somebody arms it again.");
+        try (var session = AdminSessions.open(read)) {
+            var order = session.orders().disarm(disarmed.subject(), disarmed.action(), options.author(reason));
+            options.print(order.subject() + " is disarmed until somebody arms it again.");
             options.printScope(read, order);
         }
         return 0;

@@ -1,6 +1,6 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.admin.Orders;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,6 +16,6 @@ public final class HoldCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return order.give(Kind.HOLD, "on hold");
+        return order.give(Orders::hold, "on hold");
     }
 }

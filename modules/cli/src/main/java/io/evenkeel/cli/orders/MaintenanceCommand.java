@@ -1,6 +1,6 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.admin.Orders;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,6 +17,6 @@ public final class MaintenanceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return order.give(Kind.MAINTENANCE, "in maintenance");
+        return order.give(Orders::startMaintenance, "in maintenance");
     }
 }

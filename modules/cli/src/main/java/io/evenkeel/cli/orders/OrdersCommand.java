@@ -1,12 +1,13 @@
 package io.evenkeel.cli.orders;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.admin.ActiveOrders;
+import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
-import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.TextTable;
-import io.evenkeel.cli.explain.ReportTimes;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.text.ReportTimes;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
@@ -33,15 +34,15 @@ public final class OrdersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws JsonProcessingException {
-        StandingOrders orders;
-        try (var kafka = new KafkaSession(config.read())) {
-            orders = StandingOrders.read(kafka);
+        ActiveOrders orders;
+        try (var session = AdminSessions.open(config.read())) {
+            orders = session.fleet().orders();
         }
         var out = spec.commandLine().getOut();
         if (output.isJson()) {
-            output.printJson(orders.active());
+            output.printJson(orders.all());
         } else {
-            print(out, orders.active(), orders.now());
+            print(out, orders.all(), orders.now());
         }
         return 0;
     }

@@ -1,13 +1,9 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.cli.KafkaSession;
-import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.alert.AlertName;
-import io.evenkeel.core.alert.Labels;
+import io.evenkeel.admin.ActiveOrders;
+import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
@@ -60,61 +56,23 @@ public final class ReleaseCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var kind = what.kind();
         check(kind);
-        try (var kafka = new KafkaSession(options.read())) {
+        try (var session = AdminSessions.open(options.read())) {
             if (kind == Kind.BRAKE) {
-                releaseBrake(kafka);
+                session.orders().releaseBrake(options.author(reason));
+                options.print("brake is released");
             } else {
-                release(kafka, kind);
+                var released = session.orders().release(kind, subject, options.by(), id);
+                options.print(ActiveOrders.name(kind, subject) + " is released" + left(released.remaining()));
             }
         }
         return 0;
     }
 
-    private void releaseBrake(KafkaSession kafka) throws InterruptedException {
-        var orders = StandingOrders.read(kafka);
-        if (orders.of(Kind.BRAKE, StandingOrder.EVERYTHING).isEmpty()) {
-            throw options.refused(orders.missing(Kind.BRAKE, StandingOrder.EVERYTHING));
-        }
-        kafka.operatorLog()
-                .set(StandingOrder.brakeRelease(options.by(), reason, Instant.now().truncatedTo(ChronoUnit.MILLIS)));
-        options.print("brake is released");
-    }
-
-    private void release(KafkaSession kafka, Kind kind) throws InterruptedException {
-        var orders = StandingOrders.read(kafka);
-        var all = orders.of(kind, subject);
-        var ended = all.stream()
-                .filter(order -> id.isEmpty() ? order.by().equals(options.by()) : order.id().equals(id))
-                .toList();
-        var others = all.stream().filter(order -> !ended.contains(order)).toList();
-        if (!ended.isEmpty()) {
-            orders.end(ended);
-        } else if (kind == Kind.HOLD && hasRuleError(kafka)) {
-            kafka.operatorLog().release(StandingOrder.key(kind, subject));
-        } else if (!id.isEmpty() && isUnreadable(kafka, kind)) {
-            kafka.operatorLog().release(keyWithId(kind));
-        } else {
-            throw options.refused(others.isEmpty()
-                    ? orders.missing(kind, subject)
-                    : "you (" + options.by() + ") have given no " + StandingOrders.named(kind, subject)
-                            + ". Others have. To end theirs:" + StandingOrders.listed(others));
-        }
-        options.print(StandingOrders.named(kind, subject) + " is released" + left(others));
-    }
-
     private static String left(List<StandingOrder> others) {
         return others.isEmpty()
                 ? ""
-                : ", but orders of other operators are still in force. To end them:" + StandingOrders.listed(others);
-    }
-
-    /** An order that only a newer version can read is in force until it is released. */
-    private boolean isUnreadable(KafkaSession kafka, Kind kind) {
-        return kafka.reader().keys(kafka.topics().standingOrders()).contains(keyWithId(kind));
-    }
-
-    private String keyWithId(Kind kind) {
-        return new StandingOrder(id, kind, subject, "", "", Instant.EPOCH, Instant.MAX).key();
+                : ", but orders of other operators are still in force. To end them:"
+                        + ActiveOrders.releaseCommands(others);
     }
 
     private void check(Kind kind) {
@@ -127,16 +85,5 @@ public final class ReleaseCommand implements Callable<Integer> {
         if (kind != Kind.BRAKE && subject.isEmpty()) {
             throw options.refused("SUBJECT is missing. 'evenkeel orders' lists what there is");
         }
-    }
-
-    /** After a rule error, DECISION takes no action on the cluster until a hold is released, even if there was none. */
-    private boolean hasRuleError(KafkaSession kafka) {
-        return kafka.reader()
-                .current(kafka.topics().alerts(), Alert.class)
-                .stream()
-                .filter(alert -> alert.status() == Alert.Status.FIRING
-                        && alert.label(Labels.NAME).equals(AlertName.RULE_ERROR.label()))
-                .anyMatch(alert -> subject.equals(StandingOrder.EVERYTHING)
-                        || subject.equals(alert.label(Labels.CLUSTER)));
     }
 }

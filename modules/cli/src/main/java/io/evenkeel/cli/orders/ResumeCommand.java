@@ -1,10 +1,6 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.cli.KafkaSession;
-import io.evenkeel.core.order.OneTimeOrder;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.UUID;
+import io.evenkeel.cli.AdminSessions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,19 +24,12 @@ public final class ResumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var read = options.read();
-        if (!subject.startsWith(ZONE) && read.clusterIds().stream().noneMatch(id -> id.value().equals(subject))) {
-            throw options.refused("there is no cluster '" + subject + "' in the configuration. There are: "
-                    + String.join(", ", read.clusterIds().stream().map(Object::toString).toList()) + ", zone:NAME");
+        try (var session = AdminSessions.open(options.read())) {
+            session.orders().resume(subject, options.author(reason.text()));
+            options.print("Evenkeel may replace the failing nodes of " + subject
+                    + " one after the other. To stop that: evenkeel hold "
+                    + (subject.startsWith(ZONE) ? "'*'" : subject) + " --reason TEXT");
         }
-        try (var kafka = new KafkaSession(read)) {
-            kafka.operatorLog()
-                    .give(OneTimeOrder.resumption(UUID.randomUUID().toString(), subject, options.by(), reason.text(),
-                            Instant.now().truncatedTo(ChronoUnit.MILLIS)));
-        }
-        options.print("Evenkeel may replace the failing nodes of " + subject
-                + " one after the other. To stop that: evenkeel hold " + (subject.startsWith(ZONE) ? "'*'" : subject)
-                + " --reason TEXT");
         return 0;
     }
 }

@@ -1,8 +1,7 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.cli.KafkaSession;
+import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.core.notification.Silences;
-import io.evenkeel.core.order.StandingOrder.Kind;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -34,10 +33,9 @@ public final class SilenceCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var read = options.read();
-        try (var kafka = new KafkaSession(read)) {
-            String known = options.checked(() -> Silences.check(subject, read.clusterIds(), new KafkaNodes(kafka)));
-            var order = options.give(kafka, Kind.SILENCE, known, reason.text(), lasting);
-            options.print("alerts about " + known + " are silenced until " + order.expiresAt() + ".");
+        try (var session = AdminSessions.open(read)) {
+            var order = session.orders().silence(subject, lasting, options.author(reason.text()));
+            options.print("alerts about " + order.subject() + " are silenced until " + order.expiresAt() + ".");
             options.printScope(read, order);
         }
         return 0;

@@ -1,7 +1,9 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.cli.KafkaSession;
-import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.admin.Author;
+import io.evenkeel.admin.Orders;
+import io.evenkeel.cli.AdminSessions;
+import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,13 +22,17 @@ final class StopOrder {
             description = "when it expires, 1s to 30d; default: ${DEFAULT-VALUE}")
     private Duration lasting = Duration.ZERO;
 
+    @FunctionalInterface
+    interface Stop {
+        StandingOrder give(Orders orders, String subject, Duration lasting, Author author) throws InterruptedException;
+    }
+
     /** @param state of the subject from now on, for the message */
-    int give(Kind kind, String state) throws InterruptedException {
+    int give(Stop stop, String state) throws InterruptedException {
         var read = options.read();
-        try (var kafka = new KafkaSession(read)) {
-            String known = options.checked(() -> options.subjects(read, kafka).checkWithNodes(subject));
-            var order = options.give(kafka, kind, known, reason.text(), lasting);
-            options.print(known + " is " + state + " until " + order.expiresAt() + ".");
+        try (var session = AdminSessions.open(read)) {
+            var order = stop.give(session.orders(), subject, lasting, options.author(reason.text()));
+            options.print(order.subject() + " is " + state + " until " + order.expiresAt() + ".");
             options.printScope(read, order);
         }
         return 0;

@@ -16,7 +16,6 @@ import io.evenkeel.topology.run.Changelogs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -41,7 +40,7 @@ record KafkaChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka) {
     }
 
     private List<Finding> topics(Admin admin) throws InterruptedException {
-        var all = Stream.concat(topics.all().stream(), Changelogs.of(topics).stream()).toList();
+        var all = Changelogs.withTopics(topics);
         try {
             return TopicReview.of(admin, all)
                     .entrySet()

@@ -1,25 +1,22 @@
 package io.evenkeel.cli.platform;
 
-import io.evenkeel.cli.KafkaSession;
+import io.evenkeel.admin.FleetView;
+import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.config.EvenkeelConfig;
-import io.evenkeel.cli.explain.ReportTimes;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.text.ReportTimes;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
-import io.evenkeel.topology.replay.PartitionReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutionException;
-import java.util.function.BinaryOperator;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -36,7 +33,7 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
 
     List<Finding> pipeline(Instant now) throws InterruptedException, ExecutionException {
         var findings = new ArrayList<Finding>();
-        try (var admin = Admin.create(kafka.admin("evenkeel-doctor")); var session = new KafkaSession(config)) {
+        try (var admin = Admin.create(kafka.admin("evenkeel-doctor")); var session = AdminSessions.open(config)) {
             // Each process has one stream thread, and so one member.
             var members = members(admin, topics.prefix() + "health");
             var hosts = members.stream().map(MemberDescription::host).distinct().toList();
@@ -44,13 +41,12 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
             findings.add(Finding.warning(
                     "only one 'evenkeel run' is running, on " + String.join("", hosts) + ": if it dies, nothing acts",
                     "on another host: " + START).when(members.size() == 1));
-            var ahead = ahead(session.reader(), now);
+            var ahead = ahead(session.fleet(), now);
             findings.add(Finding
                     .warning("the clocks of this machine and of Kafka differ by " + ahead.abs().toSeconds() + " s",
                             "on the machine whose clock is wrong: sudo chronyc makestep")
                     .when(!ahead.isZero()));
-            findings.add(
-                    progress(session.reader().last(topics.healthProgress(), HealthProgress.class), now.minus(ahead)));
+            findings.add(progress(session.fleet().progress(), now.minus(ahead)));
         }
         return findings;
     }
@@ -59,27 +55,24 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
      * How far the clock of this machine is ahead of Kafka's; zero if they agree. Each {@code run} process writes a
      * record every second, and Kafka adds its time.
      */
-    private Duration ahead(PartitionReader reader, Instant now) throws InterruptedException {
-        var newest = reader.newestAppendTime(topics.decisionInputs());
+    private Duration ahead(FleetView fleet, Instant now) throws InterruptedException {
+        var newest = fleet.newestInputAt();
         var ahead = Duration.between(newest.orElse(now), now);
         if (ahead.abs().compareTo(CLOCK_TOLERANCE) < 0) {
             return Duration.ZERO;
         }
         Thread.sleep(TWO_TICKS);
         // Without a newer record, the clock may be right, and nothing writes.
-        return reader.newestAppendTime(topics.decisionInputs()).equals(newest) ? Duration.ZERO : ahead;
+        return fleet.newestInputAt().equals(newest) ? Duration.ZERO : ahead;
     }
 
     /** The newest receipt of each channel. */
     List<Finding> deliveries(Instant now) {
-        var newest = new HashMap<String, Delivery>();
-        try (var session = new KafkaSession(config)) {
-            session.reader()
-                    .all(topics.alertDeliveries(), Delivery.class)
-                    .forEach(delivery -> newest.merge(delivery.channel(), delivery,
-                            BinaryOperator.maxBy(Comparator.comparing(Delivery::at))));
+        var channels = config.alerts().channels().keySet();
+        try (var session = AdminSessions.open(config)) {
+            var newest = session.history().lastDeliveries(channels);
+            return channels.stream().map(name -> delivery(name, newest.get(name), now)).toList();
         }
-        return config.alerts().channels().keySet().stream().map(name -> delivery(name, newest.get(name), now)).toList();
     }
 
     private static Finding delivery(String channel, @Nullable Delivery newest, Instant now) {
@@ -140,10 +133,11 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
     }
 
     List<Finding> orders(Instant now) {
-        try (var session = new KafkaSession(config)) {
+        try (var session = AdminSessions.open(config)) {
             var findings = new ArrayList<>(List.of(Finding.OK));
-            session.reader()
-                    .current(topics.standingOrders(), StandingOrder.class)
+            session.fleet()
+                    .orders()
+                    .all()
                     .stream()
                     .filter(order -> order.activeAt(now))
                     .forEach(order -> findings.add(finding(order, now)));

@@ -10,6 +10,7 @@ import io.evenkeel.actions.RehearsalLoop;
 import io.evenkeel.actions.TrafficSwitch;
 import io.evenkeel.actions.aws.AwsAdapters;
 import io.evenkeel.channels.delivery.Deliverer;
+import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ShutdownSignal;
 import io.evenkeel.cli.alerts.ChannelAdapters;
 import io.evenkeel.cli.config.ConfigException;
@@ -25,7 +26,6 @@ import io.evenkeel.core.cluster.AwsPlace;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.gate.StopSignals;
-import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.PreflightProbe;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
@@ -34,7 +34,6 @@ import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.RestartingWorker;
 import io.evenkeel.events.kafka.TopicBootstrap;
-import io.evenkeel.events.kafka.TopicReader;
 import io.evenkeel.events.rights.Rights;
 import io.evenkeel.events.rights.Role;
 import io.evenkeel.events.serde.EventSerdes;
@@ -44,7 +43,6 @@ import io.evenkeel.topology.decision.DecisionTopology;
 import io.evenkeel.topology.health.HealthTopology;
 import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.topology.policy.PolicyTable;
-import io.evenkeel.topology.replay.PartitionReader;
 import io.evenkeel.topology.run.Changelogs;
 import io.evenkeel.topology.run.StreamsRunner;
 import io.evenkeel.topology.run.StreamsSettings;
@@ -63,7 +61,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.streams.Topology;
 import org.slf4j.Logger;
@@ -143,7 +140,7 @@ final class Pipeline implements AutoCloseable {
 
     private void createTopics() throws InterruptedException {
         try (var admin = Admin.create(kafka.admin("evenkeel-bootstrap-" + instance))) {
-            TopicBootstrap.ensure(admin, topics.all(), (short) config.kafka().replicationFactor(),
+            TopicBootstrap.ensure(admin, Changelogs.withTopics(topics), (short) config.kafka().replicationFactor(),
                     TopicBootstrap.NO_LIMIT, line -> readiness.set(TOPICS, line));
         }
         readiness.clear(TOPICS);
@@ -158,8 +155,8 @@ final class Pipeline implements AutoCloseable {
     }
 
     private List<Alert> alerts() {
-        try (var reader = new PartitionReader(kafka, topics, serdes, "evenkeel-run-" + instance)) {
-            return reader.current(topics.alerts(), Alert.class);
+        try (var session = AdminSessions.open(config)) {
+            return session.fleet().alerts();
         }
     }
 
@@ -206,7 +203,7 @@ final class Pipeline implements AutoCloseable {
         var groups = new ArrayList<>(List.of("health", DecisionTopology.NAME, "alert", "actions"));
         config.alerts().channels().keySet().forEach(name -> groups.add("channel-" + name));
         return started(new AccessWatch(kafka, Rights.of(Role.RUN, topics),
-                Stream.concat(topics.all().stream(), Changelogs.of(topics).stream()).map(TopicSpec::name).toList(),
+                Changelogs.withTopics(topics).stream().map(TopicSpec::name).toList(),
                 groups.stream().map(name -> topics.prefix() + name).toList(), readiness)).start();
     }
 
@@ -272,10 +269,8 @@ final class Pipeline implements AutoCloseable {
      */
     private PreflightProbe preflightProbe(Groups groups) throws InterruptedException {
         var probe = started(new ElasticsearchPreflight(AgentSetup.clusters(config), groups));
-        var targets = started(TopicReader.fromBeginning(kafka, "evenkeel-targets-" + instance, serdes.deserializer()));
-        targets.follow(topics.targets(), Object.class,
-                entry -> probe.targetChanged(entry.key(), entry.value(), entry.appendedAt())).start();
-        awaitRead(topics.targets(), () -> targets.awaitCaughtUp(KAFKA_WITHIN));
+        probe.followTargets(kafka, topics, serdes, "evenkeel-targets-" + instance);
+        awaitRead(topics.targets(), () -> probe.awaitTargets(KAFKA_WITHIN));
         return probe;
     }
 

@@ -1,5 +1,8 @@
 package io.evenkeel.cli.serve;
 
+import io.evenkeel.admin.FleetView;
+import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.ShutdownSignal;
 import io.evenkeel.cli.config.Api;
@@ -10,14 +13,11 @@ import io.evenkeel.dashboard.api.ApiPorts;
 import io.evenkeel.dashboard.api.ApiServer;
 import io.evenkeel.dashboard.api.Token;
 import io.evenkeel.dashboard.api.Tokens;
-import io.evenkeel.dashboard.model.KafkaAlertsView;
 import io.evenkeel.events.Topics;
-import io.evenkeel.events.kafka.KafkaOperatorLog;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.rights.Rights;
 import io.evenkeel.events.rights.Role;
-import io.evenkeel.events.serde.EventSerdes;
-import java.time.InstantSource;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;
@@ -29,6 +29,8 @@ import picocli.CommandLine.Mixin;
         evenkeel serve --config evenkeel.yaml
         curl -H @token.header http://127.0.0.1:9467/api/v1/alerts""")
 public final class ServeCommand implements Callable<Integer> {
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration FOLLOW_INTERVAL = Duration.ofSeconds(10);
 
     @Mixin
     private ConfigOption config = new ConfigOption();
@@ -39,25 +41,38 @@ public final class ServeCommand implements Callable<Integer> {
         var tokens = tokens(read.api());
         var topics = new Topics(read.kafka().topicPrefix());
         var kafka = new KafkaSettings(read.kafka().clientSettings());
-        var clock = InstantSource.system();
+
         var readiness = new Readiness();
         // It serves at once, and each answer says what is unknown.
         readiness.started();
         try (var signal = new ShutdownSignal();
-                var serdes = new EventSerdes(read.registry().settings());
-                var alerts = KafkaAlertsView.start(kafka, topics, serdes, clock);
-                var orders = new KafkaOperatorLog(kafka, topics, "evenkeel-serve", serdes.serializer());
-                var incidents = new KafkaIncidents(kafka, topics, serdes);
+                var session = AdminSessions.open(read, READ_TIMEOUT);
                 var _ = new AccessWatch(kafka, Rights.of(Role.SERVE, topics),
                         List.of(topics.alerts().name(), topics.standingOrders().name(), topics.notifications().name(),
-                                topics.decisions().name(), topics.oneTimeOrders().name(), topics.targets().name()),
+                                topics.decisions().name(), topics.healthProgress().name(),
+                                topics.oneTimeOrders().name(), topics.targets().name()),
                         List.of(), readiness).start();
-                var _ = ApiServer.start(read.api().settings(), tokens, new ApiPorts(alerts, incidents, orders,
-                        read.alerts().policy(), read.clusterIds(), readiness::reasons, clock))) {
-            signal.await();
+                var _ = ApiServer.start(read.api().settings(), tokens,
+                        new ApiPorts(session.fleet(), session.orders(), readiness::reasons))) {
+            while (!signal.await(FOLLOW_INTERVAL)) {
+                follow(session.fleet());
+            }
             LoggerFactory.getLogger(ServeCommand.class).info("api stops");
         }
         return 0;
+    }
+
+    /** Reads between requests too, so that the schemas are known if the registry fails later. */
+    private static void follow(FleetView fleet) {
+        try {
+            var _ = fleet.rankedAlerts();
+            var _ = fleet.nodeTargets();
+        } catch (ReadFailedException failed) {
+            LoggerFactory.getLogger(ServeCommand.class)
+                    .atWarn()
+                    .addKeyValue("error", failed.getMessage())
+                    .log("failed to read the topics");
+        }
     }
 
     private Tokens tokens(Api api) {

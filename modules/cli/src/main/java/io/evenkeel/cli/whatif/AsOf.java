@@ -1,7 +1,7 @@
 package io.evenkeel.cli.whatif;
 
-import io.evenkeel.cli.DataAge;
-import io.evenkeel.cli.explain.ReportTimes;
+import io.evenkeel.admin.DataAge;
+import io.evenkeel.core.text.ReportTimes;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import java.time.Instant;
 

@@ -1,8 +1,8 @@
 package io.evenkeel.cli.whatif;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
-import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
@@ -38,11 +38,11 @@ public final class CanFailOverCommand implements Callable<Integer> {
     private OutputOption output = new OutputOption();
 
     @Override
-    public Integer call() throws InterruptedException, JsonProcessingException {
-        try (var kafka = new KafkaSession(config.read())) {
-            var present = kafka.present();
+    public Integer call() throws JsonProcessingException {
+        try (var session = AdminSessions.open(config.read())) {
+            var present = session.fleet().decision();
             var asOf = new AsOf(present, Instant.now());
-            asOf.age().warnIfOld(spec.commandLine().getErr());
+            asOf.age().warning().ifPresent(spec.commandLine().getErr()::println);
             var checks = services(present).stream()
                     .map(service -> FailoverCheck.of(present.state(), present.policies().decision(), service,
                             present.asOf()))

@@ -1,8 +1,8 @@
 package io.evenkeel.cli.whatif;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
-import io.evenkeel.cli.KafkaSession;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.core.cluster.ClusterId;
@@ -49,17 +49,17 @@ public final class WhatIfCommand implements Callable<Integer> {
     private OutputOption output = new OutputOption();
 
     @Override
-    public Integer call() throws InterruptedException, JsonProcessingException {
+    public Integer call() throws JsonProcessingException {
         var read = config.read();
         if (horizon.compareTo(SHORTEST) < 0 || horizon.compareTo(LONGEST) > 0) {
             throw new ParameterException(spec.commandLine(),
                     "--ahead must be 1s to 2h, was " + Durations.text(horizon));
         }
-        try (var kafka = new KafkaSession(read)) {
-            var present = kafka.present();
+        try (var session = AdminSessions.open(read)) {
+            var present = session.fleet().decision();
             var asOf = new AsOf(present, Instant.now());
             var loss = loss(present);
-            asOf.age().warnIfOld(spec.commandLine().getErr());
+            asOf.age().warning().ifPresent(spec.commandLine().getErr()::println);
             var timeline = WhatIf.of(present, loss, intervals(read), horizon);
             if (output.isJson()) {
                 print(asOf, timeline);

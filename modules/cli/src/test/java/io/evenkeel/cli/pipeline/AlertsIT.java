@@ -81,6 +81,9 @@ final class AlertsIT {
                 .untilAsserted(() -> assertThat(hook.newest("loud").path("kind").asText()).isEqualTo("ACKNOWLEDGED"));
         assertThat(hook.newest("loud").path("acknowledgedBy").asText()).isEqualTo("ann");
         assertThat(call(0, "alerts", "--config", config)).contains("loud/n1 is down");
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(call(1, "status", "loud", "--config", config))
+                        .containsPattern("loud/n1 is down.* acknowledged by ann"));
         report(agent, true);
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(hook.newest("loud").path("kind").asText()).isEqualTo("RESOLVED"));

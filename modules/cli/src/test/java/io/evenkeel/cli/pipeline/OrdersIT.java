@@ -5,7 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.evenkeel.admin.log.KafkaEventLog;
+import io.evenkeel.admin.log.TopicTable;
+import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.PrintedCommands;
+import io.evenkeel.cli.config.ConfigFile;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ClusterUuids;
 import io.evenkeel.core.cluster.NodeId;
@@ -16,18 +20,16 @@ import io.evenkeel.core.facts.ClusterFacts.Membership;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.NodeState;
-import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.lab.kafka.SharedKafka;
 import io.evenkeel.lab.process.ChildProcess;
-import io.evenkeel.topology.decision.DecisionTopology;
-import io.evenkeel.topology.replay.PartitionReader;
+import io.evenkeel.topology.run.Changelogs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,13 +74,13 @@ final class OrdersIT {
     void ordersAreGivenObeyedAndReleasedWhileTheSchemaRegistryIsDown() {
         String config = file.toString();
         bench.registry().stop();
-        try (var reader = new PartitionReader(bench.kafka(), TOPICS, bench.serdes(), "test")) {
+        try (var log = new KafkaEventLog(bench.kafka(), "test", bench.serdes().deserializer(), LIMIT)) {
             call(0, "hold", "shop", "--by", "ann", "--reason", "upgrade", "--config", config);
             call(0, "brake", "--by", "ann", "--reason", "bad image", "--config", config);
             assertThat(call(0, "orders", "--config", config)).contains("upgrade", "bad image");
-            String changelog = DecisionTopology.changelog(TOPICS.prefix() + DecisionTopology.NAME);
+            var changelog = TopicTable.whole(log, Changelogs.decision(TOPICS), InstantSource.system());
             await().atMost(LIMIT)
-                    .untilAsserted(() -> assertThat(reader.newest(changelog).keySet()).as("what DECISION has read")
+                    .untilAsserted(() -> assertThat(changelog.bytes().keySet()).as("what DECISION has read")
                             .anyMatch(key -> key.contains("hold/shop#"))
                             .anyMatch(key -> key.contains("brake/*")));
             call(0, "release", "--brake", "--by", "ann", "--reason", "fixed", "--config", config);
@@ -87,6 +89,13 @@ final class OrdersIT {
         } finally {
             bench.registry().start();
         }
+    }
+
+    @Test
+    void anEmptyReasonIsRefused() {
+        assertThat(call(2, "hold", "shop", "--by", "eve", "--reason", " ", "--config", file.toString()))
+                .contains("the reason is empty");
+        assertThat(paste(0, "orders")).doesNotContain(" eve ");
     }
 
     /** Pastes every command that the answers print, with a name and a reason. */
@@ -124,7 +133,7 @@ final class OrdersIT {
         var node = new NodeTarget(new NodeId(restored, "n1"), "i-1", "http://127.0.0.1:1", "zone-a", List.of("data"),
                 "", List.of(), Phase.EXPECTED);
         try (var publisher = new EventPublisher(bench.kafka(), "accept", bench.serdes().serializer());
-                var reader = new PartitionReader(bench.kafka(), TOPICS, bench.serdes(), "test")) {
+                var session = AdminSessions.open(ConfigFile.read(file))) {
             publisher.send(TOPICS.targets(), node).toCompletableFuture().get(30, TimeUnit.SECONDS);
             publisher.send(TOPICS.targets(), new ClusterExpected(restored, List.of(), new ClusterUuids("old", "new")))
                     .toCompletableFuture()
@@ -132,9 +141,9 @@ final class OrdersIT {
 
             assertThat(call(0, "accept", "restored", "--config", file.toString())).contains("UUID new");
 
-            assertThat(reader.current(TOPICS.targets(), ClusterExpected.class))
+            assertThat(session.fleet().clusterTarget("restored"))
                     .contains(new ClusterExpected(restored, List.of(), new ClusterUuids("new", "")));
-            assertThat(reader.current(TOPICS.targets(), NodeTarget.class)).contains(node.withPhase(Phase.RETIRED));
+            assertThat(session.fleet().nodeTargets()).contains(node.withPhase(Phase.RETIRED));
             assertThat(call(1, "accept", "restored", "--config", file.toString())).contains("nothing to accept");
         }
     }
@@ -150,13 +159,12 @@ final class OrdersIT {
         reports.report(false);
         awaitState(reports.node(), NodeState.DOWN);
         try (var publisher = new EventPublisher(bench.kafka(), "retire", bench.serdes().serializer());
-                var reader = new PartitionReader(bench.kafka(), TOPICS, bench.serdes(), "test")) {
+                var session = AdminSessions.open(ConfigFile.read(file))) {
             publisher.send(TOPICS.clusterFacts(), members("n1", "n2")).toCompletableFuture().get(30, TimeUnit.SECONDS);
             assertThat(retire(2, node)).contains("the elected master lists " + node + " as a member");
             publisher.send(TOPICS.clusterFacts(), members("n2")).toCompletableFuture().get(30, TimeUnit.SECONDS);
             assertThat(retire(0, node)).contains(node + " is retired");
-            assertThat(reader.current(TOPICS.targets(), NodeTarget.class))
-                    .filteredOn(target -> target.node().equals(reports.node()))
+            assertThat(session.fleet().nodeTargets()).filteredOn(target -> target.node().equals(reports.node()))
                     .singleElement()
                     .satisfies(target -> assertThat(target.phase()).isEqualTo(Phase.RETIRED));
         }
@@ -181,13 +189,13 @@ final class OrdersIT {
         assertThat(retire(2, "typo")).contains("there is no cluster 'typo'");
         assertThat(retire(0, "gone")).contains("gone is retired");
         awaitState(reports.node(), NodeState.RETIRED);
-        try (var reader = new PartitionReader(bench.kafka(), TOPICS, bench.serdes(), "test")) {
+        try (var session = AdminSessions.open(ConfigFile.read(file))) {
             await().atMost(LIMIT)
-                    .untilAsserted(() -> assertThat(reader.current(TOPICS.clusterStates(), ClusterStatus.class))
+                    .untilAsserted(() -> assertThat(session.fleet().clusters())
                             .filteredOn(status -> status.cluster().equals(gone))
                             .singleElement()
                             .satisfies(status -> assertThat(status.state()).isEqualTo(ClusterState.RETIRED)));
-            assertThat(reader.current(TOPICS.targets(), ClusterExpected.class)).as("another id may use its nodes now")
+            assertThat(session.fleet().clusterTarget("gone")).as("another id may use its nodes now")
                     .contains(new ClusterExpected(gone, List.of(), ClusterUuids.NONE));
         }
     }
@@ -197,9 +205,9 @@ final class OrdersIT {
     }
 
     private static void awaitState(NodeId node, NodeState state) {
-        try (var reader = new PartitionReader(bench.kafka(), TOPICS, bench.serdes(), "test")) {
+        try (var session = AdminSessions.open(ConfigFile.read(file))) {
             await().atMost(LIMIT)
-                    .untilAsserted(() -> assertThat(reader.current(TOPICS.nodeStates(), NodeStatus.class))
+                    .untilAsserted(() -> assertThat(session.fleet().nodes())
                             .filteredOn(status -> status.target().node().equals(node))
                             .singleElement()
                             .satisfies(status -> assertThat(status.state()).isEqualTo(state)));

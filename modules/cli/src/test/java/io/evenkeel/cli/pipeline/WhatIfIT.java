@@ -34,7 +34,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code can-failover} and {@code what-if} beside a running pipeline with two clusters and a service. */
+/**
+ * {@code status}, {@code can-failover} and {@code what-if} beside a running pipeline with two clusters and a service.
+ */
 final class WhatIfIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -166,6 +168,30 @@ final class WhatIfIT {
     }
 
     @Test
+    void statusShowsServicesClustersAndNodes() throws Exception {
+        // Route 53 cannot be reached, so an alert may or may not have fired by now.
+        call(0, "silence", "*", "--reason", "no Route 53", "--config", config.toString());
+        try {
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(call(0, "status", "--config", config.toString()))
+                            .startsWith("OK: 1 service served, 2 clusters healthy, 6 nodes up")
+                            .contains("search   shop         HEALTHY  blocked: Route 53", "silence *")
+                            .doesNotContain("NODES UP"));
+            assertThat(call(0, "status", "--all", "--config", config.toString()))
+                    .containsPattern("spare +HEALTHY .* 3/3");
+            assertThat(call(0, "status", "shop", "--config", config.toString()))
+                    .containsPattern("n2 +UP .* zone-2 +data")
+                    .doesNotContainPattern("spare +HEALTHY");
+            var status = json(0, "status");
+            assertThat(status.at("/headline/verdict").asText()).isEqualTo("OK");
+            assertThat(status.at("/clusters/1/nodes")).hasSize(3);
+            assertThat(call(2, "status", "shpo", "--config", config.toString())).contains("There are: shop, spare");
+        } finally {
+            call(0, "release", "*", "--silence", "--config", config.toString());
+        }
+    }
+
+    @Test
     void anUnknownServiceIsAWrongCall() throws Exception {
         assertThat(call(2, "can-failover", "find", "--config", config.toString()))
                 .contains("there is no service 'find'", "There are: search");
@@ -215,6 +241,7 @@ final class WhatIfIT {
                     .untilAsserted(() -> assertThat(call(1, "can-failover", "--config", config.toString()))
                             .contains("Is 'evenkeel run' running?"));
             assertThat(json(1, "can-failover").at("/old").asBoolean()).isTrue();
+            assertThat(call(1, "status", "--config", config.toString())).startsWith("UNKNOWN: no data since");
         } finally {
             run.resume();
             await().atMost(LIMIT)

@@ -6,6 +6,8 @@ import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Everything that {@link NotificationRules} remember. */
 public final class NotificationState {
@@ -41,6 +43,17 @@ public final class NotificationState {
     /** By {@link AlertGroup#key}. */
     Table<AlertGroup> groups() {
         return groups;
+    }
+
+    /** Who has acknowledged an alert, by the key of the alert. */
+    public Map<String, String> acknowledgements() {
+        var names = new TreeMap<String, String>();
+        for (var group : groups.values()) {
+            if (group.isAcknowledged()) {
+                group.members().keySet().forEach(alert -> names.put(alert, group.acknowledgedBy()));
+            }
+        }
+        return names;
     }
 
     void put(AlertGroup group) {

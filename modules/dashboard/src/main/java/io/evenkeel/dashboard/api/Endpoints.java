@@ -1,18 +1,16 @@
 package io.evenkeel.dashboard.api;
 
-import io.evenkeel.core.notification.FiringAlert;
+import io.evenkeel.admin.Author;
+import io.evenkeel.admin.OrderRefusedException;
+import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.notification.Matcher;
 import io.evenkeel.core.notification.Silences;
 import io.evenkeel.core.order.DurationLimits;
-import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.dashboard.api.RequestInput.Given;
 import io.evenkeel.dashboard.api.RequestInput.Keys;
 import io.evenkeel.dashboard.api.RequestInput.Wrong;
-import io.evenkeel.dashboard.model.AlertsView.Snapshot;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +18,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class Endpoints {
 
     private static final Logger LOG = LoggerFactory.getLogger(Endpoints.class);
-    private static final Snapshot NOTHING = new Snapshot(List.of(), List.of(), List.of());
+
     private static final Keys MATCH = new Keys(List.of(), List.of("match"));
     private static final Keys NONE = new Keys(List.of(), List.of());
     private static final Keys SILENCE = new Keys(List.of("subject", "reason"), List.of("for"));
@@ -74,55 +71,50 @@ final class Endpoints {
         return new TreeSet<>(paths.keySet());
     }
 
-    ApiResponse ready() throws InterruptedException {
+    ApiResponse ready() {
         var problems = ports.problems().get();
-        return problems.isEmpty()
-                ? ports.alerts()
-                        .now()
-                        .map(_ -> ApiResponse.of(200, Map.of("status", "ready")))
-                        .orElseGet(Endpoints::unavailable)
-                : ApiResponse.error(503, String.join("; ", problems));
+        if (!problems.isEmpty()) {
+            return ApiResponse.error(503, String.join("; ", problems));
+        }
+        // Throws if the topics cannot be read.
+        var _ = ports.fleet().rankedAlerts();
+        return ApiResponse.of(200, Map.of("status", "ready"));
     }
 
-    private ApiResponse alerts(ApiRequest call) throws InterruptedException {
+    private ApiResponse alerts(ApiRequest call) {
         return switch (RequestInput.ofQuery(call.query(), MATCH)) {
             case Wrong wrong -> badRequest(wrong);
             case Given given -> alerts(given.optional("match"));
         };
     }
 
-    private ApiResponse alerts(Optional<String> match) throws InterruptedException {
+    private ApiResponse alerts(Optional<String> match) {
         List<Matcher> matchers;
         try {
             matchers = match.map(Silences::conditions).orElse(List.of());
         } catch (IllegalArgumentException refused) {
             return ApiResponse.error(400, "match: " + refused.getMessage());
         }
-        return ports.alerts()
-                .now()
-                .map(seen -> ApiResponse.of(200, FiringAlert
-                        .of(ports.policy(), seen.firing(), seen.silences(), ports.clock().instant())
-                        .stream()
-                        .filter(firing -> matchers.stream().allMatch(matcher -> matcher.matches(firing.alert())))
-                        .toList()))
-                .orElseGet(Endpoints::unavailable);
+        var matching = ports.fleet()
+                .rankedAlerts()
+                .stream()
+                .filter(firing -> matchers.stream().allMatch(matcher -> matcher.matches(firing.alert())))
+                .toList();
+        return ApiResponse.of(200, matching);
     }
 
-    private ApiResponse silences(ApiRequest call) throws InterruptedException {
+    private ApiResponse silences(ApiRequest call) {
         return switch (RequestInput.ofQuery(call.query(), NONE)) {
             case Wrong wrong -> badRequest(wrong);
-            case Given _ -> ports.alerts()
-                    .now()
-                    .map(seen -> ApiResponse.of(200, activeSilences(seen)))
-                    .orElseGet(Endpoints::unavailable);
+            case Given _ -> ApiResponse.of(200, activeSilences());
         };
     }
 
-    private List<Silence> activeSilences(Snapshot seen) {
-        var now = ports.clock().instant();
-        return seen.silences()
+    private List<Silence> activeSilences() {
+        return ports.fleet()
+                .orders()
+                .of(StandingOrder.Kind.SILENCE)
                 .stream()
-                .filter(silence -> silence.activeAt(now))
                 .map(Silence::of)
                 .sorted(Silence.SOONEST_END_FIRST)
                 .toList();
@@ -136,34 +128,22 @@ final class Endpoints {
     }
 
     private ApiResponse silence(ApiRequest call, Given given) throws InterruptedException {
-        String wanted = given.text("subject");
-        // Only nodes need Kafka to be readable.
-        var seen = wanted.indexOf('/') < 0 ? Optional.of(NOTHING) : ports.alerts().now();
-        if (seen.isEmpty()) {
-            return unavailable();
-        }
-        String subject;
         Duration duration;
-        try {
-            subject = Silences.check(wanted, ports.clusters(), seen.get()::nodes);
-        } catch (IllegalArgumentException refused) {
-            return ApiResponse.error(400, "subject: " + refused.getMessage());
-        }
         try {
             duration = DurationLimits.of(given.text("for", Silences.DEFAULT_DURATION));
         } catch (IllegalArgumentException refused) {
             return ApiResponse.error(400, "for: " + refused.getMessage());
         }
-        var now = now();
-        String name = call.caller().name();
-        // Each token has one silence of a subject, so a request that is sent twice does no harm.
-        var order = ports.orders()
-                .set(new StandingOrder(name, StandingOrder.Kind.SILENCE, subject, name, given.text("reason"), now,
-                        now.plus(duration)));
+        StandingOrder order;
+        try {
+            order = ports.orders().putSilence(given.text("subject"), duration, author(call, given));
+        } catch (OrderRefusedException refused) {
+            return ApiResponse.error(400, "subject: " + refused.getMessage());
+        }
         LOG.atInfo()
                 .addKeyValue("by", order.by())
                 .addKeyValue("remote", call.remote())
-                .addKeyValue("subject", subject)
+                .addKeyValue("subject", order.subject())
                 .addKeyValue("until", order.expiresAt())
                 .addKeyValue("reason", order.reason())
                 .log("silence set");
@@ -173,30 +153,22 @@ final class Endpoints {
     private ApiResponse endSilence(ApiRequest call) throws InterruptedException {
         return switch (RequestInput.ofQuery(call.query(), SUBJECT)) {
             case Wrong wrong -> badRequest(wrong);
-            case Given given -> {
-                var seen = ports.alerts().now();
-                yield seen.isPresent() ? endSilence(call, given, seen.get()) : unavailable();
-            }
+            case Given given -> endSilence(call, given);
         };
     }
 
     /** Ends the silences of one person: those of others stay. */
-    private ApiResponse endSilence(ApiRequest call, Given given, Snapshot seen) throws InterruptedException {
+    private ApiResponse endSilence(ApiRequest call, Given given) throws InterruptedException {
         String subject = given.text("subject");
         String by = given.text("by", call.caller().name());
-        var now = ports.clock().instant();
-        var found = seen.silences()
-                .stream()
-                .filter(silence -> silence.activeAt(now) && silence.subject().equals(subject)
-                        && silence.by().equals(by))
-                .toList();
-        if (found.isEmpty()) {
+        List<StandingOrder> found;
+        try {
+            found = ports.orders().release(StandingOrder.Kind.SILENCE, subject, by, "").ended();
+        } catch (OrderRefusedException _) {
             return ApiResponse.error(404, "there is no silence of '" + subject + "' by " + by,
                     "GET /api/v1/silences lists them. To end the silence of somebody else, add by=NAME");
         }
-        for (var silence : found) {
-            ports.orders().release(silence.key());
-        }
+
         LOG.atInfo()
                 .addKeyValue("by", call.caller().name())
                 .addKeyValue("remote", call.remote())
@@ -209,49 +181,36 @@ final class Endpoints {
     private ApiResponse acknowledge(ApiRequest call) throws InterruptedException {
         return switch (RequestInput.ofJson(call.body(), INCIDENT)) {
             case Wrong wrong -> badRequest(wrong);
-            case Given given -> switch (find(given.text("incident"))) {
-                case IncidentLookup.Found.Known(var title) -> acknowledge(call, given, title);
-                case IncidentLookup.Found.Unknown(var error) ->
-                    ApiResponse.error(404, error, "use alert.key of an alert in GET /api/v1/alerts");
-                case IncidentLookup.Found.Unavailable(var error) -> ApiResponse.error(503,
-                        "the incident is NOT acknowledged, because it cannot be looked up: " + error, "try again");
-            };
+            case Given given -> acknowledge(call, given.text("incident"), author(call, given));
         };
     }
 
-    /** Alerts that fire are in memory. The rest needs a lookup. */
-    private IncidentLookup.Found find(String incident) throws InterruptedException {
-        var firing = ports.alerts()
-                .now()
-                .flatMap(seen -> seen.firing().stream().filter(alert -> alert.key().equals(incident)).findFirst());
-        return firing.isPresent()
-                ? new IncidentLookup.Found.Known(firing.get().title())
-                : ports.incidents().find(incident);
-    }
-
-    private ApiResponse acknowledge(ApiRequest call, Given given, String title) throws InterruptedException {
-        var order = OneTimeOrder.acknowledgement(UUID.randomUUID().toString(), given.text("incident"),
-                call.caller().name(), given.text("reason"), now());
-        ports.orders().give(order);
+    private ApiResponse acknowledge(ApiRequest call, String incident, Author author) throws InterruptedException {
+        String title;
+        try {
+            title = ports.orders().acknowledge(incident, author);
+        } catch (OrderRefusedException unknown) {
+            return ApiResponse.error(404, String.valueOf(unknown.getMessage()),
+                    "use alert.key of an alert in GET /api/v1/alerts");
+        } catch (ReadFailedException failed) {
+            return ApiResponse.error(503,
+                    "the incident is NOT acknowledged, because it cannot be looked up: " + failed.getMessage(),
+                    "try again");
+        }
         LOG.atInfo()
-                .addKeyValue("by", order.by())
+                .addKeyValue("by", author.name())
                 .addKeyValue("remote", call.remote())
-                .addKeyValue("incident", order.incident())
-                .addKeyValue("reason", order.reason())
+                .addKeyValue("incident", incident)
+                .addKeyValue("reason", author.reason())
                 .log("incident acknowledged");
-        return ApiResponse.of(200, new Acknowledged(order.incident(), title, order.by()));
+        return ApiResponse.of(200, new Acknowledged(incident, title, author.name()));
     }
 
-    private Instant now() {
-        return ports.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+    private static Author author(ApiRequest call, Given given) {
+        return new Author(call.caller().name(), given.text("reason"));
     }
 
     private static ApiResponse badRequest(Wrong wrong) {
         return ApiResponse.error(400, wrong.error(), wrong.hint());
-    }
-
-    private static ApiResponse unavailable() {
-        return ApiResponse.error(503, "the alerts and silences are unknown, because Kafka cannot be read now",
-                "try again in a few seconds; check Kafka, the schema registry, and that 'evenkeel run' has started once");
     }
 }

@@ -1,9 +1,20 @@
 package io.evenkeel.dashboard.api;
 
-/** What a token allows. */
+import java.util.Locale;
+
+/** What a token allows. Each level includes those before it. */
 public enum Permission {
     /** See alerts and silences. */
     READ,
     /** Also acknowledge and silence. */
-    OPERATE
+    OPERATE;
+
+    boolean includes(Permission needed) {
+        return compareTo(needed) >= 0;
+    }
+
+    /** As in the configuration. */
+    String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
 }

@@ -3,6 +3,7 @@ package io.evenkeel.dashboard.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.dashboard.api.Endpoints.Endpoint;
 import io.evenkeel.events.kafka.NotAcknowledgedException;
 import java.io.IOException;
@@ -49,6 +50,11 @@ final class RequestHandler {
                     .addKeyValue("error", refused.getMessage())
                     .log("request not stored");
             return ApiResponse.error(503, String.valueOf(refused.getMessage()), "try again");
+        } catch (ReadFailedException failed) {
+            LOG.atWarn().addKeyValue("error", failed.getMessage()).log("failed to read the topics");
+            return ApiResponse.error(503, "the alerts and silences are unknown, because Kafka cannot be read now",
+                    "try again in a few seconds; check Kafka, the schema registry,"
+                            + " and that 'evenkeel run' has started once");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             return ApiResponse.error(503, "evenkeel serve is shutting down, and may not have stored the request",
@@ -79,8 +85,9 @@ final class RequestHandler {
             String allowed = String.join(", ", methods.keySet());
             return ApiResponse.error(405, "method not allowed", "allowed: " + allowed).with("Allow", allowed);
         }
-        if (endpoint.access() == Permission.OPERATE && caller.access() != Permission.OPERATE) {
-            return ApiResponse.error(403, "this token is read-only", "use a token with access: operate");
+        if (!caller.access().includes(endpoint.access())) {
+            return ApiResponse.error(403, "this token has only access: " + caller.access().label(),
+                    "use a token with access: " + endpoint.access().label());
         }
         return handle(exchange, caller, endpoint);
     }

@@ -67,7 +67,7 @@ class ApiServerTest {
     void aLoadBalancerSeesWithoutATokenWhetherItIsReady() throws Exception {
         assertThat(client.send(client.request("/ready").setHeader("Authorization", "none").GET()).status())
                 .isEqualTo(200);
-        world.caughtUp = false;
+        world.log.setReadable(false);
         assertError(client.get("/ready"), 503, "Kafka cannot be read now");
         world.problems = List.of("kafka: the login is refused");
         assertError(client.get("/ready"), 503, "kafka: the login is refused");
@@ -75,8 +75,8 @@ class ApiServerTest {
 
     @Test
     void theMostUrgentAlertIsListedFirst() throws Exception {
-        world.firing.add(World.alert("NodeDown", "standby/d1", Severity.WARN));
-        world.firing.add(World.alert("ClusterQuorumLost", "primary", Severity.PAGE));
+        world.fire(World.alert("NodeDown", "standby/d1", Severity.WARN));
+        world.fire(World.alert("ClusterQuorumLost", "primary", Severity.PAGE));
         world.silenced("standby", World.NOW.plusSeconds(60));
         var answer = client.get("/api/v1/alerts");
         assertThat(answer.status()).isEqualTo(200);
@@ -93,8 +93,8 @@ class ApiServerTest {
 
     @Test
     void conditionsFilterTheAlerts() throws Exception {
-        world.firing.add(World.alert("NodeDown", "standby/d1", Severity.WARN));
-        world.firing.add(World.alert("NodeDown", "primary/d1", Severity.WARN));
+        world.fire(World.alert("NodeDown", "standby/d1", Severity.WARN));
+        world.fire(World.alert("NodeDown", "primary/d1", Severity.WARN));
         assertThat(client.get("/api/v1/alerts?match=name%3DNodeDown,cluster%3D~pri.*").body().findValuesAsText("key"))
                 .containsExactly("primary/d1@1");
         assertError(client.get("/api/v1/alerts?match=color%3Dred"), 400, "match: ", "no alert has a label color");
@@ -111,13 +111,13 @@ class ApiServerTest {
         assertThat(set.body().toString()).isEqualTo("""
                 {"subject":"primary/d1","by":"ann","reason":"new disk","setAt":"2026-11-22T10:00:00.250Z",\
                 "until":"2026-11-22T11:30:00.250Z"}""");
-        assertThat(world.silences.values()).containsExactly(new StandingOrder("ann", StandingOrder.Kind.SILENCE,
-                "primary/d1", "ann", "new disk", World.NOW, World.NOW.plus(Duration.ofMinutes(90))));
+        assertThat(world.silences()).containsExactly(new StandingOrder("ann", StandingOrder.Kind.SILENCE, "primary/d1",
+                "ann", "new disk", World.NOW, World.NOW.plus(Duration.ofMinutes(90))));
         assertThat(client.get(SILENCES).body().get(0)).isEqualTo(set.body());
         var ended = client.delete(SILENCES + "?subject=primary/d1");
         assertThat(ended.status()).isEqualTo(200);
         assertThat(ended.body()).isEqualTo(set.body());
-        assertThat(world.silences).isEmpty();
+        assertThat(world.silences()).isEmpty();
         assertError(client.delete(SILENCES + "?subject=primary/d1"), 404, "there is no silence of 'primary/d1'");
     }
 
@@ -145,12 +145,12 @@ class ApiServerTest {
 
     @Test
     void aFiringIncidentIsAcknowledgedWithoutALookup() throws Exception {
-        world.firing.add(World.alert("NodeDown", "primary/d1", Severity.WARN));
+        world.fire(World.alert("NodeDown", "primary/d1", Severity.WARN));
         var answer = client.post(ACKNOWLEDGE, "{\"incident\": \"primary/d1@1\", \"reason\": \"I look\"}");
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.body().toString())
                 .isEqualTo("{\"incident\":\"primary/d1@1\",\"title\":\"primary/d1: NodeDown\",\"by\":\"ann\"}");
-        assertThat(world.given).singleElement()
+        assertThat(world.log.oneTimeOrders()).singleElement()
                 .satisfies(order -> assertThat(order).isEqualTo(
                         OneTimeOrder.acknowledgement(order.id(), "primary/d1@1", "ann", "I look", World.NOW)));
     }
@@ -158,13 +158,14 @@ class ApiServerTest {
     @Test
     void anOlderIncidentIsLookedUp() throws Exception {
         String body = "{\"incident\": \"storm/primary@1\", \"reason\": \"I look\"}";
-        assertError(client.post(ACKNOWLEDGE, body), 404, "no such incident", "GET /api/v1/alerts");
-        world.found = new IncidentLookup.Found.Unavailable("no broker");
+        assertError(client.post(ACKNOWLEDGE, body), 404, "there is no incident", "GET /api/v1/alerts");
+        world.log.setReadable(false);
         assertError(client.post(ACKNOWLEDGE, body), 503, "NOT acknowledged", "no broker");
-        assertThat(world.given).isEmpty();
-        world.found = new IncidentLookup.Found.Known("storm in primary");
+        assertThat(world.log.oneTimeOrders()).isEmpty();
+        world.log.setReadable(true);
+        world.resolved("storm/primary@1", "storm in primary");
         assertThat(client.post(ACKNOWLEDGE, body).body().path("title").asText()).isEqualTo("storm in primary");
-        assertThat(world.given).hasSize(1);
+        assertThat(world.log.oneTimeOrders()).hasSize(1);
     }
 
     @Test
@@ -186,7 +187,7 @@ class ApiServerTest {
         assertError(client.send(as(client.request(SILENCES).POST(BodyPublishers.ofString("{}")), eye)), 403);
         assertError(client.send(as(client.request(SILENCES + "?subject=*").DELETE(), eye)), 403, "operate");
         assertError(client.send(as(client.request(ACKNOWLEDGE).POST(BodyPublishers.noBody()), eye)), 403);
-        assertThat(world.given).isEmpty();
+        assertThat(world.log.oneTimeOrders()).isEmpty();
     }
 
     @ParameterizedTest
@@ -206,7 +207,7 @@ class ApiServerTest {
             "`` | must be a JSON object"})
     void whatIsWrongWithABodyIsSaidAndNothingIsDone(String body, String said) throws Exception {
         assertError(client.post(SILENCES, body), 400, said);
-        assertThat(world.silences).isEmpty();
+        assertThat(world.silences()).isEmpty();
     }
 
     @Test
@@ -245,7 +246,7 @@ class ApiServerTest {
 
     @Test
     void withoutKafkaNoPartialListIsReturned() throws Exception {
-        world.caughtUp = false;
+        world.log.setReadable(false);
         assertError(client.get("/api/v1/alerts"), 503, "are unknown");
         assertError(client.get(SILENCES), 503);
         assertError(client.delete(SILENCES + "?subject=primary"), 503);
@@ -255,8 +256,8 @@ class ApiServerTest {
     @Test
     void aRequestThatKafkaDoesNotStoreFails() throws Exception {
         world.silenced("standby", World.NOW.plusSeconds(60));
-        world.found = new IncidentLookup.Found.Known("known");
-        world.failure = Optional.of(new NotAcknowledgedException("it is NOT in force", new TimeoutException()));
+        world.resolved("a@1", "known");
+        world.log.failWrites(new NotAcknowledgedException("it is NOT in force", new TimeoutException()));
         assertError(client.post(SILENCES, "{\"subject\": \"primary\", \"reason\": \"r\"}"), 503, "it is NOT in force");
         assertError(client.delete(SILENCES + "?subject=standby&by=bob"), 503, "it is NOT in force");
         assertError(client.post(ACKNOWLEDGE, "{\"incident\": \"a@1\", \"reason\": \"r\"}"), 503, "it is NOT in force");
@@ -264,7 +265,7 @@ class ApiServerTest {
 
     @Test
     void anInternalErrorShowsNoDetails() throws Exception {
-        world.failure = Optional.of(new IllegalArgumentException("inner thing"));
+        world.log.failWrites(new IllegalArgumentException("inner thing"));
         var answer = client.post(SILENCES, "{\"subject\": \"primary\", \"reason\": \"r\"}");
         assertError(answer, 500);
         assertThat(answer.body().toString()).doesNotContain("inner thing", "Exception");

@@ -1,6 +1,7 @@
 package io.evenkeel.events.kafka;
 
 import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -43,8 +45,9 @@ public final class TopicBootstrap {
     private static final Duration PAUSE = Duration.ofMillis(250);
     /** After a refusal, which only a person can end. */
     private static final Duration LONG_PAUSE = Duration.ofSeconds(1);
-    /** Settings that some managed services refuse. Evenkeel works without them. */
-    private static final Set<String> OPTIONAL = Set.of("min.insync.replicas", "min.compaction.lag.ms");
+    /** Settings that some managed services refuse, in the order in which they are given up. */
+    private static final List<Set<String>> OPTIONAL =
+            List.of(Set.of(Topics.SEGMENT_MS), Set.of("min.insync.replicas", "min.compaction.lag.ms"));
     /** For processes that wait for Kafka as long as it takes. */
     public static final Duration NO_LIMIT = Duration.ofDays(3_650);
 
@@ -119,20 +122,24 @@ public final class TopicBootstrap {
             return;
         }
         var made = missing.stream().map(topic -> newTopic(topic, replicationFactor)).toList();
-        try {
-            create(admin, made);
-        } catch (PolicyViolationException | InvalidConfigurationException | InvalidRequestException refused) {
-            LOG.atWarn()
-                    .addKeyValue("without", OPTIONAL)
-                    .addKeyValue("kafka", refused.getMessage())
-                    .log("Kafka refuses settings of new topics, trying without the optional ones");
-            create(admin, made.stream().map(TopicBootstrap::withoutOptional).toList());
+        for (var optional : OPTIONAL) {
+            try {
+                create(admin, made);
+                return;
+            } catch (PolicyViolationException | InvalidConfigurationException | InvalidRequestException refused) {
+                LOG.atWarn()
+                        .addKeyValue("without", optional)
+                        .addKeyValue("kafka", refused.getMessage())
+                        .log("Kafka refuses settings of new topics, trying without the optional ones");
+                made = made.stream().map(topic -> without(optional, topic)).toList();
+            }
         }
+        create(admin, made);
     }
 
-    private static NewTopic withoutOptional(NewTopic topic) {
+    private static NewTopic without(Set<String> settings, NewTopic topic) {
         var configs = new LinkedHashMap<>(topic.configs());
-        configs.keySet().removeAll(OPTIONAL);
+        configs.keySet().removeAll(settings);
         return new NewTopic(topic.name(), topic.numPartitions(), topic.replicationFactor()).configs(configs);
     }
 
@@ -170,7 +177,7 @@ public final class TopicBootstrap {
             }
             String wanted = topic.configs().get(TIMESTAMP_TYPE);
             String actual = timestampTypes.getOrDefault(topic.name(), wanted);
-            if (wanted != null && !wanted.equals(actual)) {
+            if ("LogAppendTime".equals(wanted) && !Objects.equals(wanted, actual)) {
                 throw new TopicMismatchException("topic " + topic + " has " + TIMESTAMP_TYPE + "=" + actual
                         + " and must have " + wanted + ", because rules compare times of the broker: set it with"
                         + " kafka-configs.sh --bootstrap-server HOST:PORT --alter --topic " + topic + " --add-config "

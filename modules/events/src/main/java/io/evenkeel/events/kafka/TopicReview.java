@@ -1,6 +1,7 @@
 package io.evenkeel.events.kafka;
 
 import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -63,7 +64,9 @@ public final class TopicReview {
         }
         wanted.configs().entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(setting -> {
             var actual = config.get(setting.getKey());
-            if (actual != null && !setting.getValue().equals(actual.value())) {
+            // The length of segments affects only speed, and some managed services set it themselves.
+            boolean required = !setting.getKey().equals(Topics.SEGMENT_MS);
+            if (required && actual != null && !setting.getValue().equals(actual.value())) {
                 differences.add(setting.getKey() + "=" + actual.value());
             }
         });

@@ -31,7 +31,7 @@ public final class Rights {
                     beginning(GROUP, prefix + "agents.", READ));
             case SERVE -> List.of(
                     on(List.of(topics.alerts(), topics.standingOrders(), topics.notifications(), topics.decisions(),
-                            topics.targets()), READ),
+                            topics.healthProgress(), topics.targets()), READ),
                     on(List.of(topics.standingOrders(), topics.oneTimeOrders()), WRITE));
             case OPERATOR ->
                 List.of(beginning(TOPIC, prefix, READ),

@@ -31,11 +31,6 @@ public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource p
     private static final String DECODE = "decode";
     private static final String DECIDE = "decide";
 
-    /** The changelog of its store: one partition, compacted. */
-    public static String changelog(String applicationId) {
-        return applicationId + "-" + STORE + "-changelog";
-    }
-
     @Override
     public Topology get() {
         var topology = new Topology();

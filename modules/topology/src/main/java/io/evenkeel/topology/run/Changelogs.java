@@ -4,20 +4,36 @@ import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/** The topics that Kafka Streams creates for the state of the rules, for those who must create topics themselves. */
+/**
+ * The topics in which Kafka Streams keeps the state of the rules. Evenkeel creates them itself, because Kafka Streams
+ * fails if a broker refuses an optional setting.
+ */
 public final class Changelogs {
 
     private Changelogs() {}
 
     public static List<TopicSpec> of(Topics topics) {
-        return List.of(changelog(topics, "health-cluster-health", Topics.SPREAD),
-                changelog(topics, "decision-decision-state", 1), changelog(topics, "alert-alert-state", 1),
-                changelog(topics, "alert-notification-state", 1));
+        return List.of(changelog(topics, "health-cluster-health", Topics.SPREAD), decision(topics),
+                changelog(topics, "alert-alert-state", 1), notifications(topics));
+    }
+
+    /** Every topic of an installation. */
+    public static List<TopicSpec> withTopics(Topics topics) {
+        return Stream.concat(topics.all().stream(), of(topics).stream()).toList();
+    }
+
+    public static TopicSpec decision(Topics topics) {
+        return changelog(topics, "decision-decision-state", 1);
+    }
+
+    public static TopicSpec notifications(Topics topics) {
+        return changelog(topics, "alert-notification-state", 1);
     }
 
     private static TopicSpec changelog(Topics topics, String store, int partitions) {
-        return new TopicSpec(topics.prefix() + store + "-changelog", partitions,
-                Map.of("cleanup.policy", "compact", "message.timestamp.type", "CreateTime"));
+        return new TopicSpec(topics.prefix() + store + "-changelog", partitions, Map.of("cleanup.policy", "compact",
+                "message.timestamp.type", "CreateTime", Topics.SEGMENT_MS, Topics.SHORT_SEGMENT));
     }
 }

@@ -1,13 +1,23 @@
-package io.evenkeel.cli.explain;
+package io.evenkeel.core.text;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /** Formats times for reports. */
 public final class ReportTimes {
 
+    private static final DateTimeFormatter CLOCK =
+            DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
     private ReportTimes() {}
+
+    /** Such as {@code 10:32:41 UTC}. */
+    public static String clock(Instant time) {
+        return CLOCK.format(time);
+    }
 
     /** {@code 4 s ago}, {@code 12 min ago}, {@code in 30 s}; {@code never} for the earliest and the latest instant. */
     public static String relative(Instant time, Instant now) {
@@ -28,6 +38,9 @@ public final class ReportTimes {
         }
         if (seconds < 7_200) {
             return duration.toMinutes() + " min";
+        }
+        if (duration.toDays() >= 3) {
+            return duration.toDays() + " d";
         }
         return duration.toHours() + " h"
                 + (duration.toMinutesPart() == 0 ? "" : " " + duration.toMinutesPart() + " min");

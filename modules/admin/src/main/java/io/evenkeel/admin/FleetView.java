@@ -1,0 +1,210 @@
+package io.evenkeel.admin;
+
+import io.evenkeel.admin.log.EventLog;
+import io.evenkeel.admin.log.LogRecord;
+import io.evenkeel.admin.log.TopicTable;
+import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.health.HealthInput.ClusterExpected;
+import io.evenkeel.core.health.event.ClusterStatus;
+import io.evenkeel.core.health.event.HealthProgress;
+import io.evenkeel.core.health.event.NodeStatus;
+import io.evenkeel.core.notification.FiringAlert;
+import io.evenkeel.core.notification.NotificationState;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.core.whatif.DecisionSnapshot;
+import io.evenkeel.events.Partitioning;
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
+import io.evenkeel.topology.decision.DecisionTopology;
+import io.evenkeel.topology.policy.PolicyInForce;
+import io.evenkeel.topology.policy.PolicySource;
+import io.evenkeel.topology.policy.PolicyTable;
+import io.evenkeel.topology.run.Changelogs;
+import io.evenkeel.topology.state.StoredRows;
+import io.evenkeel.topology.state.StoredTables;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The present state of the fleet. Each method reads only the topics that it needs, and only the records that are new
+ * since the last call. A command asks once; {@code serve} and {@code status --watch} keep their view and ask again.
+ *
+ * <p>
+ * An answer is complete, or the method throws {@link ReadFailedException}. Thread-safe.
+ */
+public final class FleetView {
+    private final FleetConfig config;
+    private final Topics topics;
+    private final EventLog log;
+    private final Supplier<PolicyTable> policies;
+    private final InstantSource clock;
+    private final Map<TopicSpec, TopicTable> tables = new ConcurrentHashMap<>();
+
+    public FleetView(FleetConfig config, EventLog log, Supplier<PolicyTable> policies, InstantSource clock) {
+        this.config = config;
+        this.topics = config.topics();
+        this.log = log;
+        this.policies = policies;
+        this.clock = clock;
+    }
+
+    public FleetConfig config() {
+        return config;
+    }
+
+    /** The age of states and alerts, measured at the slowest partition of HEALTH. */
+    public DataAge age() {
+        var times = progress().stream().map(HealthProgress::evaluatedUpTo).toList();
+        return new DataAge(times.size() < Topics.SPREAD ? null : Collections.min(times), clock.instant());
+    }
+
+    /** The newest progress of each partition of HEALTH that has reported any. */
+    public List<HealthProgress> progress() {
+        return tail(topics.healthProgress()).events(HealthProgress.class);
+    }
+
+    /** The broker's time at the newest input of DECISION. Each {@code run} process writes one every second. */
+    public Optional<Instant> newestInputAt() {
+        return newestTime(TopicTable.tail(log, topics.decisionInputs(), clock).records().stream());
+    }
+
+    /** The alerts that fire, sorted by key. */
+    public List<Alert> alerts() {
+        return table(topics.alerts()).retain(Alert.class, Alert::fires);
+    }
+
+    /** The alerts that fire, the most urgent first. Those that are not sent come last, with the reason. */
+    public List<FiringAlert> rankedAlerts() {
+        return FiringAlert.of(config.notifications(), alerts(),
+                table(topics.standingOrders()).events(StandingOrder.class), clock.instant());
+    }
+
+    /** Who has acknowledged an alert, by the key of the alert. */
+    public Map<String, String> acknowledgements() {
+        var state = new NotificationState();
+        StoredTables.load(state.tables(), StoredRows.in(table(Changelogs.notifications(topics)).bytes()));
+        return state.acknowledgements();
+    }
+
+    /** Includes orders that only a newer version can decode, since they are in force too. Needs no schema registry. */
+    public ActiveOrders orders() {
+        var records = table(topics.standingOrders()).records();
+        var now = newestTime(Stream.concat(records.stream(), tail(topics.healthProgress()).records().stream()))
+                .orElseGet(clock::instant);
+        var active = records.stream()
+                .flatMap(record -> order(record).stream())
+                .filter(order -> order.activeAt(now))
+                .sorted(Comparator.comparing(StandingOrder::kind).thenComparing(StandingOrder::subject))
+                .toList();
+        return new ActiveOrders(now, active);
+    }
+
+    private static Optional<StandingOrder> order(LogRecord record) {
+        return record.event(StandingOrder.class).or(() -> StandingOrder.unreadable(record.key(), record.appendedAt()));
+    }
+
+    /** The nodes that agents have found, retired ones included. */
+    public List<NodeTarget> nodeTargets() {
+        return table(topics.targets()).events(NodeTarget.class);
+    }
+
+    /** Needs no schema registry. */
+    boolean hasTarget(String name) {
+        return table(topics.targets()).find(name).isPresent();
+    }
+
+    public Optional<ClusterExpected> clusterTarget(String cluster) {
+        return find(topics.targets(), cluster, ClusterExpected.class);
+    }
+
+    public List<NodeStatus> nodes() {
+        return table(topics.nodeStates()).events(NodeStatus.class);
+    }
+
+    public Optional<NodeStatus> node(NodeId node) {
+        return find(topics.nodeStates(), node.toString(), NodeStatus.class);
+    }
+
+    public List<ClusterStatus> clusters() {
+        return table(topics.clusterStates()).events(ClusterStatus.class);
+    }
+
+    public Optional<ClusterStatus> cluster(ClusterId cluster) {
+        return find(topics.clusterStates(), cluster.value(), ClusterStatus.class);
+    }
+
+    public Optional<ServiceStatus> service(ServiceId service) {
+        return find(topics.serviceStates(), service.value(), ServiceStatus.class);
+    }
+
+    public Optional<ClusterFacts> facts(ClusterId cluster) {
+        return find(topics.clusterFacts(), cluster.value(), ClusterFacts.class);
+    }
+
+    /** The newest action that took effect. */
+    public Optional<ActionOutcome> lastAction() {
+        return tail(topics.actionOutcomes()).records()
+                .stream()
+                .sorted(Comparator.comparing(LogRecord::appendedAt).reversed())
+                .flatMap(record -> record.event(ActionOutcome.class).stream())
+                .filter(outcome -> outcome.status().isEffective())
+                .findFirst();
+    }
+
+    /** All policies that were ever published. */
+    public PolicySource policies() {
+        return policies.get();
+    }
+
+    /** Empty if this version cannot read it. */
+    Optional<PolicySet> newestPolicy() {
+        var published = policies.get();
+        return published.find(published.newest());
+    }
+
+    /** A copy of DECISION's state, restored from its changelog as a process that takes over would. */
+    public DecisionSnapshot decision() {
+        var asOf = log.processedUpTo(topics.prefix() + DecisionTopology.NAME, topics.decisionInputs());
+        var rows = table(Changelogs.decision(topics)).bytes();
+        var inForce = new PolicyInForce(policies());
+        inForce.load(rows.get(PolicyInForce.KEY));
+        var state = new DecisionState(Partitioning.SPREAD::forCluster);
+        StoredTables.load(state.tables(), StoredRows.in(rows));
+        // DECISION does not store the progress of HEALTH.
+        progress().forEach(each -> state.watermarks().advance(each.partition(), each.evaluatedUpTo()));
+        return new DecisionSnapshot(state, inForce.now(), asOf);
+    }
+
+    private <T> Optional<T> find(TopicSpec topic, String key, Class<T> type) {
+        return table(topic).find(key).flatMap(record -> record.event(type));
+    }
+
+    private TopicTable table(TopicSpec topic) {
+        return tables.computeIfAbsent(topic, _ -> TopicTable.whole(log, topic, clock));
+    }
+
+    private TopicTable tail(TopicSpec topic) {
+        return tables.computeIfAbsent(topic, _ -> TopicTable.tail(log, topic, clock));
+    }
+
+    private static Optional<Instant> newestTime(Stream<LogRecord> records) {
+        return records.map(LogRecord::appendedAt).max(Comparator.naturalOrder());
+    }
+}

@@ -1,0 +1,151 @@
+package io.evenkeel.admin;
+
+import io.evenkeel.admin.log.EventLog;
+import io.evenkeel.admin.log.LogRecord;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.notification.Notification;
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * What happened in the past. An incident's id contains the time at which it began, so a lookup seeks to that time and
+ * skips the months before it. Thread-safe. Each method may throw {@link ReadFailedException}.
+ */
+public final class History {
+    /** The time in an id may come from another clock than the append times of the incident's records. */
+    private static final Duration CLOCK_SKEW = Duration.ofHours(1);
+    /** A second incident that begins with the same alert has a number at the end. */
+    private static final Pattern NUMBER = Pattern.compile("\\+\\d+$");
+
+    private final Topics topics;
+    private final EventLog log;
+    private final InstantSource clock;
+
+    public History(Topics topics, EventLog log, InstantSource clock) {
+        this.topics = topics;
+        this.log = log;
+        this.clock = clock;
+    }
+
+    /** Whether a text has the form of an incident's id. */
+    public static boolean isIncident(String text) {
+        return parse(text).isPresent();
+    }
+
+    static Optional<IncidentId> parse(String incident) {
+        return IncidentId.parse(NUMBER.matcher(incident).replaceFirst(""));
+    }
+
+    /** The error for an unknown incident. */
+    public static String unknown(String incident) {
+        return "there is no incident '" + incident + "'. 'evenkeel alerts' lists them in the column INCIDENT";
+    }
+
+    /**
+     * The decisions of one incident, oldest first. An alert keeps the key of its first symptom, and the cluster may
+     * have failed later. So the key of a firing alert without decisions stands for the newest incident of its subject.
+     */
+    public List<Decision> decisions(String incident) {
+        var subject = parse(incident).map(IncidentId::subject);
+        var byIncident =
+                readSince(topics.decisions(), incident, key -> parse(key).map(IncidentId::subject).equals(subject))
+                        .stream()
+                        .collect(Collectors.groupingBy(LogRecord::key, TreeMap::new, Collectors.toList()));
+        var records = byIncident.getOrDefault(incident, List.of());
+        if (records.isEmpty() && byIncident.higherKey(incident) != null && fires(incident)) {
+            records = byIncident.lastEntry().getValue();
+        }
+        return records.stream().flatMap(record -> record.event(Decision.class).stream()).toList();
+    }
+
+    private boolean fires(String alert) {
+        return newest(topics.alerts(), alert, Alert.class).filter(Alert::fires).isPresent();
+    }
+
+    /** The alert with this key, otherwise those of the newest notification about this incident. */
+    public List<Alert> alerts(String incident) {
+        return newest(topics.alerts(), incident, Alert.class).map(List::of)
+                .or(() -> newest(topics.notifications(), incident, Notification.class).map(Notification::alerts))
+                .orElse(List.of());
+    }
+
+    /** One line from the newest decision, otherwise from the notification, otherwise from the alert. */
+    Optional<String> describe(String incident) {
+        return newest(topics.decisions(), incident, Decision.class)
+                .map(found -> found.subject() + ": " + found.verdict() + ", " + found.reason())
+                .or(() -> newest(topics.notifications(), incident, Notification.class).map(Notification::title))
+                .or(() -> newest(topics.alerts(), incident, Alert.class).map(Alert::title));
+    }
+
+    /** Needs no schema registry. */
+    boolean hasDecision(String incident) {
+        return has(topics.decisions(), incident);
+    }
+
+    /** Needs no schema registry. */
+    boolean knows(String incident) {
+        return hasDecision(incident) || has(topics.notifications(), incident) || has(topics.alerts(), incident);
+    }
+
+    /** The newest receipt of each channel. Reads further back than a day only if one of these channels has none. */
+    public Map<String, Delivery> lastDeliveries(Set<String> channels) {
+        var recent = deliveriesSince(clock.instant().minus(Duration.ofDays(1)));
+        return recent.keySet().containsAll(channels) ? recent : deliveriesSince(Instant.EPOCH);
+    }
+
+    private Map<String, Delivery> deliveriesSince(Instant from) {
+        var newest = new HashMap<String, Delivery>();
+        var later = BinaryOperator.maxBy(Comparator.comparing(Delivery::at));
+        log.readPeriod(topics.alertDeliveries(), 0, from, null, (record, _) -> record.event(Delivery.class)
+                .ifPresent(delivery -> newest.merge(delivery.channel(), delivery, later)));
+        return newest;
+    }
+
+    /** @param clusters ids of the clusters whose inputs are wanted; empty for all */
+    public ProbeHistory probes(Set<String> clusters) {
+        return new ProbeHistory(topics, log, clusters);
+    }
+
+    private boolean has(TopicSpec topic, String incident) {
+        return !readSince(topic, incident, incident::equals).isEmpty();
+    }
+
+    private <T> Optional<T> newest(TopicSpec topic, String incident, Class<T> type) {
+        return readSince(topic, incident, incident::equals).reversed()
+                .stream()
+                .flatMap(record -> record.event(type).stream())
+                .findFirst();
+    }
+
+    private List<LogRecord> readSince(TopicSpec topic, String incident, Predicate<String> keys) {
+        var found = new ArrayList<LogRecord>();
+        parse(incident).ifPresent(id -> {
+            var from = Collections.min(List.of(id.openedAt(), clock.instant())).minus(CLOCK_SKEW);
+            log.readPeriod(topic, 0, from, null, (record, _) -> {
+                if (keys.test(record.key())) {
+                    found.add(record);
+                }
+            });
+        });
+        return found;
+    }
+}

@@ -1,0 +1,70 @@
+package io.evenkeel.admin;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.policy.SafetyPolicy;
+import io.evenkeel.core.notification.Silences;
+import io.evenkeel.core.order.Subjects;
+import java.util.Collection;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the subject of an order, and returns it as orders name it. Reads Kafka only if the subject is a node. */
+record OrderSubjects(FleetView fleet) implements Subjects.Nodes {
+    private static final String ZONE = "zone:";
+
+    /** Accepts a cluster, a service, a node or everything. */
+    String checkAny(String subject) {
+        return check(() -> known().checkWithNodes(subject));
+    }
+
+    String checkSilenced(String subject) {
+        return check(() -> Silences.check(subject, fleet.config().clusters(), this));
+    }
+
+    /** @param action null for all */
+    String checkArmed(String subject, @Nullable String action) {
+        String name = check(() -> known().check(subject));
+        if (action == null) {
+            return name;
+        }
+        var actions = SafetyPolicy.doable().stream().map(Decision.Action::label).toList();
+        if (!actions.contains(action)) {
+            throw new OrderRefusedException(
+                    "ACTION must be " + String.join(" or ", actions) + ", was '" + action + "'");
+        }
+        return name + "/" + action;
+    }
+
+    String checkResumed(String subject) {
+        if (!subject.startsWith(ZONE) && !fleet.config().hasCluster(subject)) {
+            var clusters = fleet.config().clusters().stream().map(ClusterId::value).toList();
+            throw new OrderRefusedException("there is no cluster '" + subject + "' in the configuration. There are: "
+                    + String.join(", ", clusters) + ", zone:NAME");
+        }
+        return subject;
+    }
+
+    @Override
+    public boolean has(String name) {
+        return fleet.hasTarget(name);
+    }
+
+    @Override
+    public Collection<NodeTarget> all() {
+        return fleet.nodeTargets();
+    }
+
+    private Subjects known() {
+        return new Subjects(fleet.config().clusters(), fleet.config().services(), this);
+    }
+
+    private static String check(Supplier<String> rule) {
+        try {
+            return rule.get();
+        } catch (IllegalArgumentException unknown) {
+            throw new OrderRefusedException(unknown);
+        }
+    }
+}

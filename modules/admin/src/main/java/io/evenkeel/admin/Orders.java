@@ -1,0 +1,259 @@
+package io.evenkeel.admin;
+
+import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.events.kafka.OperatorLog;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validates and publishes the orders of operators. A method returns when Kafka has stored the order. Otherwise it
+ * throws {@link OrderRefusedException}, {@link ReadFailedException} or
+ * {@link io.evenkeel.events.kafka.NotAcknowledgedException}.
+ *
+ * <p>
+ * Stopping must work when little else does. The brake, and a hold of anything but a node, read no topic and need no
+ * schema registry. Thread-safe.
+ */
+public final class Orders {
+    private static final int ID_LENGTH = 8;
+
+    private final FleetView fleet;
+    private final History history;
+    private final OperatorLog log;
+    private final InstantSource clock;
+    private final OrderSubjects subjects;
+
+    /** @param stillDisarmed orders on other subjects, which win where they overlap */
+    public record Armed(StandingOrder order, List<StandingOrder> stillDisarmed) {}
+
+    /** @param remaining orders of the same kind on the same subject that stay in force */
+    public record Released(List<StandingOrder> ended, List<StandingOrder> remaining) {}
+
+    /** @param decision the newest one before the approval; null while the schema registry is down */
+    public record Approved(OneTimeOrder order, @Nullable Decision decision) {
+        /** The node or the service that may be acted on. */
+        public String subject() {
+            return order.subject();
+        }
+    }
+
+    public Orders(FleetView fleet, History history, OperatorLog log, InstantSource clock) {
+        this.fleet = fleet;
+        this.history = history;
+        this.log = log;
+        this.clock = clock;
+        subjects = new OrderSubjects(fleet);
+    }
+
+    public StandingOrder hold(String subject, Duration lasting, Author author) throws InterruptedException {
+        return set(shortId(), Kind.HOLD, subjects.checkAny(subject), lasting, author);
+    }
+
+    public StandingOrder startMaintenance(String subject, Duration lasting, Author author) throws InterruptedException {
+        return set(shortId(), Kind.MAINTENANCE, subjects.checkAny(subject), lasting, author);
+    }
+
+    public StandingOrder brake(Author author) throws InterruptedException {
+        return set("", Kind.BRAKE, StandingOrder.EVERYTHING, null, author);
+    }
+
+    /** Adds a silence beside all others. */
+    public StandingOrder silence(String subject, Duration lasting, Author author) throws InterruptedException {
+        return set(shortId(), Kind.SILENCE, subjects.checkSilenced(subject), lasting, author);
+    }
+
+    /** Keeps one silence for each author and subject, so that a program can safely repeat its request. */
+    public StandingOrder putSilence(String subject, Duration lasting, Author author) throws InterruptedException {
+        return set(author.name(), Kind.SILENCE, subjects.checkSilenced(subject), lasting, author);
+    }
+
+    /**
+     * Ends the dry run.
+     *
+     * @param action null for all
+     * @param lasting null for ever, which also ends the orders that disarm the same subject
+     */
+    public Armed arm(String subject, @Nullable String action, @Nullable Duration lasting, Author author)
+            throws InterruptedException {
+        var order = set(shortId(), Kind.ARM, subjects.checkArmed(subject, action), lasting, author);
+        var active = fleet.orders();
+        if (lasting == null) {
+            end(active.of(Kind.DISARM, order.subject()));
+        }
+        return new Armed(order,
+                active.of(Kind.DISARM).stream().filter(other -> !other.subject().equals(order.subject())).toList());
+    }
+
+    /** @param action null for all */
+    public StandingOrder disarm(String subject, @Nullable String action, Author author) throws InterruptedException {
+        var order = set(shortId(), Kind.DISARM, subjects.checkArmed(subject, action), null, author);
+        end(fleet.orders().of(Kind.ARM, order.subject()));
+        return order;
+    }
+
+    /**
+     * Ends the orders of one person on a subject.
+     *
+     * @param id if not empty, ends this order instead, whoever gave it
+     */
+    public Released release(Kind kind, String subject, String by, String id) throws InterruptedException {
+        if (kind == Kind.BRAKE) {
+            throw new IllegalArgumentException("the release of the brake needs an author: use releaseBrake");
+        }
+        var active = fleet.orders();
+        var all = active.of(kind, subject);
+        var ended = all.stream().filter(order -> id.isEmpty() ? order.by().equals(by) : order.id().equals(id)).toList();
+        var others = all.stream().filter(order -> !ended.contains(order)).toList();
+        if (!ended.isEmpty()) {
+            end(ended);
+        } else if (kind == Kind.HOLD && hasRuleError(subject)) {
+            log.release(StandingOrder.key(kind, subject));
+        } else if (others.isEmpty()) {
+            throw active.missing(kind, subject);
+        } else {
+            throw new OrderRefusedException("you (" + by + ") have given no " + ActiveOrders.name(kind, subject)
+                    + ". Others have. To end theirs:" + ActiveOrders.releaseCommands(others));
+        }
+        return new Released(ended, others);
+    }
+
+    /** After a rule error, DECISION takes no action on the cluster until a hold is released, even if there was none. */
+    private boolean hasRuleError(String subject) {
+        return fleet.alerts()
+                .stream()
+                .filter(alert -> alert.label(Labels.NAME).equals(AlertName.RULE_ERROR.label()))
+                .anyMatch(alert -> subject.equals(StandingOrder.EVERYTHING)
+                        || subject.equals(alert.label(Labels.CLUSTER)));
+    }
+
+    public void releaseBrake(Author author) throws InterruptedException {
+        var active = fleet.orders();
+        if (active.of(Kind.BRAKE).isEmpty()) {
+            throw active.missing(Kind.BRAKE, StandingOrder.EVERYTHING);
+        }
+        log.set(StandingOrder.brakeRelease(author.name(), author.reason(), now()));
+    }
+
+    /** @param subject a cluster or {@code zone:NAME} */
+    public void resume(String subject, Author author) throws InterruptedException {
+        log.give(OneTimeOrder.resumption(uniqueId(), subjects.checkResumed(subject), author.name(), author.reason(),
+                now()));
+    }
+
+    /** Returns one line about the incident. */
+    public String acknowledge(String incident, Author author) throws InterruptedException {
+        String title = describe(incident).orElseThrow(() -> new OrderRefusedException(History.unknown(incident)));
+        log.give(OneTimeOrder.acknowledgement(uniqueId(), incident, author.name(), author.reason(), now()));
+        return title;
+    }
+
+    private Optional<String> describe(String incident) {
+        try {
+            return fleet.alerts()
+                    .stream()
+                    .filter(alert -> alert.key().equals(incident))
+                    .map(Alert::title)
+                    .findFirst()
+                    .or(() -> history.describe(incident));
+        } catch (ReadFailedException failed) {
+            if (!failed.isRegistryDown()) {
+                throw failed;
+            }
+            return Optional.of(incident).filter(history::knows);
+        }
+    }
+
+    /** @param service may be empty, unless several services use the cluster that failed */
+    public Approved approve(String incident, String service, Duration lasting, Author author)
+            throws InterruptedException {
+        Approved approved;
+        try {
+            var decision = newestDecision(incident, service);
+            approved = new Approved(
+                    approval(decision.incident(), decision.subject(), decision.transitionVersion(), lasting, author),
+                    decision);
+        } catch (ReadFailedException failed) {
+            if (!failed.isRegistryDown()) {
+                throw failed;
+            }
+            // The version is unknown then. The other gates still see whether the failure is the same.
+            var id = History.parse(incident)
+                    .filter(_ -> history.hasDecision(incident))
+                    .orElseThrow(() -> noDecision(incident));
+            approved = new Approved(approval(incident, service.isEmpty() ? id.subject() : service, 0, lasting, author),
+                    null);
+        }
+        log.give(approved.order());
+        return approved;
+    }
+
+    private Decision newestDecision(String incident, String service) {
+        var bySubject = new TreeMap<String, Decision>();
+        history.decisions(incident).forEach(decision -> bySubject.put(decision.subject(), decision));
+        if (bySubject.isEmpty()) {
+            throw noDecision(incident);
+        }
+        var decision = bySubject.get(service.isEmpty() && bySubject.size() == 1 ? bySubject.firstKey() : service);
+        if (decision == null) {
+            String commands = bySubject.values()
+                    .stream()
+                    .map(each -> OneTimeOrder.approveCommand(each.incident(), each.action(), each.subject()))
+                    .map("%n  %s"::formatted)
+                    .collect(Collectors.joining());
+            throw new OrderRefusedException("say which action you approve:" + commands);
+        }
+        return decision;
+    }
+
+    private static OrderRefusedException noDecision(String incident) {
+        return new OrderRefusedException(
+                "there is no decision about an incident '" + incident + "'. To see the incidents: evenkeel alerts");
+    }
+
+    private OneTimeOrder approval(String incident, String subject, long version, Duration lasting, Author author) {
+        var now = now();
+        return new OneTimeOrder(uniqueId(), OneTimeOrder.Kind.APPROVE, incident, subject, author.name(),
+                author.reason(), now, now.plus(lasting), version);
+    }
+
+    private StandingOrder set(String id, Kind kind, String subject, @Nullable Duration lasting, Author author)
+            throws InterruptedException {
+        var now = now();
+        var expiresAt = lasting == null ? Instant.MAX : now.plus(lasting);
+        return log.set(new StandingOrder(id, kind, subject, author.name(), author.reason(), now, expiresAt));
+    }
+
+    private void end(List<StandingOrder> orders) throws InterruptedException {
+        for (var order : orders) {
+            log.release(order.key());
+        }
+    }
+
+    private Instant now() {
+        return clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    private static String uniqueId() {
+        return UUID.randomUUID().toString();
+    }
+
+    /** People type the id of a standing order to release it. */
+    private static String shortId() {
+        return uniqueId().substring(0, ID_LENGTH);
+    }
+}

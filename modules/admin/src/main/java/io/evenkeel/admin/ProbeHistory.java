@@ -1,0 +1,84 @@
+package io.evenkeel.admin;
+
+import io.evenkeel.admin.log.EventLog;
+import io.evenkeel.admin.log.LogRecord;
+import io.evenkeel.core.probe.ProbeResult;
+import io.evenkeel.events.Tick;
+import io.evenkeel.events.Topics;
+import io.evenkeel.topology.decode.Tombstone;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The past inputs of HEALTH for some clusters. Records that cannot be decoded are skipped, as HEALTH does. */
+public final class ProbeHistory {
+    /** What the keys of ticks begin with. */
+    private static final String TICK_WRITERS = "run-";
+
+    private final Topics topics;
+    private final EventLog log;
+    private final Set<String> clusters;
+
+    /** Gets the inputs in the order in which they were appended. */
+    @FunctionalInterface
+    public interface Listener {
+        /**
+         * @param event a result, a target, a {@link Tombstone} or a {@link Tick}
+         * @param left how many records are still to be read, approximately
+         */
+        void read(Instant appended, Object event, long left);
+    }
+
+    ProbeHistory(Topics topics, EventLog log, Set<String> clusters) {
+        this.topics = topics;
+        this.log = log;
+        this.clusters = Set.copyOf(clusters);
+    }
+
+    /**
+     * Replays one partition: the results and ticks of a period, and all targets that compaction has left.
+     *
+     * @param to null for the end
+     * @return how many results and ticks were read, wanted or not
+     */
+    public long replay(int partition, Instant from, @Nullable Instant to, Listener listener) {
+        var targets = new ArrayDeque<LogRecord>();
+        log.readPeriod(topics.targets(), partition, Instant.EPOCH, to, (record, _) -> {
+            if (isWanted(record.key())) {
+                targets.add(record);
+            }
+        });
+        long count = log.readPeriod(topics.probeResults(), partition, from, to, (record, left) -> {
+            while (!targets.isEmpty() && !targets.element().appendedAt().isAfter(record.appendedAt())) {
+                replayTarget(targets.remove(), left, listener);
+            }
+            input(record).ifPresent(event -> listener.read(record.appendedAt(), event, left));
+        });
+        targets.forEach(target -> replayTarget(target, 0, listener));
+        return count;
+    }
+
+    private void replayTarget(LogRecord target, long left, Listener listener) {
+        if (target.isTombstone()) {
+            listener.read(target.appendedAt(), new Tombstone(topics.targets().name(), target.key()), left);
+        } else {
+            target.event(Object.class).ifPresent(event -> listener.read(target.appendedAt(), event, left));
+        }
+    }
+
+    /** Compares keys before it decodes anything: most records of a partition are about other clusters. */
+    private Optional<?> input(LogRecord record) {
+        if (isWanted(record.key())) {
+            // A result belongs to the cluster that it names, whatever its key says.
+            return record.event(Object.class)
+                    .filter(event -> !(event instanceof ProbeResult result) || isWanted(result.cluster().value()));
+        }
+        return record.key().startsWith(TICK_WRITERS) ? record.event(Tick.class) : Optional.empty();
+    }
+
+    private boolean isWanted(String key) {
+        return clusters.isEmpty() || clusters.contains(key.split("/", 2)[0]);
+    }
+}

@@ -1,0 +1,59 @@
+package io.evenkeel.admin.log;
+
+import io.evenkeel.events.UndecodableEventException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
+
+/** A record whose value is decoded at its first use. Most records are skipped by their key. Thread-safe. */
+public final class LogRecord {
+    private final String key;
+    private final Instant appendedAt;
+    private final byte @Nullable [] value;
+    private final Function<byte[], Object> decoder;
+    private volatile @Nullable Object event;
+
+    /** @param value null for a tombstone */
+    public LogRecord(String key, Instant appendedAt, byte @Nullable [] value, Function<byte[], Object> decoder) {
+        this.key = key;
+        this.appendedAt = appendedAt;
+        this.value = value;
+        this.decoder = decoder;
+    }
+
+    public String key() {
+        return key;
+    }
+
+    public Instant appendedAt() {
+        return appendedAt;
+    }
+
+    public boolean isTombstone() {
+        return value == null;
+    }
+
+    Optional<byte[]> bytes() {
+        return Optional.ofNullable(value);
+    }
+
+    /**
+     * Empty for a tombstone, another type, and bytes that can never be decoded.
+     *
+     * @throws ReadFailedException while the schema registry is down
+     */
+    public <T> Optional<T> event(Class<T> type) {
+        if (event == null && value != null) {
+            try {
+                event = decoder.apply(value);
+            } catch (UndecodableEventException _) {
+                return Optional.empty();
+            } catch (KafkaException failed) {
+                throw new ReadFailedException(failed);
+            }
+        }
+        return Optional.ofNullable(event).filter(type::isInstance).map(type::cast);
+    }
+}

@@ -1,0 +1,31 @@
+package io.evenkeel.admin.status;
+
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.notification.FiringAlert;
+import io.evenkeel.core.text.CommandLine;
+import java.time.Instant;
+import java.util.Map;
+
+/**
+ * An alert that fires.
+ *
+ * @param cluster empty if it is not about one cluster
+ * @param acknowledgedBy empty if no person has acknowledged it
+ * @param suppressed why it is not sent; empty if it is sent
+ * @param command to type next
+ */
+public record AlertRow(String incident, Alert.Severity severity, String title, String cluster, Instant since,
+        String acknowledgedBy, String suppressed, String command) {
+    static AlertRow of(FiringAlert firing, Map<String, String> acknowledgements) {
+        var alert = firing.alert();
+        String command = alert.command().isEmpty() ? CommandLine.evenkeel("why", alert.key()) : alert.command();
+        return new AlertRow(alert.key(), alert.severity(), alert.title(), alert.label(Labels.CLUSTER), alert.since(),
+                acknowledgements.getOrDefault(alert.key(), ""), firing.suppressed(), command);
+    }
+
+    /** An acknowledged incident still does: a person is working on it. */
+    boolean needsAttention() {
+        return suppressed.isEmpty() && severity != Alert.Severity.INFO;
+    }
+}

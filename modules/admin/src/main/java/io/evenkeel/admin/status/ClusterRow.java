@@ -1,0 +1,80 @@
+package io.evenkeel.admin.status;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterStatus;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeStatus;
+import io.evenkeel.core.health.event.Voters;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cluster and the nodes that it should have.
+ *
+ * @param since null if HEALTH has not judged it yet
+ */
+public record ClusterRow(String name, ClusterState state, @Nullable Instant since, String reason, Voters voters,
+        List<Node> nodes) {
+    private static final String NOT_JUDGED = "no agent has reported on it";
+
+    /** @param since null if HEALTH has not judged it yet */
+    public record Node(String name, NodeState state, @Nullable Instant since, String zone, List<String> roles,
+            String reason) {
+        private static Node of(NodeTarget target, @Nullable NodeStatus status) {
+            String name = target.node().name();
+            return status == null
+                    ? new Node(name, NodeState.UNKNOWN, null, target.zone(), target.roles(), NOT_JUDGED)
+                    : new Node(name, status.state(), status.since(), target.zone(), target.roles(), status.reason());
+        }
+    }
+
+    /** Lists what should exist, so that a cluster or a node without a state is UNKNOWN and not missing. */
+    static List<ClusterRow> list(List<ClusterId> configured, List<ClusterStatus> clusters, List<NodeTarget> targets,
+            List<NodeStatus> nodes) {
+        var clusterStates = clusters.stream()
+                .filter(status -> status.state() != ClusterState.RETIRED)
+                .collect(Collectors.toMap(ClusterStatus::cluster, status -> status, (first, _) -> first));
+        var nodeStates = nodes.stream()
+                .collect(Collectors.toMap(status -> status.target().node(), status -> status, (first, _) -> first));
+        var expected = targets.stream()
+                .filter(target -> target.phase() == NodeTarget.Phase.EXPECTED)
+                .collect(Collectors.groupingBy(target -> target.node().cluster()));
+        return Stream.concat(configured.stream(), clusterStates.keySet().stream())
+                .distinct()
+                .map(id -> of(id, clusterStates.get(id), expected.getOrDefault(id, List.of()), nodeStates))
+                .sorted(Comparator.comparing(ClusterRow::name))
+                .toList();
+    }
+
+    private static ClusterRow of(ClusterId id, @Nullable ClusterStatus status, List<NodeTarget> targets,
+            Map<NodeId, NodeStatus> states) {
+        Function<NodeTarget, Node> row = target -> Node.of(target, states.get(target.node()));
+        var nodes = targets.stream().map(row).filter(node -> node.state().isExpected()).toList();
+        // The voters in a cluster's status are those of its last transition.
+        var voters = Voters.count(targets.stream().filter(NodeTarget::isVoter).map(row).map(Node::state));
+        return status == null
+                ? new ClusterRow(id.value(), ClusterState.UNKNOWN, null, NOT_JUDGED, voters, nodes)
+                : new ClusterRow(id.value(), status.state(), status.since(), status.reason(), voters, nodes);
+    }
+
+    public List<Node> nodesNotUp() {
+        return nodes.stream().filter(node -> node.state() != NodeState.UP).toList();
+    }
+
+    public int nodesUp() {
+        return nodes.size() - nodesNotUp().size();
+    }
+
+    public boolean isNormal() {
+        return state == ClusterState.HEALTHY && nodesNotUp().isEmpty();
+    }
+}

@@ -1,0 +1,72 @@
+package io.evenkeel.admin.status;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.evenkeel.admin.DataAge;
+import io.evenkeel.admin.FleetView;
+import io.evenkeel.core.notification.Matcher;
+import io.evenkeel.core.order.StandingOrder;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Everything that an operator needs at a glance.
+ *
+ * @param policy revision of the policy that DECISION follows
+ * @param alerts the most urgent first
+ * @param lastAction the newest that took effect; null if there is none
+ */
+public record FleetStatus(DataAge age, String policy, List<AlertRow> alerts, List<ServiceRow> services,
+        List<ActionRow> inProgress, List<StandingOrder> orders, List<ClusterRow> clusters,
+        @Nullable ActionRow lastAction) {
+
+    /** @throws io.evenkeel.admin.log.ReadFailedException if any part cannot be read */
+    public static FleetStatus read(FleetView fleet) {
+        var decision = fleet.decision();
+        var age = fleet.age().including(decision.asOf());
+        var policy = decision.policies().decision();
+        var services = policy.services().stream().map(service -> ServiceRow.of(decision, service)).toList();
+        var acknowledgements = fleet.acknowledgements();
+        var alerts = fleet.rankedAlerts().stream().map(firing -> AlertRow.of(firing, acknowledgements)).toList();
+        var clusters = ClusterRow.list(fleet.config().clusters(), fleet.clusters(), fleet.nodeTargets(), fleet.nodes());
+        return new FleetStatus(age, policy.revision(), alerts, services, ActionRow.inProgress(decision.state()),
+                fleet.orders().all(), clusters, fleet.lastAction().map(ActionRow::ended).orElse(null));
+    }
+
+    @JsonProperty
+    public Headline headline() {
+        return Headline.of(this);
+    }
+
+    /** The pages and warnings that are not suppressed. */
+    public List<AlertRow> incidents() {
+        return filter(alerts, AlertRow::needsAttention);
+    }
+
+    /** Keeps what concerns one cluster, or the whole fleet. Empty if there is no such cluster. */
+    public Optional<FleetStatus> narrowTo(String cluster) {
+        var row = filter(clusters, each -> each.name().equals(cluster));
+        if (row.isEmpty()) {
+            return Optional.empty();
+        }
+        var itsServices = filter(services, service -> service.uses(cluster));
+        var names = new HashSet<>(List.of(cluster, StandingOrder.EVERYTHING));
+        itsServices.forEach(service -> names.add(service.name()));
+        return Optional.of(new FleetStatus(age, policy,
+                filter(alerts, alert -> alert.cluster().isEmpty() || alert.cluster().equals(cluster)), itsServices,
+                filter(inProgress, action -> action.subjects().contains(cluster)),
+                filter(orders, order -> mayCover(order, names)), row,
+                lastAction != null && lastAction.subjects().contains(cluster) ? lastAction : null));
+    }
+
+    private static boolean mayCover(StandingOrder order, Set<String> names) {
+        return Matcher.isList(order.subject()) || names.contains(order.subject().split("/", 2)[0]);
+    }
+
+    private static <T> List<T> filter(List<T> rows, Predicate<T> wanted) {
+        return rows.stream().filter(wanted).toList();
+    }
+}

@@ -1,0 +1,81 @@
+package io.evenkeel.admin.status;
+
+import io.evenkeel.admin.DataAge;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.text.ReportTimes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The first line of a status. It is OK only if the data is fresh and every cluster is judged. */
+public record Headline(Verdict verdict, String text) {
+    public enum Verdict {
+        OK, NEEDS_ATTENTION, UNKNOWN
+    }
+
+    static Headline of(FleetStatus status) {
+        if (status.age().isOld()) {
+            return unknown(outage(status.age()));
+        }
+        var problems = problems(status);
+        if (!problems.isEmpty()) {
+            return new Headline(Verdict.NEEDS_ATTENTION, String.join(" ", problems));
+        }
+        long unjudged = clustersIn(status, ClusterState.UNKNOWN);
+        if (unjudged > 0) {
+            return unknown("Evenkeel cannot judge " + count(unjudged, "cluster"));
+        }
+        return new Headline(Verdict.OK, "OK: " + totals(status));
+    }
+
+    private static Headline unknown(String why) {
+        return new Headline(Verdict.UNKNOWN, "UNKNOWN: " + why + ". Run: evenkeel doctor");
+    }
+
+    private static String outage(DataAge age) {
+        var asOf = age.asOf();
+        if (asOf == null) {
+            return "no recent data. Failures go unnoticed";
+        }
+        return "no data since %s (%s). Failures since then go unnoticed".formatted(ReportTimes.clock(asOf),
+                ReportTimes.relative(asOf, age.now()));
+    }
+
+    /** An impaired service counts even if its alert is silenced. */
+    private static List<String> problems(FleetStatus status) {
+        var sentences = new ArrayList<String>();
+        var impaired = status.services().stream().filter(ServiceRow::isImpaired).toList();
+        if (impaired.size() == 1) {
+            var service = impaired.getFirst();
+            sentences.add(
+                    "%s is served by %s, which is %s.".formatted(service.name(), service.active(), service.state()));
+        } else if (impaired.size() > 1) {
+            sentences.add(impaired.size() + " services are served by a cluster that does not work.");
+        }
+        int incidents = status.incidents().size();
+        if (incidents > 0) {
+            sentences.add(count(incidents, "incident") + (incidents == 1 ? " needs" : " need") + " attention.");
+        }
+        return sentences;
+    }
+
+    private static String totals(FleetStatus status) {
+        int nodes = status.clusters().stream().mapToInt(cluster -> cluster.nodes().size()).sum();
+        int up = status.clusters().stream().mapToInt(ClusterRow::nodesUp).sum();
+        String services = status.services().isEmpty() ? "" : count(status.services().size(), "service") + " served, ";
+        String clusters = share(clustersIn(status, ClusterState.HEALTHY), status.clusters().size(), "cluster");
+        return services + clusters + " healthy, " + share(up, nodes, "node") + " up";
+    }
+
+    private static long clustersIn(FleetStatus status, ClusterState state) {
+        return status.clusters().stream().filter(cluster -> cluster.state() == state).count();
+    }
+
+    private static String share(long part, long total, String noun) {
+        return (part == total ? "" : String.format(Locale.ROOT, "%,d of ", part)) + count(total, noun);
+    }
+
+    private static String count(long number, String noun) {
+        return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,78 @@
+package io.evenkeel.admin.status;
+
+import io.evenkeel.core.decision.FailoverCheck;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.whatif.DecisionSnapshot;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A service, and whether it could fail over now.
+ *
+ * @param active the cluster that clients get
+ * @param state of the active cluster
+ */
+public record ServiceRow(String name, String active, String other, boolean onPrimary, ClusterState state,
+        Failover failover) {
+    public enum Readiness {
+        READY,
+        /** Everything is ready, but the service is not armed. */
+        DRY_RUN,
+        BLOCKED
+    }
+
+    /** @param notBefore when time alone may end the block; null if it does not */
+    public record Failover(Readiness readiness, String reason, @Nullable Instant notBefore) {}
+
+    static ServiceRow of(DecisionSnapshot decision, Service service) {
+        var known = decision.state().services().get(service.id().value());
+        var active = known == null ? service.primary() : known.status().active();
+        return new ServiceRow(service.id().value(), active.value(), service.other(active).value(),
+                active.equals(service.primary()), decision.state().cluster(active).state(), check(decision, service));
+    }
+
+    private static Failover check(DecisionSnapshot decision, Service service) {
+        try {
+            return failover(
+                    FailoverCheck.of(decision.state(), decision.policies().decision(), service, decision.asOf()));
+        } catch (IllegalStateException ruleError) {
+            // A rule that fails for one service must not hide the rest of the fleet.
+            return new Failover(Readiness.BLOCKED, String.valueOf(ruleError.getMessage()), null);
+        }
+    }
+
+    private static Failover failover(FailoverCheck check) {
+        var decision = check.decision();
+        if (decision.verdict() != Decision.Verdict.ACT && decision.verdict() != Decision.Verdict.DRY_RUN) {
+            var next = decision.nextCheckAt();
+            boolean expires = next.isAfter(decision.at()) && next.isBefore(Instant.MAX);
+            return new Failover(Readiness.BLOCKED, decision.reason(), expires ? next : null);
+        }
+        if (!check.problems().isEmpty()) {
+            return new Failover(Readiness.BLOCKED, check.problems().getFirst(), null);
+        }
+        return new Failover(check.isYes() ? Readiness.READY : Readiness.DRY_RUN, decision.reason(), null);
+    }
+
+    boolean uses(String cluster) {
+        return active.equals(cluster) || other.equals(cluster);
+    }
+
+    /** Whether searches or writes of its clients are known to fail. */
+    boolean isImpaired() {
+        return switch (state) {
+            case FAILED, OVERLOADED, QUORUM_LOST -> true;
+            case HEALTHY, DEGRADED, UNKNOWN, RETIRED -> false;
+        };
+    }
+
+    public boolean canFailOver() {
+        return failover.readiness() == Readiness.READY;
+    }
+
+    public boolean isNormal() {
+        return onPrimary && state == ClusterState.HEALTHY && canFailOver();
+    }
+}

@@ -1,0 +1,144 @@
+package io.evenkeel.admin.testing;
+
+import io.evenkeel.admin.FleetConfig;
+import io.evenkeel.admin.FleetView;
+import io.evenkeel.admin.log.EventLog;
+import io.evenkeel.admin.log.LogRecord;
+import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.notification.NotificationPolicy;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.events.Keys;
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.OperatorLog;
+import io.evenkeel.events.registry.RegistryUnavailableException;
+import io.evenkeel.topology.policy.PolicyTable;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Topics in memory, each with one partition. It has no consumer groups, policies or changelogs. */
+public final class InMemoryLog implements EventLog, OperatorLog {
+    private final Topics topics = new Topics();
+    private final InstantSource clock;
+    private final Map<TopicSpec, List<LogRecord>> records = new HashMap<>();
+    private boolean readable = true;
+    private volatile boolean registryUp = true;
+    private @Nullable RuntimeException writeFailure;
+    private long recordsRead;
+
+    public InMemoryLog(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /** A new view of a fleet with these clusters. */
+    public FleetView view(String... clusters) {
+        var config = new FleetConfig(topics, Stream.of(clusters).map(ClusterId::new).toList(), List.of(),
+                NotificationPolicy.oneRoute());
+        return new FleetView(config, this, InMemoryLog::noPolicies, clock);
+    }
+
+    public synchronized void setReadable(boolean readable) {
+        this.readable = readable;
+    }
+
+    public void stopRegistry() {
+        registryUp = false;
+    }
+
+    public synchronized void failWrites(RuntimeException failure) {
+        writeFailure = failure;
+    }
+
+    public synchronized long recordsRead() {
+        return recordsRead;
+    }
+
+    public void publish(TopicSpec topic, Object event) {
+        append(topic, new LogRecord(Keys.of(event), clock.instant(), new byte[0], _ -> decode(event)));
+    }
+
+    private Object decode(Object event) {
+        if (registryUp || event instanceof StandingOrder || event instanceof OneTimeOrder) {
+            return event;
+        }
+        throw new RegistryUnavailableException("no registry");
+    }
+
+    public synchronized void append(TopicSpec topic, LogRecord record) {
+        if (writeFailure != null) {
+            throw writeFailure;
+        }
+        records.computeIfAbsent(topic, _ -> new ArrayList<>()).add(record);
+    }
+
+    public synchronized List<OneTimeOrder> oneTimeOrders() {
+        return records.getOrDefault(topics.oneTimeOrders(), List.of())
+                .stream()
+                .flatMap(record -> record.event(OneTimeOrder.class).stream())
+                .toList();
+    }
+
+    @Override
+    public StandingOrder set(StandingOrder order) {
+        publish(topics.standingOrders(), order);
+        return order;
+    }
+
+    @Override
+    public void release(String key) {
+        append(topics.standingOrders(), new LogRecord(key, clock.instant(), null, bytes -> bytes));
+    }
+
+    @Override
+    public void give(OneTimeOrder order) {
+        publish(topics.oneTimeOrders(), order);
+    }
+
+    @Override
+    public synchronized void readNew(TopicSpec topic, Map<Integer, Long> positions, long limit,
+            Consumer<LogRecord> listener) {
+        var all = read(topic);
+        long start = Math.max(positions.getOrDefault(0, 0L), all.size() - limit);
+        all.stream().skip(start).forEach(listener);
+        recordsRead += all.size() - start;
+        positions.put(0, (long) all.size());
+    }
+
+    @Override
+    public synchronized long readPeriod(TopicSpec topic, int partition, Instant from, @Nullable Instant to,
+            ObjLongConsumer<LogRecord> listener) {
+        var found = read(topic).stream()
+                .filter(record -> !record.appendedAt().isBefore(from))
+                .filter(record -> to == null || !record.appendedAt().isAfter(to))
+                .toList();
+        found.forEach(record -> listener.accept(record, 0));
+        recordsRead += found.size();
+        return found.size();
+    }
+
+    private List<LogRecord> read(TopicSpec topic) {
+        if (!readable) {
+            throw new ReadFailedException("no broker");
+        }
+        return records.getOrDefault(topic, List.of());
+    }
+
+    @Override
+    public Instant processedUpTo(String group, TopicSpec topic) {
+        throw new ReadFailedException("there is no consumer group " + group);
+    }
+
+    private static PolicyTable noPolicies() {
+        throw new UnsupportedOperationException("only a real broker has policies");
+    }
+}

@@ -1,0 +1,54 @@
+package io.evenkeel.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.admin.testing.InMemoryLog;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.health.event.HealthProgress;
+import io.evenkeel.core.testing.SampleAlerts;
+import io.evenkeel.events.Topics;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class FleetViewTest {
+    private static final Topics TOPICS = new Topics();
+
+    private Instant now = SampleAlerts.T0;
+    private final InMemoryLog log = new InMemoryLog(() -> now);
+    private final FleetView fleet = log.view("primary");
+
+    @Test
+    void aViewReadsEachRecordOnce() {
+        log.publish(TOPICS.alerts(), SampleAlerts.down(Alert.Status.FIRING));
+        assertThat(fleet.alerts()).hasSize(1);
+
+        log.publish(TOPICS.alerts(), SampleAlerts.down(Alert.Status.RESOLVED));
+
+        assertThat(fleet.alerts()).isEmpty();
+        assertThat(log.recordsRead()).isEqualTo(2);
+    }
+
+    @Test
+    void aViewThatMayHaveMissedTombstonesStartsAgain() {
+        log.publish(TOPICS.alerts(), SampleAlerts.failed());
+        assertThat(fleet.alerts()).hasSize(1);
+
+        now = now.plus(Duration.ofDays(1));
+
+        assertThat(fleet.alerts()).hasSize(1);
+        assertThat(log.recordsRead()).isEqualTo(2);
+    }
+
+    @Test
+    void theDataIsAsOldAsTheSlowestPartition() {
+        for (int partition = 1; partition < Topics.SPREAD; partition++) {
+            log.publish(TOPICS.healthProgress(), new HealthProgress(partition, now));
+        }
+        assertThat(fleet.age().isOld()).as("one partition has never reported").isTrue();
+
+        log.publish(TOPICS.healthProgress(), new HealthProgress(0, now.minusSeconds(3)));
+
+        assertThat(fleet.age()).isEqualTo(new DataAge(now.minusSeconds(3), now));
+    }
+}

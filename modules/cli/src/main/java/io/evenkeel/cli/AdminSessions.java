@@ -1,0 +1,27 @@
+package io.evenkeel.cli;
+
+import io.evenkeel.admin.AdminSession;
+import io.evenkeel.admin.FleetConfig;
+import io.evenkeel.cli.config.EvenkeelConfig;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.KafkaSettings;
+import java.time.Duration;
+
+/** Opens the {@link AdminSession} for a configuration file. */
+public final class AdminSessions {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private AdminSessions() {}
+
+    public static AdminSession open(EvenkeelConfig config) {
+        return open(config, TIMEOUT);
+    }
+
+    /** @param timeout how long a read waits for Kafka */
+    public static AdminSession open(EvenkeelConfig config, Duration timeout) {
+        var fleet = new FleetConfig(new Topics(config.kafka().topicPrefix()), config.clusterIds(),
+                config.services().stream().map(EvenkeelConfig.Service::id).toList(), config.alerts().policy());
+        return new AdminSession(fleet, new KafkaSettings(config.kafka().clientSettings()), config.registry().settings(),
+                config.policies(), timeout);
+    }
+}

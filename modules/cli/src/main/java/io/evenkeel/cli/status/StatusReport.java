@@ -1,0 +1,206 @@
+package io.evenkeel.cli.status;
+
+import io.evenkeel.admin.status.AlertRow;
+import io.evenkeel.admin.status.ClusterRow;
+import io.evenkeel.admin.status.FleetStatus;
+import io.evenkeel.admin.status.Headline;
+import io.evenkeel.admin.status.ServiceRow;
+import io.evenkeel.cli.TextTable;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.text.ReportTimes;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** {@code evenkeel status} as text. */
+record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
+    private static final int NAMED_NODES = 3;
+
+    enum Detail {
+        PROBLEMS, ALL, NODES
+    }
+
+    static String render(FleetStatus status, Detail detail) {
+        var text = new StringWriter();
+        new StatusReport(new PrintWriter(text), status, detail).print();
+        return text.toString();
+    }
+
+    private void print() {
+        var headline = status.headline();
+        out.println(headline.text());
+        if (headline.verdict() == Headline.Verdict.OK) {
+            printCalm();
+        } else if (status.age().isOld()) {
+            out.println("Everything below is the last known state.");
+        }
+        printAlerts();
+        printServices();
+        printProgress();
+        printOrders();
+        printClusters();
+        if (detail == Detail.NODES) {
+            status.clusters().forEach(this::printNodes);
+        }
+        var asOf = status.age().asOf();
+        String time = asOf == null ? "an unknown time" : ReportTimes.clock(asOf) + " (" + relative(asOf) + ")";
+        out.println();
+        out.println("as of " + time + ", policy " + status.policy());
+    }
+
+    private void printCalm() {
+        out.print(status.inProgress().isEmpty()
+                ? "Nothing needs attention, nothing in progress."
+                : "Nothing needs attention.");
+        if (!status.services().isEmpty()) {
+            long ready = status.services().stream().filter(ServiceRow::canFailOver).count();
+            out.print(" " + ready + " of " + status.services().size() + " services could fail over now.");
+        }
+        out.println();
+        var last = status.lastAction();
+        if (last != null) {
+            out.println("Last action: " + TextTable.printable(last.title()) + ", " + relative(last.at()));
+        }
+    }
+
+    private void printAlerts() {
+        var incidents = status.incidents();
+        int others = status.alerts().size() - incidents.size();
+        if (!incidents.isEmpty()) {
+            out.println();
+            out.println("NEEDS ATTENTION");
+            printIncidents(incidents);
+        }
+        if (others > 0) {
+            String count = incidents.isEmpty() ? Integer.toString(others) : "  " + others + " more";
+            out.println(count + (others == 1 ? " alert is" : " alerts are")
+                    + " suppressed or only for information: evenkeel alerts");
+        }
+    }
+
+    private void printIncidents(List<AlertRow> incidents) {
+        int width = incidents.stream().mapToInt(each -> each.title().length()).max().orElse(0);
+        for (var incident : incidents) {
+            String title = incident.title() + " ".repeat(width - incident.title().length());
+            String owner = incident.acknowledgedBy().isEmpty()
+                    ? "not acknowledged"
+                    : "acknowledged by " + incident.acknowledgedBy();
+            out.println(TextTable.printable("  %s  %s  %-6s  %s".formatted(incident.severity().label(), title,
+                    since(incident.since()), owner)));
+            out.println("        " + TextTable.printable(incident.command()));
+        }
+    }
+
+    private void printServices() {
+        var shown = select(status.services(), ServiceRow::isNormal, ServiceRow::state);
+        var table = new TextTable("SERVICE", "CLIENTS GET", "STATE", "FAILOVER NOW");
+        shown.forEach(service -> table.row(service.name(), service.active(), service.state().name(),
+                failover(service.failover())));
+        printTable(table);
+        printOthers(shown, status.services(), "served by the primary and could fail over now");
+    }
+
+    private String failover(ServiceRow.Failover failover) {
+        var notBefore = failover.notBefore();
+        return switch (failover.readiness()) {
+            case READY -> "yes";
+            case DRY_RUN -> "no, dry run";
+            case BLOCKED ->
+                (notBefore == null || !notBefore.isAfter(status.age().now()) ? "blocked" : relative(notBefore)) + ": "
+                        + failover.reason();
+        };
+    }
+
+    private void printProgress() {
+        var table = new TextTable("IN PROGRESS", "SINCE", "STEP");
+        status.inProgress().forEach(action -> table.row(action.title(), since(action.at()), action.step()));
+        printTable(table);
+    }
+
+    /** Arming is the normal state, unless it expires. */
+    private void printOrders() {
+        var table = new TextTable("STANDING ORDERS", "ENDS", "BY", "REASON");
+        for (var order : status.orders()) {
+            boolean normal = order.kind() == StandingOrder.Kind.ARM && order.expiresAt().equals(Instant.MAX);
+            if (!normal || detail != Detail.PROBLEMS) {
+                table.row(order.kind().name().toLowerCase(Locale.ROOT) + " " + order.subject(),
+                        relative(order.expiresAt()), order.by(), order.reason());
+            }
+        }
+        printTable(table);
+    }
+
+    private void printClusters() {
+        var shown = select(status.clusters(), ClusterRow::isNormal, ClusterRow::state);
+        var table = new TextTable("CLUSTER", "STATE", "SINCE", "NODES UP", "VOTERS", "NOT UP");
+        shown.forEach(cluster -> table.row(cluster.name(), cluster.state().name(), since(cluster.since()),
+                cluster.nodesUp() + "/" + cluster.nodes().size(),
+                cluster.voters().up() + "/" + cluster.voters().expected(), notUp(cluster)));
+        printTable(table);
+        printOthers(shown, status.clusters(), "healthy with every node up");
+    }
+
+    private static String notUp(ClusterRow cluster) {
+        var nodes = cluster.nodesNotUp();
+        if (nodes.isEmpty()) {
+            return "-";
+        }
+        if (cluster.nodesUp() == 0) {
+            return "all";
+        }
+        String named = nodes.stream().limit(NAMED_NODES).map(ClusterRow.Node::name).collect(Collectors.joining(", "));
+        return nodes.size() > NAMED_NODES ? named + " and " + (nodes.size() - NAMED_NODES) + " more" : named;
+    }
+
+    private void printNodes(ClusterRow cluster) {
+        var table = new TextTable("NODE", "STATE", "SINCE", "ZONE", "ROLES", "REASON");
+        cluster.nodes()
+                .forEach(node -> table.row(node.name(), node.state().name(), since(node.since()), node.zone(),
+                        String.join(",", node.roles()), node.reason()));
+        printTable(table);
+    }
+
+    /** The rows to show, the worst first. */
+    private <T> List<T> select(List<T> rows, Predicate<T> normal, Function<T, ClusterState> state) {
+        return rows.stream()
+                .filter(row -> detail != Detail.PROBLEMS || !normal.test(row))
+                .sorted(Comparator.comparing((T row) -> state.apply(row) == ClusterState.HEALTHY)
+                        .thenComparing(normal::test))
+                .toList();
+    }
+
+    private void printOthers(List<?> shown, List<?> all, String state) {
+        int others = all.size() - shown.size();
+        if (!shown.isEmpty() && others > 0) {
+            out.println(others + (others == 1 ? " other is " : " others are ") + state);
+        }
+    }
+
+    private void printTable(TextTable table) {
+        if (!table.isEmpty()) {
+            out.println();
+            table.print(out);
+        }
+    }
+
+    private String since(@Nullable Instant time) {
+        if (time == null) {
+            return "-";
+        }
+        var elapsed = Duration.between(time, status.age().now());
+        return ReportTimes.length(elapsed.isNegative() ? Duration.ZERO : elapsed);
+    }
+
+    private String relative(Instant time) {
+        return ReportTimes.relative(time, status.age().now());
+    }
+}

@@ -1,0 +1,135 @@
+package io.evenkeel.cli.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.admin.DataAge;
+import io.evenkeel.admin.status.ActionRow;
+import io.evenkeel.admin.status.AlertRow;
+import io.evenkeel.admin.status.ClusterRow;
+import io.evenkeel.admin.status.FleetStatus;
+import io.evenkeel.admin.status.Headline;
+import io.evenkeel.admin.status.ServiceRow;
+import io.evenkeel.admin.status.ServiceRow.Failover;
+import io.evenkeel.admin.status.ServiceRow.Readiness;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.order.StandingOrder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class StatusReportTest {
+    private static final Instant NOW = Instant.parse("2026-11-22T10:32:42Z");
+    private static final Instant FAILED_AT = NOW.minusSeconds(49);
+    private static final Failover READY = new Failover(Readiness.READY, "", null);
+
+    private Instant asOf = NOW.minusMillis(800);
+    private final List<AlertRow> alerts = new ArrayList<>();
+    private final List<ActionRow> inProgress = new ArrayList<>();
+    private final List<StandingOrder> orders = new ArrayList<>();
+    private final List<ServiceRow> services =
+            new ArrayList<>(List.of(new ServiceRow("logs", "logs-a", "logs-b", true, ClusterState.HEALTHY, READY)));
+    private final List<ClusterRow> clusters =
+            new ArrayList<>(List.of(cluster("logs-a", ClusterState.HEALTHY, NodeState.UP)));
+
+    private static ClusterRow cluster(String name, ClusterState state, NodeState nodeState) {
+        var node = new ClusterRow.Node("n1", nodeState, FAILED_AT, "zone-a", List.of("master"), "");
+        return new ClusterRow(name, state, FAILED_AT, "", Voters.count(Stream.of(nodeState)), List.of(node));
+    }
+
+    private FleetStatus status() {
+        var last = new ActionRow("", "replace logs-a/n9", List.of("logs-a"), NOW.minus(Duration.ofDays(3)), "");
+        return new FleetStatus(new DataAge(asOf, NOW), "3f9c01", alerts, services, inProgress, orders, clusters, last);
+    }
+
+    private String text() {
+        return StatusReport.render(status(), StatusReport.Detail.PROBLEMS);
+    }
+
+    private void failSearch(String suppressed) {
+        var waiting = new Failover(Readiness.BLOCKED, "search-b healthy for 21 s of 60 s", NOW.plusSeconds(39));
+        services.add(new ServiceRow("search", "search-a", "search-b", true, ClusterState.FAILED, waiting));
+        clusters.add(cluster("search-a", ClusterState.FAILED, NodeState.DOWN));
+        alerts.add(new AlertRow("search-a@1", Alert.Severity.PAGE, "search-a is FAILED", "search-a", FAILED_AT, "ann",
+                suppressed, "evenkeel why search-a@1"));
+    }
+
+    @Test
+    void aCalmFleetHasNoTables() {
+        assertThat(text()).isEqualTo("""
+                OK: 1 service served, 1 cluster healthy, 1 node up
+                Nothing needs attention, nothing in progress. 1 of 1 services could fail over now.
+                Last action: replace logs-a/n9, 3 d ago
+
+                as of 10:32:41 UTC (0.8 s ago), policy 3f9c01
+                """);
+    }
+
+    @Test
+    void onlyWhatIsNotNormalIsListed() {
+        failSearch("");
+        alerts.add(new AlertRow("search-a/n1@1", Alert.Severity.WARN, "", "search-a", FAILED_AT, "", "explained", ""));
+        inProgress.add(new ActionRow("", "replace logs-a/n2", List.of("logs-a"), NOW.minusSeconds(14), "requested"));
+        orders.add(new StandingOrder(StandingOrder.Kind.HOLD, "logs-b", "ann", "upgrade", NOW, NOW.plusSeconds(600)));
+
+        assertThat(text()).isEqualTo("""
+                search is served by search-a, which is FAILED. 1 incident needs attention.
+
+                NEEDS ATTENTION
+                  page  search-a is FAILED  49 s    acknowledged by ann
+                        evenkeel why search-a@1
+                  1 more alert is suppressed or only for information: evenkeel alerts
+
+                SERVICE  CLIENTS GET  STATE   FAILOVER NOW
+                search   search-a     FAILED  in 39 s: search-b healthy for 21 s of 60 s
+                1 other is served by the primary and could fail over now
+
+                IN PROGRESS        SINCE  STEP
+                replace logs-a/n2  14 s   requested
+
+                STANDING ORDERS  ENDS       BY   REASON
+                hold logs-b      in 10 min  ann  upgrade
+
+                CLUSTER   STATE   SINCE  NODES UP  VOTERS  NOT UP
+                search-a  FAILED  49 s   0/1       0/1     all
+                1 other is healthy with every node up
+
+                as of 10:32:41 UTC (0.8 s ago), policy 3f9c01
+                """);
+    }
+
+    @Test
+    void oldDataComesFirst() {
+        failSearch("");
+        asOf = NOW.minusSeconds(280);
+
+        assertThat(text()).startsWith("UNKNOWN: no data since 10:28:02 UTC (4 min ago).");
+    }
+
+    @Test
+    void aClusterThatIsNotJudgedIsNotOk() {
+        clusters.add(cluster("new", ClusterState.UNKNOWN, NodeState.UNKNOWN));
+
+        assertThat(text()).startsWith("UNKNOWN: Evenkeel cannot judge 1 cluster.");
+    }
+
+    @Test
+    void aSilenceDoesNotHideAFailedService() {
+        failSearch("silenced by bob");
+
+        assertThat(status().headline().verdict()).isEqualTo(Headline.Verdict.NEEDS_ATTENTION);
+    }
+
+    @Test
+    void theStatusOfOneClusterIgnoresTheOthers() {
+        failSearch("");
+
+        assertThat(status().narrowTo("logs-a").orElseThrow().headline().verdict()).isEqualTo(Headline.Verdict.OK);
+        assertThat(status().narrowTo("search-a").orElseThrow().incidents()).hasSize(1);
+    }
+}
