@@ -43,7 +43,7 @@ services:
     ports: ["127.0.0.1:4566:4566"]
 
   kafka:
-    image: apache/kafka:4.3.1
+    image: apache/kafka:4.3.2
     environment:
       KAFKA_NODE_ID: "1"
       KAFKA_PROCESS_ROLES: broker,controller

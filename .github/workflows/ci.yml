@@ -25,7 +25,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: .ci/run
+      - run: .ci/run -Pcoverage
       - name: Keep the output of the tests and the coverage report
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v4
@@ -33,4 +33,4 @@ jobs:
           name: reports
           path: |
             modules/*/target/*-reports
-            modules/*/target/site
+            modules/cli/target/site

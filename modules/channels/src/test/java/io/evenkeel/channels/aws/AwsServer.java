@@ -5,19 +5,24 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import io.evenkeel.channels.http.Receiver.Answer;
 import io.evenkeel.channels.http.Receiver.Request;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URLDecoder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import software.amazon.awssdk.core.SdkBytes;
 
-/** SNS and CloudWatch in their Query protocol and EventBridge in JSON 1.1, as strict as their API references say. */
+/** SNS in its Query protocol, CloudWatch in CBOR and EventBridge in JSON 1.1, as strict as their API references say. */
 final class AwsServer {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper CBOR = new CBORMapper();
     private static final int LIMIT = 256 * 1024;
 
     private AwsServer() {}
@@ -76,16 +81,37 @@ final class AwsServer {
                 + "<Expiration>2999-01-01T00:00:00Z</Expiration></Credentials></AssumeRoleResult></AssumeRoleResponse>");
     }
 
-    /** PutMetricData in the Query protocol: one datum for each call. */
+    /** PutMetricData in the protocol Smithy RPC v2 CBOR. */
     static Answer cloudWatch(Request request) {
-        var form = form(request);
-        return form.getOrDefault("Action", "").equals("PutMetricData")
-                && form.containsKey("MetricData.member.1.MetricName")
-                        ? Answer.of(200,
-                                "<PutMetricDataResponse xmlns=\"http://monitoring.amazonaws.com/doc/2010-08-01/\">"
-                                        + "<ResponseMetadata><RequestId>e16fc4d3-9a04</RequestId></ResponseMetadata>"
-                                        + "</PutMetricDataResponse>")
-                        : error(400, "MissingParameter", "no metric");
+        if (!request.path().endsWith("/operation/PutMetricData")
+                || !readCbor(request).at("/MetricData/0").has("MetricName")) {
+            return cborError(400, "MissingParameter", "no metric");
+        }
+        return cborAnswer(200, Map.of()).with("x-amzn-RequestId", "e16fc4d3-9a04");
+    }
+
+    static JsonNode readCbor(Request request) {
+        try {
+            return CBOR.readTree(request.body());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A header has the code of the older Query protocol, which the SDK prefers to the type. */
+    static Answer cborError(int status, String code, String message) {
+        return cborAnswer(status,
+                Map.of("__type", "com.amazonaws.cloudwatch#" + code + "Exception", "message", message))
+                .with("x-amzn-query-error", code + ";Sender");
+    }
+
+    private static Answer cborAnswer(int status, Map<String, String> body) {
+        try {
+            return new Answer(status, Map.of("smithy-protocol", "rpc-v2-cbor"),
+                    SdkBytes.fromByteArray(CBOR.writeValueAsBytes(body)), -1);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static Answer error(int status, String code, String message) {

@@ -15,7 +15,6 @@ import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.notification.Notification.Kind;
 import java.net.URI;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,13 +66,16 @@ class CloudWatchChannelTest {
         try (var server = new Receiver(AwsServer::cloudWatch); var channel = channel(server.url(""))) {
             assertThat(channel.send(BEAT)).isEqualTo(new Accepted("e16fc4d3-9a04"));
             assertThat(server.requests()).singleElement().satisfies(request -> {
-                assertThat(AwsServer.form(request)).containsOnly(Map.entry("Action", "PutMetricData"),
-                        Map.entry("Version", "2010-08-01"), Map.entry("Namespace", "Evenkeel"),
-                        Map.entry("MetricData.member.1.MetricName", "PipelineHeartbeat"),
-                        Map.entry("MetricData.member.1.Dimensions.member.1.Name", "Deployment"),
-                        Map.entry("MetricData.member.1.Dimensions.member.1.Value", "blue"),
-                        Map.entry("MetricData.member.1.Timestamp", BEAT.at().toString()),
-                        Map.entry("MetricData.member.1.Value", "1.0"), Map.entry("MetricData.member.1.Unit", "Count"));
+                var body = AwsServer.readCbor(request);
+                assertThat(body.path("Namespace").asText()).isEqualTo("Evenkeel");
+                assertThat(body.path("MetricData")).hasSize(1);
+                var datum = body.path("MetricData").path(0);
+                assertThat(datum).hasSize(5);
+                assertThat(datum.path("MetricName").asText()).isEqualTo("PipelineHeartbeat");
+                assertThat(datum.path("Dimensions")).hasToString("[{\"Name\":\"Deployment\",\"Value\":\"blue\"}]");
+                assertThat(datum.path("Timestamp").asDouble()).isEqualTo(BEAT.at().toEpochMilli() / 1000.0);
+                assertThat(datum.path("Value").asDouble()).isEqualTo(1);
+                assertThat(datum.path("Unit").asText()).isEqualTo("Count");
                 assertThat(request.header("authorization")).contains("/eu-central-1/monitoring/aws4_request")
                         .doesNotContain(KEY);
             });
@@ -95,12 +97,13 @@ class CloudWatchChannelTest {
     @CsvSource({"400, Throttling", "400, ThrottlingException", "403, AccessDenied", "403, InvalidClientTokenId",
             "500, InternalServiceError", "503, ServiceUnavailable"})
     void aFailingServiceIsRetried(int status, String code) {
-        assertThat(put(AwsServer.error(status, code, "no"))).isEqualTo(new RetryLater(code + ": no", Optional.empty()));
+        assertThat(put(AwsServer.cborError(status, code, "no")))
+                .isEqualTo(new RetryLater(code + ": no", Optional.empty()));
     }
 
     @Test
     void throttlingHasARetryTime() {
-        assertThat(put(AwsServer.error(400, "Throttling", "Rate exceeded").with("Retry-After", "7")))
+        assertThat(put(AwsServer.cborError(400, "Throttling", "Rate exceeded").with("Retry-After", "7")))
                 .isEqualTo(new RetryLater("Throttling: Rate exceeded", Optional.of(Duration.ofSeconds(7))));
     }
 
@@ -108,7 +111,7 @@ class CloudWatchChannelTest {
     @ValueSource(
             strings = {"InvalidParameterValue", "InvalidParameterCombination", "MissingParameter", "ValidationError"})
     void anInvalidMetricIsRejected(String code) {
-        assertThat(put(AwsServer.error(400, code, "bad"))).isEqualTo(new Rejected(code + ": bad"));
+        assertThat(put(AwsServer.cborError(400, code, "bad"))).isEqualTo(new Rejected(code + ": bad"));
     }
 
     @Test

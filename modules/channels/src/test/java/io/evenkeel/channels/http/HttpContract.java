@@ -10,6 +10,7 @@ import io.evenkeel.core.notification.Notification;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.core.SdkBytes;
 
 /** What holds for every channel over HTTP, whatever it sends. */
 public interface HttpContract {
@@ -88,7 +89,8 @@ public interface HttpContract {
 
     @Test
     default void aBrokenConnectionIsRetried() {
-        var cut = new Answer(good().status(), good().headers(), good().body() + "x".repeat(100), 1);
+        var cut = new Answer(good().status(), good().headers(),
+                SdkBytes.fromUtf8String(good().body().asUtf8String() + "x".repeat(100)), 1);
         assertThat(sent(cut)).isInstanceOfSatisfying(RetryLater.class,
                 later -> assertThat(later.detail()).startsWith("connection broken"));
     }

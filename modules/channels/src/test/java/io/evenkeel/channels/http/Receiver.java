@@ -21,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import software.amazon.awssdk.core.SdkBytes;
 
 /** An HTTP server on loopback with given responses. It records the requests. */
 public final class Receiver implements AutoCloseable {
@@ -31,11 +32,15 @@ public final class Receiver implements AutoCloseable {
      * What came.
      *
      * @param headers names in lower case
-     * @param text the body: all channels send UTF-8
      */
-    public record Request(String method, String path, Map<String, String> headers, String text) {
+    public record Request(String method, String path, Map<String, String> headers, SdkBytes bytes) {
+
         public byte[] body() {
-            return text.getBytes(UTF_8);
+            return bytes.asByteArray();
+        }
+
+        public String text() {
+            return new String(body(), UTF_8);
         }
 
         /** Empty when there is none. */
@@ -45,13 +50,15 @@ public final class Receiver implements AutoCloseable {
     }
 
     /** @param cutAfter bytes of the body after which it closes the connection; negative for never */
-    public record Answer(int status, Map<String, String> headers, String body, int cutAfter) {
+    public record Answer(int status, Map<String, String> headers, SdkBytes body, int cutAfter) {
         public static Answer of(int status, String body) {
-            return new Answer(status, Map.of(), body, -1);
+            return new Answer(status, Map.of(), SdkBytes.fromUtf8String(body), -1);
         }
 
         public Answer with(String header, String value) {
-            return new Answer(status, Map.of(header, value), body, cutAfter);
+            var more = new TreeMap<>(headers);
+            more.put(header, value);
+            return new Answer(status, more, body, cutAfter);
         }
 
         public Answer cutAfter(int bytes) {
@@ -99,7 +106,7 @@ public final class Receiver implements AutoCloseable {
             exchange.getRequestHeaders()
                     .forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
             var request = new Request(exchange.getRequestMethod(), exchange.getRequestURI().toString(), headers,
-                    new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+                    SdkBytes.fromInputStream(exchange.getRequestBody()));
             requests.add(request);
             answer(exchange, answers.apply(request));
         } catch (InterruptedException _) {
@@ -113,7 +120,7 @@ public final class Receiver implements AutoCloseable {
             return;
         }
         answer.headers().forEach(exchange.getResponseHeaders()::set);
-        var body = answer.body().getBytes(UTF_8);
+        var body = answer.body().asByteArray();
         exchange.sendResponseHeaders(answer.status(), body.length == 0 ? -1 : body.length);
         exchange.getResponseBody().write(body, 0, answer.cutAfter() < 0 ? body.length : answer.cutAfter());
         exchange.getResponseBody().flush();
