@@ -37,7 +37,8 @@ public final class OwnCommandLine {
     private static List<String> words(String compiler) {
         return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-XX:+UseSerialGC",
-                "-XX:+UseCompactObjectHeaders", compiler, "-Devenkeel.home=" + folder().toAbsolutePath(), "-cp",
+                "-XX:+UseCompactObjectHeaders", compiler, "-Devenkeel.home=" + folder().toAbsolutePath(),
+                "-Djava.io.tmpdir=" + Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath(), "-cp",
                 System.getProperty("java.class.path"), Evenkeel.class.getName());
     }
 }

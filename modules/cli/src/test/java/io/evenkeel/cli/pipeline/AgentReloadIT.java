@@ -9,6 +9,7 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.lab.kafka.SharedKafka;
 import io.evenkeel.lab.process.ChildProcess;
 import io.evenkeel.lab.process.FreePorts;
+import io.evenkeel.lab.process.Signals;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -76,7 +77,7 @@ final class AgentReloadIT {
     }
 
     private static void hangUp(ChildProcess agent) throws Exception {
-        assertThat(new ProcessBuilder("kill", "-s", "HUP", Long.toString(agent.pid())).start().waitFor()).isZero();
+        assertThat(Signals.send("HUP", agent.pid())).isTrue();
     }
 
     private String metrics() throws Exception {

@@ -71,8 +71,11 @@ public final class Signals {
         }
     }
 
-    /** False if there is no such process, or it is not ours to signal. */
-    private static boolean send(String signal, long pid) {
+    /**
+     * Sends a signal such as {@code HUP}. A negative pid means a process group. False if there is no such process, or
+     * it is not ours to signal.
+     */
+    public static boolean send(String signal, long pid) {
         if (pid == 0 || pid == 1 || pid == -1) {
             throw new IllegalArgumentException("pid must be a child's, was " + pid);
         }

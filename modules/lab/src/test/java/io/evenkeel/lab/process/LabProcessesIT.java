@@ -53,7 +53,7 @@ final class LabProcessesIT {
         var lab = startParent();
         var family = family();
         // When: to the lab's whole group, as a terminal does
-        new ProcessBuilder("kill", "-s", "TERM", "--", "-" + lab.pid()).start().waitFor();
+        Signals.send("TERM", -lab.pid());
         // Then
         assertThat(lab.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         assertThat(outside.resolve("order")).hasContent("newer\nolder");
@@ -83,7 +83,7 @@ final class LabProcessesIT {
             reaper.folder(Files.createDirectory(above.resolve("data")));
             await().atMost(LIMIT).until(() -> ignoresTerm(reaper.pid()));
             for (var signal : List.of("INT", "TERM", "HUP")) {
-                new ProcessBuilder("kill", "-s", signal, Long.toString(reaper.pid())).start().waitFor();
+                Signals.send(signal, reaper.pid());
             }
             assertThat(ended.isAlive()).isTrue();
         }

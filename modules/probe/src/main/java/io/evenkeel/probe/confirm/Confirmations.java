@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Probes a target again, over new connections, when it fails for the first time: after 0, 250 and 500 ms if the
  * connection was refused or reset, otherwise after 1, 2 and 3 s. Stops at the first success. Also probes a target whose
  * idle connection was dropped, since that may be the first sign that the node is dead. See
- * {@link ConfirmationSchedule}, and docs/decisions/0015-idle-connection.md for the reasons. For many threads.
+ * {@link ConfirmationSchedule}, and docs/decisions/0039 for the reasons. For many threads.
  */
 public final class Confirmations implements AutoCloseable {
 
