@@ -4,6 +4,7 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
@@ -52,6 +53,7 @@ public final class Keys {
             case ActionRequest request -> request.serialKey();
             case ActionOutcome outcome -> outcome(outcome.request().serialKey(), outcome.request().id());
             case Alert alert -> alert.key();
+            case ProblemReported problem -> problem.key();
             case Notification notification -> notification.incident();
             case Delivery delivery -> delivery.incident();
             case StandingOrder order -> order.key();

@@ -121,6 +121,11 @@ public record Topics(String prefix) {
         return compacted("action-outcomes", SPREAD, 30);
     }
 
+    /** Problems that processes report. ALERT turns them into alerts. */
+    public TopicSpec problems() {
+        return kept("problems", 1, 30);
+    }
+
     public TopicSpec alerts() {
         return compacted("alerts", 1, 7);
     }
@@ -154,8 +159,8 @@ public record Topics(String prefix) {
         return List.of(probeResults(), targets(), clusterFacts(), policies(), nodeTransitions(), clusterTransitions(),
                 nodeStates(), clusterStates(), vantageTransitions(), vantageStates(), healthProgress(),
                 failoverTransitions(), serviceStates(), decisionInputs(), decisions(), actionRequests(),
-                actionOutcomes(), alerts(), notifications(), alertDeliveries(), standingOrders(), oneTimeOrders(),
-                deadLetters());
+                actionOutcomes(), problems(), alerts(), notifications(), alertDeliveries(), standingOrders(),
+                oneTimeOrders(), deadLetters());
     }
 
     /**

@@ -5,6 +5,7 @@ import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ClusterUuids;
 import io.evenkeel.core.cluster.Member;
@@ -19,6 +20,7 @@ import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.ScalingGroup;
@@ -173,7 +175,8 @@ public final class Samples {
                                 new GateAnswer(GateName.ACT_AFTER, GateAnswer.Answer.WAIT, "1 of 60 s",
                                         T0.plusSeconds(59), "evenkeel why inc-1")),
                         "req-1", T0, T0.plusSeconds(5), 12, "rev-1",
-                        List.of(new Decision.FactAge("COPIES", Duration.ofMillis(1_500))), OperationStep.LAUNCHING),
+                        List.of(new Decision.FactAge("COPIES", Duration.ofMillis(1_500))), OperationStep.LAUNCHING,
+                        null),
                 REPLACE,
                 new ActionRequest("req-2", "inc-2",
                         new Command.FailOver(new ServiceId("search"), CLUSTER, new ClusterId("search-us"), 16), T0,
@@ -181,9 +184,13 @@ public final class Samples {
                 new ActionOutcome(REPLACE, ActionOutcome.Status.ALREADY_DONE, "host-7/4711", 2, T0.plusSeconds(30), T0,
                         "already terminating", "aws undo"),
                 alert(Alert.Severity.WARN), notification(),
-                new Delivery("inc-1", 3, "pager", "chat", Delivery.Outcome.HANDED_OVER, 4, "r-1", "503", T0), facts(),
-                ClusterFacts.none(CLUSTER), new PolicyRecord("rev-1", 2, 3, "health: {failureThreshold: 3}", "run-1"),
-                new HealthProgress(7, T0), new TrafficCheck(new ServiceId("search"), Duration.ofMillis(7), "primary",
-                        "standby", true, List.of("no SECONDARY record"), List.of("the right to change it")));
+                new Delivery("inc-1", 3, "pager", "chat", Delivery.Outcome.HANDED_OVER, 4, "r-1", "503", T0),
+                RunProblems.rights("host-1", "kafka-acls.sh").withLabel("zone", "a"),
+                Decision.ofStop("storm/a@1", new StopCause(StopCause.Kind.STORM, "a", "3 of 5"), Decision.Verdict.ACT,
+                        "storm", T0, "rev-1"),
+                facts(), ClusterFacts.none(CLUSTER),
+                new PolicyRecord("rev-1", 2, 3, "health: {failureThreshold: 3}", "run-1"), new HealthProgress(7, T0),
+                new TrafficCheck(new ServiceId("search"), Duration.ofMillis(7), "primary", "standby", true,
+                        List.of("no SECONDARY record"), List.of("the right to change it")));
     }
 }

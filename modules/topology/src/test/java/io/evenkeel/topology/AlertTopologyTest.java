@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.notification.NotificationPolicy;
@@ -30,6 +31,16 @@ class AlertTopologyTest {
 
     @TempDir
     private Path state;
+
+    @Test
+    void aReportedProblemBecomesAnAlert() throws Exception {
+        try (var driver = new DrivenTopology(state, serdes -> new AlertTopology(TOPICS, serdes).get())) {
+            driver.write(TOPICS.problems(), RunProblems.rights("host-1", "kafka-acls.sh"), T0);
+            driver.write(TOPICS.problems(), RunProblems.rights("host-1", ""), T0);
+            assertThat(driver.read(TOPICS.alerts(), Alert.class)).extracting(Alert::status)
+                    .containsExactly(Alert.Status.FIRING, Alert.Status.RESOLVED);
+        }
+    }
 
     @Test
     void transitionsAndDecisionsBecomeAlerts() throws Exception {

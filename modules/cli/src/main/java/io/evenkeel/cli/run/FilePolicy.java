@@ -1,10 +1,8 @@
 package io.evenkeel.cli.run;
 
-import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Action;
-import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.text.CommandLine;
 import io.evenkeel.events.Topics;
@@ -16,13 +14,9 @@ import io.evenkeel.topology.policy.PolicySource;
 import io.evenkeel.topology.policy.PolicyTable;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +41,6 @@ final class FilePolicy implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("policy").factory());
     /** The revision in force that the newest alert named; empty while there is none. */
     private volatile String alerted = "";
-    private boolean started;
 
     FilePolicy(PolicySet own, Path file, String host, PolicyTable table, EventPublisher publisher, Topics topics) {
         this.own = own;
@@ -71,13 +64,11 @@ final class FilePolicy implements AutoCloseable {
         }
     }
 
-    /**
-     * From then on alerts if the file differs from the policy in force.
-     *
-     * @param alerts reads all that Kafka has: a process that was killed may have left one open
-     */
-    void watch(Supplier<List<Alert>> alerts) {
-        var _ = clock.scheduleWithFixedDelay(() -> compare(alerts), 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);
+    /** From then on alerts if the file differs from the policy in force. */
+    void watch() {
+        // A process that was killed may have left its alert open.
+        alerted = LEFT_OPEN;
+        var _ = clock.scheduleWithFixedDelay(this::compare, 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** The policies that this process follows. */
@@ -86,19 +77,13 @@ final class FilePolicy implements AutoCloseable {
     }
 
     /** An exception would end the schedule. */
-    private void compare(Supplier<List<Alert>> alerts) {
+    private void compare() {
         try {
-            if (!started) {
-                alerted = alerts.get().stream().anyMatch(alert -> alert.fires() && alert.subject().equals(subject()))
-                        ? LEFT_OPEN
-                        : "";
-                started = true;
-            }
             String inForce = table.newest().revision();
             if (inForce.equals(own.revision())) {
                 if (!alerted.isEmpty()) {
                     alerted = "";
-                    publish(Verdict.CLOSED, "The policy of the file is in force");
+                    resolve("The policy of the file is in force");
                 }
             } else if (!inForce.equals(alerted)) {
                 alerted = inForce;
@@ -117,25 +102,24 @@ final class FilePolicy implements AutoCloseable {
                 .addKeyValue("difference", difference)
                 .addKeyValue("settle", settle)
                 .log("the configuration file differs from the policy in force");
-        publish(Verdict.REFUSE, difference + ". To use the file everywhere: " + settle);
+        var _ = publisher.send(topics.problems(), RunProblems.policyDiffers(problemSource(), host, difference, settle));
     }
 
-    private void publish(Verdict verdict, String reason) {
-        var now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        var _ = publisher.send(topics.decisions(), new Decision(new IncidentId("policy/" + host, now).toString(),
-                subject(), Action.FREEZE, verdict, reason, List.of(), "", now, now, 0, own.revision()));
+    private void resolve(String reason) {
+        var _ = publisher.send(topics.problems(),
+                ProblemReported.resolved(AlertName.POLICY_DIFFERS, problemSource(), reason));
     }
 
     /** The same after a restart, so that a new process resolves the alert of the old one. */
-    private String subject() {
-        return "*/policy/" + host + "-" + PolicyJson.hash(file.toString());
+    private String problemSource() {
+        return host + "-" + PolicyJson.hash(file.toString());
     }
 
     @Override
     public void close() {
         clock.shutdownNow();
         if (!alerted.isEmpty()) {
-            publish(Verdict.CLOSED, "The process has stopped");
+            resolve("The process has stopped");
         }
     }
 }

@@ -10,7 +10,6 @@ import io.evenkeel.actions.RehearsalLoop;
 import io.evenkeel.actions.TrafficSwitch;
 import io.evenkeel.actions.aws.AwsAdapters;
 import io.evenkeel.channels.delivery.Deliverer;
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ShutdownSignal;
 import io.evenkeel.cli.alerts.ChannelAdapters;
 import io.evenkeel.cli.config.ConfigException;
@@ -21,7 +20,7 @@ import io.evenkeel.cli.process.Groups;
 import io.evenkeel.cli.process.MetricsEndpoint;
 import io.evenkeel.cli.process.Readiness;
 import io.evenkeel.cli.process.Schemas;
-import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.cluster.AwsPlace;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
@@ -120,8 +119,10 @@ final class Pipeline implements AutoCloseable {
         stream("alert", new AlertTopology(topics, serdes, config.alerts().policy()).get());
         startActions(policies, publisher, aws);
         startChannels();
-        own.watch(this::alerts);
-        access.report(new RightsAlert(publisher, topics, host(), this::alerts));
+        own.watch();
+        access.report(grants -> {
+            var _ = publisher.send(topics.problems(), RunProblems.rights(host(), grants));
+        });
         readiness.started();
         LOG.atInfo()
                 .addKeyValue("revision", policies.newest().revision())
@@ -152,12 +153,6 @@ final class Pipeline implements AutoCloseable {
         publish(own);
         awaitRead(topics.policies(), () -> table.awaitCaughtUp(KAFKA_WITHIN));
         return own;
-    }
-
-    private List<Alert> alerts() {
-        try (var session = AdminSessions.open(config)) {
-            return session.fleet().alerts();
-        }
     }
 
     private static String host() {

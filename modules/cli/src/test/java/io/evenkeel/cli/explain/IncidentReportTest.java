@@ -19,7 +19,7 @@ class IncidentReportTest {
 
     private static Decision decision(Decision.Verdict verdict, String reason, List<GateAnswer> gates, Instant next) {
         return new Decision("primary/d1@1", "primary/d1", Decision.Action.REPLACE_INSTANCE, verdict, reason, gates, "",
-                T0, next, 7, "r1", List.of(new Decision.FactAge("COPIES", Duration.ofSeconds(4))), null);
+                T0, next, 7, "r1", List.of(new Decision.FactAge("COPIES", Duration.ofSeconds(4))), null, null);
     }
 
     @Test

@@ -15,4 +15,6 @@ public sealed interface AlertInput {
     record ServiceMoved(ServiceStatus status) implements AlertInput {}
 
     record Delivered(Delivery delivery) implements AlertInput {}
+
+    record Reported(ProblemReported problem) implements AlertInput {}
 }

@@ -91,6 +91,14 @@ public enum AlertName {
         return label;
     }
 
+    /** @throws IllegalArgumentException if no kind has this label */
+    public static AlertName ofLabel(String label) {
+        return Stream.of(values())
+                .filter(name -> name.label.equals(label))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no alert named " + label));
+    }
+
     /** The labels of all kinds. */
     public static List<String> labels() {
         return Stream.of(values()).map(AlertName::label).toList();

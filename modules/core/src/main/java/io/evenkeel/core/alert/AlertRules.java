@@ -4,8 +4,10 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.IncidentId;
 import java.time.Instant;
 import java.util.List;
+import java.util.TreeMap;
 
 /**
  * The alert rules: state, policy, input and time in; a changed state and alerts out. There is one open alert per
@@ -25,6 +27,7 @@ import java.util.List;
  * health   a partition has been more than 30 s behind for a minute: PAGE
  * blind    no cluster is known to work, no action is carried out, no pager delivers, each for two minutes: PAGE
  * channel  does not deliver: WARN
+ * process  reports a problem: with its severity, until the process reports the end
  * resolved node UP, DRAINING or RETIRED; vantage VOTING; cluster HEALTHY; service on its primary; nothing stops actions
  * </pre>
  */
@@ -55,6 +58,7 @@ public final class AlertRules {
                 }
             }
             case AlertInput.Delivered(var delivery) -> new ObserverAlerts(step).on(delivery);
+            case AlertInput.Reported(var problem) -> onProblem(problem);
         }
     }
 
@@ -95,6 +99,19 @@ public final class AlertRules {
             }
             case ZONAL_SHIFT, FREEZE -> new StopAlerts(step).on(decision);
         }
+    }
+
+    private void onProblem(ProblemReported problem) {
+        String subject = "*/" + problem.key();
+        if (problem.status() == Alert.Status.RESOLVED) {
+            step.resolve(subject, problem.title());
+            return;
+        }
+        var labels = new TreeMap<>(problem.labels());
+        labels.put(Labels.NAME, problem.name().label());
+        var text = new AlertText(problem.title(), problem.lines(), problem.command());
+        step.report(new Problem(subject, new IncidentId(problem.key(), step.now()).toString(), problem.severity(),
+                labels, text, step.now()));
     }
 
     private void onOutcome(ActionOutcome outcome) {

@@ -4,6 +4,7 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.text.CommandLine;
@@ -94,13 +95,15 @@ final class AlertTexts {
                 CommandLine.evenkeel("can-failover", check.service().value()));
     }
 
-    static AlertText storm(Decision decision, String cluster) {
-        return AlertText.of(cluster + ": " + firstClause(decision.reason()) + ". Evenkeel replaces none",
-                why(decision.incident()), "A common cause is likely. Find it first", resume(cluster));
+    static AlertText storm(Decision decision, StopCause stop) {
+        String cluster = stop.scope();
+        return AlertText.of(cluster + ": " + stop.finding() + ". Evenkeel replaces none", why(decision.incident()),
+                "A common cause is likely. Find it first", resume(cluster));
     }
 
-    static AlertText impaired(Decision decision, String zone) {
-        return AlertText.of("a whole zone fails: " + firstClause(decision.reason()), why(decision.incident()),
+    static AlertText impaired(Decision decision, StopCause stop) {
+        String zone = stop.scope();
+        return AlertText.of("a whole zone fails: " + stop.finding(), why(decision.incident()),
                 "Evenkeel replaces no node in " + zone, resume("zone:" + zone),
                 "Consider moving traffic out of the zone by hand (zonal shift)");
     }
@@ -111,15 +114,10 @@ final class AlertTexts {
                 + CommandLine.REASON;
     }
 
-    static AlertText policyDiffers(Decision decision, String host) {
-        return AlertText.of("the configuration file on " + host + " differs from the policy in force",
-                why(decision.incident()), decision.reason());
-    }
-
-    static AlertText braked(Decision decision) {
-        return AlertText.of("Evenkeel has stopped all actions: " + firstClause(decision.reason()),
-                why(decision.incident()), "It replaces no node and moves no traffic until you run: "
-                        + CommandLine.evenkeel("release", "--brake") + " --by NAME " + CommandLine.REASON);
+    static AlertText braked(Decision decision, StopCause stop) {
+        return AlertText.of("Evenkeel has stopped all actions: " + stop.finding(), why(decision.incident()),
+                "It replaces no node and moves no traffic until you run: " + CommandLine.evenkeel("release", "--brake")
+                        + " --by NAME " + CommandLine.REASON);
     }
 
     static AlertText factsMissing(String cluster, String problem) {
@@ -127,21 +125,11 @@ final class AlertTexts {
                 problem, "If a node fails, a gate may block its replacement until this can be read");
     }
 
-    static AlertText rightsMissing(Decision decision, String host) {
-        return AlertText.of("Evenkeel on " + host + " lacks rights on Kafka, so it may fail to act or to alert",
-                why(decision.incident()), decision.reason());
-    }
-
     static AlertText ruleError(String cluster, String error) {
         return AlertText.of("Evenkeel has an internal error and takes no action for " + cluster,
                 CommandLine.evenkeel("release", cluster),
                 "Check the cluster yourself. Then let Evenkeel try again: " + CommandLine.evenkeel("release", cluster),
                 "This is a bug. The record that caused it is on the topic dead-letters", error);
-    }
-
-    /** Without the name of the stop, and without what DECISION does about it: the alert says both in its own words. */
-    private static String firstClause(String reason) {
-        return reason.split(";", 2)[0].replaceFirst("^(storm|zone impaired|brake tripped): ", "");
     }
 
     /** @param clusters that are not checked; empty if none of them was ever judged */

@@ -3,13 +3,15 @@ package io.evenkeel.core.alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.health.event.NodeState;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/** The alerts about what stops actions: storms, impaired zones, the brake and rule errors. */
+/** The alerts about what stops actions: storms, impaired zones, the brake, rule errors and missing facts. */
 final class StopAlerts {
 
     private static final Set<String> SOON = Set.of(AlertName.STORM.label(), AlertName.ZONE_IMPAIRED.label());
@@ -20,31 +22,25 @@ final class StopAlerts {
         this.step = step;
     }
 
-    /**
-     * Something stops actions, or no longer does. Its incident is {@code storm/CLUSTER@...}, {@code zone/ZONE@...},
-     * {@code policy/HOST@...}, {@code facts/CLUSTER@...}, {@code brake@...} or {@code CLUSTER/rule-error@...}.
-     */
+    /** Something stops actions, or no longer does. */
     void on(Decision decision) {
         if (decision.verdict() == Decision.Verdict.CLOSED) {
             step.resolve(decision.subject(), decision.reason());
             return;
         }
-        String[] parts = decision.incident().substring(0, decision.incident().indexOf('@')).split("/", 2);
-        // First, since a cluster may have a name such as "storm".
-        switch (decision.subject().endsWith("/rule-error") ? "rule-error" : parts[0]) {
-            case "storm" -> raiseSoon(decision, Labels.of(AlertName.STORM, Labels.CLUSTER, parts[1]),
-                    AlertTexts.storm(decision, parts[1]));
-            case "rights" ->
-                raise(decision, Labels.of(AlertName.RIGHTS_MISSING), AlertTexts.rightsMissing(decision, parts[1]));
-            case "policy" -> step.report(new Problem(decision.subject(), decision.incident(), Severity.WARN,
-                    Labels.of(AlertName.POLICY_DIFFERS), AlertTexts.policyDiffers(decision, parts[1]), decision.at()));
-            case "facts" -> step.report(new Problem(decision.subject(), decision.incident(), Severity.WARN,
-                    Labels.of(AlertName.FACTS_MISSING, Labels.CLUSTER, parts[1]),
-                    AlertTexts.factsMissing(parts[1], decision.reason()), decision.at()));
-            case "zone" -> raiseSoon(decision, zoneLabels(parts[1]), AlertTexts.impaired(decision, parts[1]));
-            case "brake" -> raise(decision, Labels.of(AlertName.BRAKE_TRIPPED), AlertTexts.braked(decision));
-            default -> raise(decision, Labels.of(AlertName.RULE_ERROR, Labels.CLUSTER, parts[0]),
-                    AlertTexts.ruleError(parts[0], decision.reason()));
+        var stop = Objects.requireNonNull(decision.stop(), "a decision that stops actions must have a cause");
+        String scope = stop.scope();
+        switch (stop.kind()) {
+            case STORM -> raiseSoon(decision, Labels.of(AlertName.STORM, Labels.CLUSTER, scope),
+                    AlertTexts.storm(decision, stop));
+            case ZONE -> raiseSoon(decision, zoneLabels(scope), AlertTexts.impaired(decision, stop));
+            case BRAKE ->
+                raise(decision, Severity.PAGE, Labels.of(AlertName.BRAKE_TRIPPED), AlertTexts.braked(decision, stop));
+            case RULE_ERROR -> raise(decision, Severity.PAGE, Labels.of(AlertName.RULE_ERROR, Labels.CLUSTER, scope),
+                    AlertTexts.ruleError(scope, stop.finding()));
+            case FACTS_MISSING ->
+                raise(decision, Severity.WARN, Labels.of(AlertName.FACTS_MISSING, Labels.CLUSTER, scope),
+                        AlertTexts.factsMissing(scope, stop.finding()));
         }
     }
 
@@ -68,15 +64,16 @@ final class StopAlerts {
                         new AlertText(alert.title(), alert.lines(), alert.command()), alert.since())));
     }
 
-    private void raise(Decision decision, SortedMap<String, String> labels, AlertText text) {
-        step.report(new Problem(decision.subject(), decision.incident(), Severity.PAGE, labels, text, decision.at()));
+    private void raise(Decision decision, Severity severity, SortedMap<String, String> labels, AlertText text) {
+        step.report(new Problem(decision.subject(), decision.incident(), severity, labels, text, decision.at()));
     }
 
     /** The alert ends when the nodes are back. DECISION still blocks replacements until its cool-down ends. */
     void update(ClusterId cluster, String zone) {
         long failing = failing().filter(node -> node.node().cluster().equals(cluster)).count();
         if (failing < 2) {
-            step.resolve(cluster + "/*", "At most one node of " + cluster + " still fails");
+            step.resolve(StopCause.Kind.STORM.subject(cluster.value()),
+                    "At most one node of " + cluster + " still fails");
         }
         if (!zone.isEmpty()) {
             updateZone(zone);
@@ -85,7 +82,7 @@ final class StopAlerts {
 
     /** Within a minute the failure may turn out to be that of one cluster, or not of one. */
     private void updateZone(String zone) {
-        String subject = "*/zone/" + zone;
+        String subject = StopCause.Kind.ZONE.subject(zone);
         var open = step.state().open().get(subject);
         if (failing().noneMatch(node -> node.zone().equals(zone))) {
             step.resolve(subject, "The nodes in " + zone + " are back");

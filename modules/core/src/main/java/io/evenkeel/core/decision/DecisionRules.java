@@ -102,8 +102,7 @@ public final class DecisionRules {
         }
         var isolation = new Isolation(cluster, error, step.now());
         step.state().isolations().put(cluster.value(), isolation);
-        step.publish(isolation.incident(), isolation.decisionSubject(), Decision.Action.FREEZE, Decision.Verdict.ACT,
-                "a rule of Evenkeel failed for " + cluster + ": " + error
-                        + "; it does nothing there until: evenkeel release " + cluster);
+        step.publish(isolation.incident(), isolation.cause(), Decision.Verdict.ACT, "a rule of Evenkeel failed for "
+                + cluster + ": " + error + "; it does nothing there until: evenkeel release " + cluster);
     }
 }

@@ -1,8 +1,8 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
@@ -45,10 +45,8 @@ final class DecisionStep {
         outputs.add(output);
     }
 
-    /** Publishes a decision that no gate made. */
-    void publish(String incident, String subject, Action action, Verdict verdict, String reason) {
-        publish(new Decision(incident, subject, action, verdict, reason, List.of(), "", now, now, 0,
-                policy.revision()));
+    void publish(String incident, StopCause stop, Verdict verdict, String reason) {
+        publish(Decision.ofStop(incident, stop, verdict, reason, now, policy.revision()));
     }
 
     void publish(Decision decision) {
@@ -64,7 +62,7 @@ final class DecisionStep {
         var command = operation.command();
         publish(new Decision(operation.cause().incident(), command.subject(), command.action(), verdict, reason,
                 List.of(), operation.id(), now, now, operation.cause().transitionVersion(), policy.revision(),
-                List.of(), operation.step()));
+                List.of(), operation.step(), null));
     }
 
     /** Makes all changes and outputs of this part, or none if it throws. */

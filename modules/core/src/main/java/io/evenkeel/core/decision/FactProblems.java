@@ -1,7 +1,6 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
 import io.evenkeel.core.decision.state.MissingFacts;
@@ -48,10 +47,11 @@ final class FactProblems {
         var state = step.state().cluster(cluster).state();
         boolean works = state == ClusterState.HEALTHY || state == ClusterState.DEGRADED;
         boolean lasts = missing.reported() || (works && !step.now().isBefore(missing.since().plus(LASTS)));
+        var next = missing.with(problem, lasts);
         if (lasts && !(missing.reported() && missing.problem().equals(problem))) {
-            step.publish(missing.incident(), missing.decisionSubject(), Decision.Action.FREEZE, Verdict.ACT, problem);
+            step.publish(next.incident(), next.cause(), Verdict.ACT, problem);
         }
-        step.state().missingFacts().put(cluster.value(), missing.with(problem, lasts));
+        step.state().missingFacts().put(cluster.value(), next);
     }
 
     void retired(ClusterId cluster) {
@@ -65,7 +65,7 @@ final class FactProblems {
         }
         step.state().missingFacts().remove(known.cluster().value());
         if (known.reported()) {
-            step.publish(known.incident(), known.decisionSubject(), Decision.Action.FREEZE, Verdict.CLOSED, reason);
+            step.publish(known.incident(), known.cause(), Verdict.CLOSED, reason);
         }
     }
 }

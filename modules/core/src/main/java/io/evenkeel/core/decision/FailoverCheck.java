@@ -81,7 +81,8 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
                 .toList();
         return new Decision(decided.incident(), decided.subject(), decided.action(), decided.verdict(),
                 decided.reason(), gates, decided.requestId(), decided.at(), decided.nextCheckAt(),
-                decided.transitionVersion(), decided.policyRevision(), decided.factAges(), decided.step());
+                decided.transitionVersion(), decided.policyRevision(), decided.factAges(), decided.step(),
+                decided.stop());
     }
 
     private static Stream<Decision> decided(DecisionOutput output) {

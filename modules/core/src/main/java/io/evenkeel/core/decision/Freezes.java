@@ -2,7 +2,6 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
-import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.state.ClusterSituation;
 import io.evenkeel.core.decision.state.Freeze;
@@ -106,14 +105,12 @@ final class Freezes {
         step.state().put(freeze);
         switch (freeze.kind()) {
             case STORM -> publish(freeze, Verdict.ACT,
-                    "storm: at least " + freeze.numbers() + "; no node of " + freeze.subject() + " is replaced until "
+                    "storm: " + freeze.cause().finding() + "; no node of " + freeze.subject() + " is replaced until "
                             + words(step.policy().safety().storm().coolDown())
                             + " after fewer fail. To replace them now, one by one: "
                             + OneTimeOrder.resumeCommand(freeze.orderSubject()));
-            case ZONE -> publish(freeze, Verdict.DRY_RUN,
-                    "zone impaired: at least " + freeze.numbers() + " in " + freeze.subject()
-                            + ", the other zones are healthy; no node there is replaced. "
-                            + "Move traffic out of the zone by hand (zonal shift)");
+            case ZONE -> publish(freeze, Verdict.DRY_RUN, "zone impaired: " + freeze.cause().finding()
+                    + "; no node there is replaced. " + "Move traffic out of the zone by hand (zonal shift)");
         }
     }
 
@@ -166,7 +163,6 @@ final class Freezes {
     }
 
     private void publish(Freeze freeze, Verdict verdict, String reason) {
-        step.publish(freeze.incident(), freeze.decisionSubject(),
-                freeze.kind() == Kind.STORM ? Action.FREEZE : Action.ZONAL_SHIFT, verdict, reason);
+        step.publish(freeze.incident(), freeze.cause(), verdict, reason);
     }
 }

@@ -3,11 +3,11 @@ package io.evenkeel.core.decision;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.FactAge;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.operation.Operation;
@@ -29,9 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks the gates about open faults, publishes each new verdict, and requests the actions that every gate allows. */
 final class GateEvaluator {
-
-    /** Subject of the brake's decisions and alerts. Nothing else can have this name. */
-    static final String BRAKE_SUBJECT = "*/brake";
 
     private final DecisionStep step;
     /** Counted once for all faults of a cluster: the evaluation does not change them. */
@@ -147,7 +144,7 @@ final class GateEvaluator {
                 step.now());
         step.state().put(tripped);
         step.publish(new DecisionOutput.StandingOrderRaised(tripped));
-        step.publish(brakeIncident(tripped), BRAKE_SUBJECT, Action.FREEZE, Verdict.ACT, "brake tripped: "
+        step.publish(brakeIncident(tripped), StopCause.brake(tripped.reason()), Verdict.ACT, "brake tripped: "
                 + tripped.reason() + "; Evenkeel does nothing anywhere until: " + tripped.releaseCommand());
         return true;
     }
@@ -184,7 +181,7 @@ final class GateEvaluator {
         var fault = context.fault();
         step.publish(new Decision(fault.incident(), fault.subject(), fault.action(), verdict, reason, answers,
                 started == null ? "" : started.id(), step.now(), nextCheckAt, fault.version(), step.policy().revision(),
-                factAges(fault.cluster()), started == null ? null : started.step()));
+                factAges(fault.cluster()), started == null ? null : started.step(), null));
     }
 
     private List<FactAge> factAges(ClusterId cluster) {

@@ -1,7 +1,7 @@
 package io.evenkeel.core.decision;
 
-import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
@@ -45,7 +45,7 @@ final class OperatorInputs {
         step.state().put(order.releasedAt(step.now()));
         if (held != null && held.activeAt(step.now())) {
             step.state().end(held, step.now());
-            step.publish(GateEvaluator.brakeIncident(held), GateEvaluator.BRAKE_SUBJECT, Action.FREEZE, Verdict.CLOSED,
+            step.publish(GateEvaluator.brakeIncident(held), StopCause.brake(held.reason()), Verdict.CLOSED,
                     "brake released by " + order.by() + ": " + order.reason());
         }
     }
@@ -76,8 +76,7 @@ final class OperatorInputs {
                         || subject.equals(isolation.cluster().value()))
                 .forEach(isolation -> {
                     step.state().isolations().remove(isolation.cluster().value());
-                    step.publish(isolation.incident(), isolation.decisionSubject(), Action.FREEZE, Verdict.CLOSED,
-                            "released by a person");
+                    step.publish(isolation.incident(), isolation.cause(), Verdict.CLOSED, "released by a person");
                 });
     }
 

@@ -10,6 +10,8 @@ import io.evenkeel.core.alert.AlertPolicy;
 import io.evenkeel.core.alert.AlertRules;
 import io.evenkeel.core.alert.AlertState;
 import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
@@ -21,6 +23,7 @@ import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.Cause;
@@ -159,8 +162,7 @@ public final class SampleAlerts {
                     "3 of 3 vantages DOWN: CONNECT_TIMEOUT, but the master still lists it");
             case NODE_FLAPPING -> sample.node("data-2", NodeState.FLAPPING, "failed 3 times within 10 min");
             case NODE_UNKNOWN -> sample.node("data-2", NodeState.UNKNOWN, "1 of 3 vantages votes, 2 needed");
-            case FACTS_MISSING -> sample.decision("facts/primary@1795341720000000", "primary/*/facts",
-                    Decision.Action.FREEZE, Decision.Verdict.ACT,
+            case FACTS_MISSING -> sample.stop("facts/primary@1795341720000000", StopCause.Kind.FACTS_MISSING, "primary",
                     "ec2:DescribeInstances: UnauthorizedOperation, You are not authorized to perform this operation.");
             case VANTAGE_SILENT -> sample.vantage(VantageState.SILENT, "no results for 94 s");
             case VANTAGE_UNRELIABLE ->
@@ -173,8 +175,8 @@ public final class SampleAlerts {
             case CLUSTER_DEGRADED -> sample.cluster(ClusterState.DEGRADED, 3, "searches work, status red", "");
             case CLUSTER_UNKNOWN -> sample.cluster(ClusterState.UNKNOWN, 0, "1 of 3 vantages votes, 2 needed", "");
             case RULE_ERROR -> sample.cluster(ClusterState.UNKNOWN, 3, "IllegalStateException: boom", "boom");
-            case STORM -> sample.decision("storm/primary@1795342503250000", "primary/*", Decision.Action.FREEZE,
-                    Decision.Verdict.ACT, "storm: 4 of 6 nodes are DOWN or UNREACHABLE at once; no replacement");
+            case STORM -> sample.stop("storm/primary@1795342503250000", StopCause.Kind.STORM, "primary",
+                    "4 of 6 nodes are DOWN or UNREACHABLE at once");
             case REPLACEMENT_INCOMPLETE -> sample.decision(DATA_2, "primary/data-2", Decision.Action.REPLACE_INSTANCE,
                     Decision.Verdict.IN_PROGRESS, "the old instance is gone, AWS launches a new one");
             case FAILOVER_INCOMPLETE -> sample.decision(INCIDENT, "search", Decision.Action.FAIL_OVER,
@@ -182,20 +184,16 @@ public final class SampleAlerts {
             case FAILOVER_NOT_READY ->
                 sample.on(new DecisionInput.TrafficChecked(new TrafficCheck(new ServiceId("search"), Duration.ZERO, "",
                         "", false, List.of("AccessDenied"), List.of())));
-            case ZONE_IMPAIRED -> sample.decision("zone/eu-1b@1795342503250000", "*/zone/eu-1b",
-                    Decision.Action.ZONAL_SHIFT, Decision.Verdict.DRY_RUN,
-                    "zone impaired: 3 of 4 nodes are DOWN or UNREACHABLE in eu-1b; no replacement there");
-            case BRAKE_TRIPPED -> sample.decision("brake@1795342503250000", "*/brake", Decision.Action.FREEZE,
-                    Decision.Verdict.ACT, "brake tripped: 6 incidents with an action within 1 h; nothing more is done");
-            case POLICY_DIFFERS ->
-                sample.decision("policy/host-1@1795342503250000", "*/policy/host-1-3f9a", Decision.Action.FREEZE,
-                        Decision.Verdict.REFUSE, "decision.armed is false in the file and true in force."
-                                + " To use the file everywhere: evenkeel publish-policy --config evenkeel.yaml");
-            case RIGHTS_MISSING -> sample.decision("rights/host-1@1795342503250000", "*/rights/host-1",
-                    Decision.Action.FREEZE, Decision.Verdict.REFUSE,
-                    "To grant them: kafka-acls.sh --add"
-                            + " --allow-principal User:run --operation Write --transactional-id evenkeel."
-                            + " --resource-pattern-type prefixed");
+            case ZONE_IMPAIRED -> sample.stop("zone/eu-1b@1795342503250000", StopCause.Kind.ZONE, "eu-1b",
+                    "3 of 4 nodes are DOWN or UNREACHABLE in eu-1b");
+            case BRAKE_TRIPPED -> sample.stop("brake@1795342503250000", StopCause.Kind.BRAKE, "",
+                    "6 incidents with an action within 1 h");
+            case POLICY_DIFFERS -> sample.report(RunProblems.policyDiffers("host-1-3f9a", "host-1",
+                    "decision.armed is false in the file and true in force",
+                    "evenkeel publish-policy --config evenkeel.yaml"));
+            case RIGHTS_MISSING -> sample.report(RunProblems.rights("host-1",
+                    "kafka-acls.sh --add" + " --allow-principal User:run --operation Write --transactional-id evenkeel."
+                            + " --resource-pattern-type prefixed"));
             case HEALTH_STALLED -> sample.stalled();
             case SERVICE_UNPROTECTED -> sample.cluster(ClusterState.HEALTHY, 3, "", "").onStandby();
             case BLIND -> sample.vantage(VantageState.SILENT, "no results for 94 s")
@@ -212,6 +210,15 @@ public final class SampleAlerts {
             case CHANNEL_FAILED -> sample.on(new AlertInput.Delivered(new Delivery(INCIDENT, 1, "chat", "pager",
                     Delivery.Outcome.HANDED_OVER, 9, "", "HTTP 404: channel_not_found", T0)));
         });
+    }
+
+    private SampleAlerts stop(String incident, StopCause.Kind kind, String scope, String finding) {
+        var cause = new StopCause(kind, scope, finding);
+        return on(new AlertInput.Decided(Decision.ofStop(incident, cause, Decision.Verdict.ACT, finding, T0, "r1")));
+    }
+
+    private SampleAlerts report(ProblemReported problem) {
+        return on(new AlertInput.Reported(problem));
     }
 
     private SampleAlerts stalled() {

@@ -16,6 +16,7 @@ import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterCause;
@@ -147,8 +148,7 @@ class AlertRulesTest {
 
     @Test
     void aProcessWhoseFileMayBeOutdatedResolvesNoAlertOfAService() {
-        apply(new AlertInput.Decided(new Decision("policy/host@1", "*/policy/host", Decision.Action.FREEZE,
-                Decision.Verdict.REFUSE, "services differ", List.of(), "", T0, T0, 0, "r1")));
+        apply(new AlertInput.Reported(RunProblems.policyDiffers("host-1", "host", "services differ", "")));
         alertAboutAServiceThatIsNotInTheFile();
         assertThat(alerts).extracting(Alert::status).containsOnly(Status.FIRING);
     }
@@ -189,12 +189,12 @@ class AlertRulesTest {
 
     @Test
     void aStormPagesUntilItIsClosed() {
-        var storm = new Decision("storm/primary@1", "primary/*", Decision.Action.FREEZE, Decision.Verdict.ACT,
-                "storm: 2 of 5 nodes", List.of(), "", T0, T0, 0, "r1");
+        var cause = new StopCause(StopCause.Kind.STORM, "primary", "2 of 5 nodes");
+        var storm = Decision.ofStop("storm/primary@1", cause, Decision.Verdict.ACT, "any words", T0, "r1");
         apply(new AlertInput.Decided(storm));
         tickAfter(Duration.ofSeconds(10));
-        apply(new AlertInput.Decided(new Decision(storm.incident(), storm.subject(), storm.action(),
-                Decision.Verdict.CLOSED, "calm", List.of(), "", T0, T0, 0, "r1")));
+        apply(new AlertInput.Decided(
+                Decision.ofStop(storm.incident(), cause, Decision.Verdict.CLOSED, "calm", T0, "r1")));
         assertThat(alerts).extracting(Alert::status).containsExactly(Status.FIRING, Status.FIRING, Status.RESOLVED);
         assertThat(alerts.get(0).severity()).as("perhaps the whole cluster has failed").isEqualTo(Severity.INFO);
         assertThat(alerts.get(1).severity()).isEqualTo(Severity.PAGE);
@@ -271,10 +271,10 @@ class AlertRulesTest {
     void everyKindOfAlertHasItsLabels() {
         node("d1", NodeState.UP, NodeState.DOWN);
         cluster(ClusterState.HEALTHY, ClusterState.QUORUM_LOST);
-        apply(new AlertInput.Decided(stop("storm/primary@1", "primary/*")));
-        apply(new AlertInput.Decided(stop("zone/z1@1", "*/zone/z1")));
-        apply(new AlertInput.Decided(stop("brake@1", "*/brake")));
-        apply(new AlertInput.Decided(stop("primary/rule-error@1", "primary/rule-error")));
+        apply(new AlertInput.Decided(stop(StopCause.Kind.STORM, "primary")));
+        apply(new AlertInput.Decided(stop(StopCause.Kind.ZONE, "z1")));
+        apply(new AlertInput.Decided(stop(StopCause.Kind.BRAKE, "")));
+        apply(new AlertInput.Decided(stop(StopCause.Kind.RULE_ERROR, "primary")));
         assertThat(alerts).extracting(alert -> alert.labels().toString())
                 .containsExactly("{cluster=primary, name=NodeDown, node=d1, zone=z1}",
                         "{cluster=primary, name=ClusterQuorumLost}", "{cluster=primary, name=Storm}",
@@ -282,9 +282,22 @@ class AlertRulesTest {
                         "{cluster=primary, name=RuleError}");
     }
 
-    private static Decision stop(String incident, String subject) {
-        return new Decision(incident, subject, Decision.Action.FREEZE, Decision.Verdict.ACT, "stop", List.of(), "", T0,
-                T0, 0, "r1");
+    private static Decision stop(StopCause.Kind kind, String scope) {
+        return Decision.ofStop("any@1", new StopCause(kind, scope, "seen"), Decision.Verdict.ACT, "stop", T0, "r1");
+    }
+
+    @Test
+    void aReportedProblemFiresOnceUntilItsSourceResolvesIt() {
+        var problem = RunProblems.rights("host-1", "grant").withLabel(Labels.ZONE, "z1");
+        apply(new AlertInput.Reported(problem));
+        apply(new AlertInput.Reported(problem));
+        apply(new AlertInput.Reported(RunProblems.rights("host-2", "")));
+        assertThat(alerts).hasSize(1);
+        assertThat(alerts.getFirst().labels()).hasToString("{name=RightsMissing, zone=z1}");
+
+        apply(new AlertInput.Reported(RunProblems.rights("host-1", "")));
+        assertThat(alerts).extracting(Alert::status).containsExactly(Status.FIRING, Status.RESOLVED);
+        assertThat(alerts).extracting(Alert::severity).containsOnly(Severity.PAGE);
     }
 
     @Test

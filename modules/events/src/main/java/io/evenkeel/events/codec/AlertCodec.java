@@ -1,11 +1,13 @@
 package io.evenkeel.events.codec;
 
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.events.avro.AlertStatus;
 import io.evenkeel.events.avro.Severity;
 import java.util.TreeMap;
 
-/** Alerts. An unknown status counts as firing, and an unknown severity as page. */
+/** Alerts and reported problems. An unknown status counts as firing, and an unknown severity as page. */
 final class AlertCodec {
 
     private AlertCodec() {}
@@ -31,5 +33,25 @@ final class AlertCodec {
                 AvroValues.sameOr(Alert.Severity.PAGE, avro.getSeverity()), avro.getSubject(),
                 new TreeMap<>(avro.getLabels()), avro.getTitle(), avro.getLines(), avro.getCommand(),
                 AvroValues.instant(avro.getSinceMicros()), AvroValues.instant(avro.getAtMicros()));
+    }
+
+    static io.evenkeel.events.avro.ProblemReported encode(ProblemReported problem) {
+        return io.evenkeel.events.avro.ProblemReported.newBuilder()
+                .setName(problem.name().label())
+                .setSource(problem.source())
+                .setStatus(AvroValues.same(AlertStatus.class, problem.status()))
+                .setSeverity(AvroValues.same(Severity.class, problem.severity()))
+                .setLabels(problem.labels())
+                .setTitle(problem.title())
+                .setLines(problem.lines())
+                .setCommand(problem.command())
+                .build();
+    }
+
+    static ProblemReported decode(io.evenkeel.events.avro.ProblemReported avro) {
+        return new ProblemReported(AlertName.ofLabel(avro.getName()), avro.getSource(),
+                AvroValues.sameOr(Alert.Status.FIRING, avro.getStatus()),
+                AvroValues.sameOr(Alert.Severity.PAGE, avro.getSeverity()), avro.getLabels(), avro.getTitle(),
+                avro.getLines(), avro.getCommand());
     }
 }

@@ -4,9 +4,11 @@ import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.events.avro.DecisionAction;
 import io.evenkeel.events.avro.FactAge;
 import io.evenkeel.events.avro.GateVerdict;
+import io.evenkeel.events.avro.StopKind;
 import io.evenkeel.events.avro.Verdict;
 import java.util.Objects;
 
@@ -33,6 +35,7 @@ final class DecisionCodec {
                         .stream()
                         .map(fact -> new FactAge(fact.group(), AvroValues.micros(fact.age())))
                         .toList())
+                .setStop(decision.stop() == null ? null : stop(decision.stop()))
                 .build();
     }
 
@@ -47,7 +50,16 @@ final class DecisionCodec {
                         .stream()
                         .map(fact -> new Decision.FactAge(fact.getGroup(), AvroValues.duration(fact.getAgeMicros())))
                         .toList(),
-                OperationStep.parse(avro.getStep()).orElse(null));
+                OperationStep.parse(avro.getStep()).orElse(null), avro.getStop() == null ? null : stop(avro.getStop()));
+    }
+
+    private static io.evenkeel.events.avro.StopCause stop(StopCause stop) {
+        return new io.evenkeel.events.avro.StopCause(AvroValues.same(StopKind.class, stop.kind()), stop.scope(),
+                stop.finding());
+    }
+
+    private static StopCause stop(io.evenkeel.events.avro.StopCause avro) {
+        return new StopCause(AvroValues.same(StopCause.Kind.class, avro.getKind()), avro.getScope(), avro.getFinding());
     }
 
     private static io.evenkeel.events.avro.GateAnswer gate(GateAnswer answer) {

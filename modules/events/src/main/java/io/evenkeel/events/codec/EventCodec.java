@@ -4,6 +4,7 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
@@ -53,6 +54,7 @@ public final class EventCodec {
             case ActionRequest request -> ActionCodec.encode(request);
             case ActionOutcome outcome -> ActionCodec.encode(outcome);
             case Alert alert -> AlertCodec.encode(alert);
+            case ProblemReported problem -> AlertCodec.encode(problem);
             case Notification notification -> NotificationCodec.encode(notification);
             case Delivery delivery -> NotificationCodec.encode(delivery);
             case TrafficCheck check -> FailoverCodec.encode(check);
@@ -93,6 +95,7 @@ public final class EventCodec {
             case io.evenkeel.events.avro.ActionRequest request -> ActionCodec.decode(request);
             case io.evenkeel.events.avro.ActionOutcome outcome -> ActionCodec.decode(outcome);
             case io.evenkeel.events.avro.Alert alert -> AlertCodec.decode(alert);
+            case io.evenkeel.events.avro.ProblemReported problem -> AlertCodec.decode(problem);
             case io.evenkeel.events.avro.Notification notification -> NotificationCodec.decode(notification);
             case io.evenkeel.events.avro.Delivery delivery -> NotificationCodec.decode(delivery);
             case io.evenkeel.events.avro.TrafficCheck check -> FailoverCodec.decode(check);

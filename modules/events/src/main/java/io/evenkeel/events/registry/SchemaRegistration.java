@@ -17,6 +17,7 @@ import io.evenkeel.events.avro.NodeTransition;
 import io.evenkeel.events.avro.Notification;
 import io.evenkeel.events.avro.Policy;
 import io.evenkeel.events.avro.ProbeResult;
+import io.evenkeel.events.avro.ProblemReported;
 import io.evenkeel.events.avro.ServiceStatus;
 import io.evenkeel.events.avro.Target;
 import io.evenkeel.events.avro.Tick;
@@ -160,6 +161,7 @@ public final class SchemaRegistration {
         schemas.put(topics.decisions(), List.of(Decision.SCHEMA$));
         schemas.put(topics.actionRequests(), List.of(ActionRequest.SCHEMA$));
         schemas.put(topics.actionOutcomes(), List.of(ActionOutcome.SCHEMA$));
+        schemas.put(topics.problems(), List.of(ProblemReported.SCHEMA$));
         schemas.put(topics.alerts(), List.of(Alert.SCHEMA$));
         schemas.put(topics.notifications(), List.of(Notification.SCHEMA$));
         schemas.put(topics.alertDeliveries(), List.of(Delivery.SCHEMA$));

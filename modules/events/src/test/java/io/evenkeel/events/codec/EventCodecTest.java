@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.VantageState;
@@ -22,6 +23,7 @@ import io.evenkeel.events.avro.DecisionAction;
 import io.evenkeel.events.avro.OutcomeStatus;
 import io.evenkeel.events.avro.ProbeReason;
 import io.evenkeel.events.avro.ProbeResult;
+import io.evenkeel.events.avro.StopKind;
 import io.evenkeel.events.avro.Tick;
 import java.io.File;
 import java.util.Arrays;
@@ -83,6 +85,7 @@ class EventCodecTest {
         assertThat(names(ProbeReason.values())).containsAll(names(FailureReason.values()));
         assertThat(names(AllowedResponse.values())).containsAll(names(Consequence.values()));
         assertThat(names(DecisionAction.values())).containsAll(names(Decision.Action.values()));
+        assertThat(names(StopKind.values())).containsAll(names(StopCause.Kind.values()));
         assertThat(names(OutcomeStatus.values())).containsAll(names(ActionOutcome.Status.values()));
     }
 

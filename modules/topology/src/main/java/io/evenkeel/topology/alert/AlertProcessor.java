@@ -5,6 +5,7 @@ import io.evenkeel.core.alert.AlertInput;
 import io.evenkeel.core.alert.AlertRules;
 import io.evenkeel.core.alert.AlertState;
 import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.notification.NotificationInput;
@@ -82,6 +83,7 @@ final class AlertProcessor extends ContextualProcessor<String, Object, String, O
             case Decision decision -> Optional.of(new AlertInput.Decided(decision));
             case ServiceStatus status -> Optional.of(new AlertInput.ServiceMoved(status));
             case Delivery delivery -> Optional.of(new AlertInput.Delivered(delivery));
+            case ProblemReported problem -> Optional.of(new AlertInput.Reported(problem));
             case null, default -> DecisionInputs.of(record).map(AlertInput.Shared::new);
         };
     }

@@ -20,17 +20,18 @@ import org.jspecify.annotations.Nullable;
  * @param transitionVersion version of the transition that opened the fault
  * @param factAges ages of the cluster's facts
  * @param step of the operation that it starts or follows; null if there is none
+ * @param stop the cause of a {@link Action#FREEZE} or {@link Action#ZONAL_SHIFT}; null for other actions
  */
 public record Decision(String incident, String subject, Action action, Verdict verdict, String reason,
         List<GateAnswer> gates, String requestId, Instant at, Instant nextCheckAt, long transitionVersion,
-        String policyRevision, List<FactAge> factAges, @Nullable OperationStep step) {
+        String policyRevision, List<FactAge> factAges, @Nullable OperationStep step, @Nullable StopCause stop) {
 
     public enum Action {
         REPLACE_INSTANCE,
         FAIL_OVER,
         /** Move traffic out of a zone that fails. Evenkeel does not do this yet, it only pages. */
         ZONAL_SHIFT,
-        /** Stop acting on a cluster, or at all: storm, brake or rule error. */
+        /** Stop acting on a cluster, or at all: see {@link StopCause}. */
         FREEZE;
 
         /** The name on the command line. */
@@ -73,7 +74,15 @@ public record Decision(String incident, String subject, Action action, Verdict v
             List<GateAnswer> gates, String requestId, Instant at, Instant nextCheckAt, long transitionVersion,
             String policyRevision) {
         this(incident, subject, action, verdict, reason, gates, requestId, at, nextCheckAt, transitionVersion,
-                policyRevision, List.of(), null);
+                policyRevision, List.of(), null, null);
+    }
+
+    /** Actions stop, or with {@link Verdict#CLOSED} they may continue. */
+    public static Decision ofStop(String incident, StopCause stop, Verdict verdict, String reason, Instant at,
+            String policyRevision) {
+        var action = stop.kind() == StopCause.Kind.ZONE ? Action.ZONAL_SHIFT : Action.FREEZE;
+        return new Decision(incident, stop.kind().subject(stop.scope()), action, verdict, reason, List.of(), "", at, at,
+                0, policyRevision, List.of(), null, stop);
     }
 
     /** The first gate that did not pass; empty when all passed, or none was asked. */

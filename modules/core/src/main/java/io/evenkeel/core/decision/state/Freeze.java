@@ -1,6 +1,7 @@
 package io.evenkeel.core.decision.state;
 
 import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.decision.event.StopCause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -49,11 +50,11 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
         return new IncidentId(key(), since).toString();
     }
 
-    /** Subject of its decisions and alerts. No node, cluster or service can have this name. */
-    public String decisionSubject() {
+    public StopCause cause() {
         return switch (kind) {
-            case STORM -> subject + "/*";
-            case ZONE -> "*/zone/" + subject;
+            case STORM -> new StopCause(StopCause.Kind.STORM, subject, "at least " + numbers());
+            case ZONE -> new StopCause(StopCause.Kind.ZONE, subject,
+                    "at least " + numbers() + " in " + subject + ", the other zones are healthy");
         };
     }
 

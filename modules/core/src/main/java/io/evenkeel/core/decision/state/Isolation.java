@@ -2,6 +2,7 @@ package io.evenkeel.core.decision.state;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.decision.event.StopCause;
 import java.time.Instant;
 
 /**
@@ -13,7 +14,7 @@ public record Isolation(ClusterId cluster, String error, Instant since) {
         return new IncidentId(cluster + "/rule-error", since).toString();
     }
 
-    public String decisionSubject() {
-        return cluster + "/*/rule-error";
+    public StopCause cause() {
+        return new StopCause(StopCause.Kind.RULE_ERROR, cluster.value(), error);
     }
 }

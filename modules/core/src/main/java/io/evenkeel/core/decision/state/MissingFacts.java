@@ -2,6 +2,7 @@ package io.evenkeel.core.decision.state;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.decision.event.StopCause;
 import java.time.Instant;
 
 /**
@@ -20,7 +21,7 @@ public record MissingFacts(ClusterId cluster, Instant since, String problem, boo
         return new IncidentId("facts/" + cluster, since).toString();
     }
 
-    public String decisionSubject() {
-        return cluster + "/*/facts";
+    public StopCause cause() {
+        return new StopCause(StopCause.Kind.FACTS_MISSING, cluster.value(), problem);
     }
 }
