@@ -40,7 +40,7 @@ final class Bundle {
             all = found.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
         }
         for (var jar : all) {
-            copy(jar, lib.resolve(jar.getFileName()), all, compress);
+            copy(jar, lib.resolve(jar.getFileName()), compress);
         }
         var options = new ArrayList<>(List.of("--add-modules", MODULES, "--strip-java-debug-attributes",
                 "--no-header-files", "--no-man-pages", "--output", folder.resolve("runtime").toString(),
@@ -54,14 +54,8 @@ final class Bundle {
         System.exit(exit);
     }
 
-    private static void copy(Path from, Path to, List<Path> all, boolean compress) throws IOException {
+    private static void copy(Path from, Path to, boolean compress) throws IOException {
         try (var in = new ZipFile(from.toFile()); var out = new ZipOutputStream(Files.newOutputStream(to))) {
-            if (from.getFileName().toString().startsWith("ec2-")) {
-                for (var used : new UsedOperations(in, all).classes().entrySet()) {
-                    write(out, used.getKey(), used.getValue(), compress);
-                }
-                return;
-            }
             for (var entry : Collections.list(in.entries())) {
                 if (!entry.isDirectory() && !isForeign(entry.getName())) {
                     write(out, entry.getName(), in.getInputStream(entry).readAllBytes(), compress);
