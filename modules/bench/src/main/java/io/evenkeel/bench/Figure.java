@@ -34,6 +34,6 @@ public record Figure(String what, String unit, double value, OptionalDouble refe
     }
 
     public boolean isReached() {
-        return goals.stream().allMatch(goal -> goal.isMetBy(goal.of() == Goal.Of.RATIO ? ratio() : value));
+        return goals.stream().allMatch(goal -> goal.isMetBy(value));
     }
 }

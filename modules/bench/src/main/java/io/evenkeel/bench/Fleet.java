@@ -5,13 +5,10 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
-import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ProbeResult;
-import io.evenkeel.core.probe.ProbeResult.ClusterProbed;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.core.probe.ProbeSource;
-import io.evenkeel.core.probe.Proof;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -73,14 +70,6 @@ public record Fleet(int clusters, int nodes) {
 
     public static ProbeResult healthy(int cluster, int node, int vantage, long counter) {
         return result(cluster, node, vantage, counter, new Outcome.Success());
-    }
-
-    /** The result of a cluster probe. */
-    public static ProbeResult healthyCluster(int cluster, int vantage, long counter) {
-        return new ClusterProbed(
-                cluster(cluster), source(vantage, counter), new ClusterView(MASTERS, MASTERS, Proof.SERVED,
-                        ClusterView.Colour.GREEN, ClusterView.Master.SEEN, new ClusterView.Members.Unknown(), ""),
-                timing());
     }
 
     private static ProbeResult.Timing timing() {

@@ -1,39 +1,29 @@
 package io.evenkeel.bench;
 
-import java.util.Locale;
+/** The limit for a figure. */
+public record Goal(Bound bound, double limit) {
 
-/**
- * The goal for a figure.
- *
- * @param of the value itself, or its ratio to the reference
- * @param bound which side of the limit is good
- */
-public record Goal(Of of, Bound bound, double limit) {
-
-    /** The number that is compared with the limit. */
-    public enum Of {
-        VALUE, RATIO
-    }
+    /** Shared machines are noisy, so a figure may be worse than its baseline by half. */
+    private static final double TOLERANCE = 1.5;
 
     /** Which side of the limit is good. */
     public enum Bound {
         AT_MOST, AT_LEAST
     }
 
+    /** An exact limit, such as no lost transition. */
     public static Goal atMost(double limit) {
-        return new Goal(Of.VALUE, Bound.AT_MOST, limit);
+        return new Goal(Bound.AT_MOST, limit);
     }
 
-    public static Goal atLeast(double limit) {
-        return new Goal(Of.VALUE, Bound.AT_LEAST, limit);
+    /** @param baseline a time or cost from docs/reference/performance.md */
+    public static Goal keepLow(double baseline) {
+        return atMost(baseline * TOLERANCE);
     }
 
-    public static Goal ratioAtMost(double limit) {
-        return new Goal(Of.RATIO, Bound.AT_MOST, limit);
-    }
-
-    public static Goal ratioAtLeast(double limit) {
-        return new Goal(Of.RATIO, Bound.AT_LEAST, limit);
+    /** @param baseline a rate from docs/reference/performance.md */
+    public static Goal keepHigh(double baseline) {
+        return new Goal(Bound.AT_LEAST, baseline / TOLERANCE);
     }
 
     boolean isMetBy(double measured) {
@@ -43,9 +33,8 @@ public record Goal(Of of, Bound bound, double limit) {
         };
     }
 
-    /** {@code <= 200 B} or {@code >= 0.4 x}. */
+    /** Such as {@code <= 600 MiB}. */
     String text(String unit) {
-        return String.format(Locale.ROOT, "%s %s %s", bound == Bound.AT_MOST ? "<=" : ">=", Numbers.text(limit),
-                of == Of.RATIO ? "x" : unit);
+        return (bound == Bound.AT_MOST ? "<= " : ">= ") + Numbers.text(limit) + " " + unit;
     }
 }

@@ -9,10 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
-import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
 
-/** Encodes and decodes events with a schema registry, as the pipeline does. */
+/** Encodes events with a schema registry, as the pipeline does. */
 public final class SampleRecords implements AutoCloseable {
 
     private static final Topics TOPICS = new Topics();
@@ -21,7 +20,6 @@ public final class SampleRecords implements AutoCloseable {
     private final SchemaRegistry registry;
     private final EventSerdes serdes;
     private final Serializer<Object> serializer;
-    private final Deserializer<Object> deserializer;
 
     public SampleRecords() throws IOException {
         folder = Files.createTempDirectory("evenkeel-bench-");
@@ -29,7 +27,6 @@ public final class SampleRecords implements AutoCloseable {
         registry.start();
         serdes = new EventSerdes(settings());
         serializer = serdes.serializer();
-        deserializer = serdes.deserializer();
     }
 
     /** Confluent's keys for a process that is to use the same registry. */
@@ -45,17 +42,8 @@ public final class SampleRecords implements AutoCloseable {
         return bytes(TOPICS.probeResults(), event);
     }
 
-    /** A copy made of bytes: it shares no string with the original. */
-    public <T> T overTheWire(TopicSpec topic, T event, Class<? extends T> type) {
-        return type.cast(event(topic, bytes(topic, event)));
-    }
-
     private byte[] bytes(TopicSpec topic, Object event) {
         return Objects.requireNonNull(serializer.serialize(topic.name(), event));
-    }
-
-    public Object event(TopicSpec topic, byte[] bytes) {
-        return Objects.requireNonNull(deserializer.deserialize(topic.name(), bytes));
     }
 
     @Override

@@ -13,19 +13,17 @@ final class ReportTest {
     void aFigureIsReachedWhenAllItsGoalsAreMet() {
         assertThat(Figure.of("heap", "B", 200, Goal.atMost(200)).isReached()).isTrue();
         assertThat(Figure.of("heap", "B", 201, Goal.atMost(200)).isReached()).isFalse();
-        assertThat(Figure.beside("rate", "/s", 400, 1_000, Goal.ratioAtLeast(0.4), Goal.atLeast(400)).isReached())
-                .isTrue();
-        assertThat(Figure.beside("rate", "/s", 400, 1_000, Goal.ratioAtLeast(0.4), Goal.atLeast(401)).isReached())
-                .isFalse();
+        assertThat(Figure.beside("rate", "/s", 400, 1_000, Goal.atMost(400), Goal.keepHigh(600)).isReached()).isTrue();
+        assertThat(Figure.beside("rate", "/s", 400, 1_000, Goal.atMost(400), Goal.keepHigh(601)).isReached()).isFalse();
         assertThat(Figure.of("only told", "s", 1).isReached()).isTrue();
     }
 
     @Test
     void aTableShowsTheValueItsReferenceTheirRatioAndWhetherTheGoalIsMet() {
         var report = new Report("latency", false,
-                List.of(Figure.beside("p50", "ms", 6, 3, Goal.ratioAtMost(1.5)), Figure.of("n", "results", 2_000)));
+                List.of(Figure.beside("p50", "ms", 6, 3, Goal.keepLow(3)), Figure.of("n", "results", 2_000)));
 
-        assertThat(report.lines().get(2)).containsSubsequence("p50", "6.00 ms", "3.00 ms", "2.00", "<= 1.50 x",
+        assertThat(report.lines().get(2)).containsSubsequence("p50", "6.00 ms", "3.00 ms", "2.00", "<= 4.50 ms",
                 "missed");
         assertThat(report.lines().get(3)).contains("2,000 results").doesNotContain("reached", "missed");
         assertThat(report.isReached()).isFalse();
@@ -33,11 +31,11 @@ final class ReportTest {
 
     @Test
     void programsGetTheSame() {
-        var json = new Report("latency", true, List.of(Figure.beside("p50", "ms", 6, 3, Goal.ratioAtMost(2)))).json();
+        var json = new Report("latency", true, List.of(Figure.beside("p50", "ms", 6, 3, Goal.keepLow(4)))).json();
 
         assertThat(json).containsEntry("bench", "latency").containsEntry("quick", true);
         assertThat(json.get("figures")).isEqualTo(List.of(Map.of("what", "p50", "unit", "ms", "value", 6.0, "reference",
-                3.0, "ratio", 2.0, "goals", List.of("<= 2.00 x"), "reached", true)));
+                3.0, "ratio", 2.0, "goals", List.of("<= 6.00 ms"), "reached", true)));
     }
 
     @Test

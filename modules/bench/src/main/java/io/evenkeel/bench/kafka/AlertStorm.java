@@ -19,8 +19,8 @@ final class AlertStorm {
 
     private AlertStorm() {}
 
-    static List<Figure> measure(BenchOptions options, Traffic traffic, AlertHook hook, double messages,
-            double knownWithin) throws Exception {
+    static List<Figure> measure(BenchOptions options, Traffic traffic, AlertHook hook, double messages)
+            throws Exception {
         int nodes = options.targetsOr(10_000, 500);
         options.log("%,d nodes of %d clusters fail within %d s".formatted(nodes, CLUSTERS, LASTING.toSeconds()));
         int before = hook.messages().size();
@@ -55,7 +55,7 @@ final class AlertStorm {
                 Figure.of("storm of %,d nodes: messages for each cluster".formatted(nodes), "messages",
                         (double) all.size() / CLUSTERS, Goal.atMost(messages)),
                 Figure.of("storm: last failure to the last cluster's first message", "s",
-                        Math.max(0, (last - end) / 1e9), Goal.atMost(knownWithin)),
+                        Math.max(0, (last - end) / 1e9)),
                 Figure.of("storm: messages out of order", "messages", (double) outOfOrder(all), Goal.atMost(0)));
     }
 

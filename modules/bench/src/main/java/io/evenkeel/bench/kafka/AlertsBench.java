@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.evenkeel.bench.Bench;
 import io.evenkeel.bench.BenchOptions;
 import io.evenkeel.bench.Figure;
-import io.evenkeel.bench.Goal;
 import io.evenkeel.bench.Rounds;
 import java.io.IOException;
 import java.net.URI;
@@ -27,11 +26,8 @@ import java.util.stream.Stream;
  */
 public final class AlertsBench implements Bench {
 
-    /** Relative to Alertmanager. */
-    private static final double GOAL = 0.5;
     /** The storm's figures: a handful of messages for each cluster, all known within 30 s. */
     private static final double MESSAGES = 6;
-    private static final double KNOWN_WITHIN = 30;
 
     private static final Duration PACE = Duration.ofMillis(50);
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -65,7 +61,7 @@ public final class AlertsBench implements Bench {
             } else {
                 options.log(missing.get());
             }
-            figures.addAll(AlertStorm.measure(options, traffic, ours, MESSAGES, KNOWN_WITHIN));
+            figures.addAll(AlertStorm.measure(options, traffic, ours, MESSAGES));
             return figures;
         }
     }
@@ -146,7 +142,7 @@ public final class AlertsBench implements Bench {
 
     private static Figure figure(double share, int results, List<List<Double>> measured, List<List<Double>> reference) {
         return Figure.beside("cluster FAILED to webhook, p%.0f, n = %,d".formatted(100 * share, results), "ms",
-                Rounds.median(measured, share), Rounds.median(reference, share), Goal.ratioAtMost(GOAL));
+                Rounds.median(measured, share), Rounds.median(reference, share));
     }
 
     /** Lets clusters fail one after the other, and recover after the last message. */

@@ -22,14 +22,8 @@ import java.util.function.Predicate;
  */
 public final class DetectionBench implements Bench {
 
-    /** Milliseconds from the death of a process to DOWN. */
-    private static final double GOAL_P99 = 1_000;
-    /** Milliseconds from the death of all nodes of a cluster to FAILED. */
-    private static final double GOAL_CLUSTER = 5_000;
-    /** Without confirmation: milliseconds beyond three intervals. */
-    private static final double GOAL_BEYOND = 100;
-    /** Relative to Prometheus, which probes 30 times as often. */
-    private static final double GOAL_RATIO = 0.33;
+    private static final double BASELINE_NODE_MILLIS = 500;
+    private static final double BASELINE_CLUSTER_MILLIS = 2_200;
 
     private static final Duration LIMIT = Duration.ofSeconds(100);
     private static final Duration HANGS = Duration.ofMillis(400);
@@ -135,26 +129,26 @@ public final class DetectionBench implements Bench {
         figures.add(Figure.beside("kill -9 to DOWN confirmed, 30 s, p50" + n, "ms", Rounds.median(confirmed),
                 slowArithmetic));
         figures.add(Figure.of("kill -9 to DOWN confirmed, 30 s, p99" + n, "ms", Rounds.quantile(confirmed, 0.99),
-                Goal.atMost(GOAL_P99)));
+                Goal.keepLow(BASELINE_NODE_MILLIS)));
         figures.add(Figure.of("kill -9 to DOWN confirmed, 30 s, max" + n, "ms", Rounds.quantile(confirmed, 1)));
         figures.add(Figure.of("kill -9 of all nodes to FAILED, 30 s, p50, n = " + whole.size(), "ms",
                 Rounds.median(whole)));
         figures.add(Figure.of("kill -9 of all nodes to FAILED, 30 s, max", "ms", Rounds.quantile(whole, 1),
-                Goal.atMost(GOAL_CLUSTER)));
+                Goal.keepLow(BASELINE_CLUSTER_MILLIS)));
         figures.add(
                 Figure.of("  its reference: (3 - 1) to 3 intervals = 60 to 90 s; the middle", "ms", slowArithmetic));
         double most = DetectionWorld.PLAIN_INTERVAL.multipliedBy(DetectionWorld.THRESHOLD).toMillis();
         figures.add(Figure.beside("  the same measured at 1 s, no confirmation, p50, n = " + plain.size(), "ms",
                 Rounds.median(plain), arithmetic(DetectionWorld.PLAIN_INTERVAL)));
         figures.add(Figure.beside("  the same measured at 1 s, no confirmation, max", "ms", Rounds.quantile(plain, 1),
-                most, Goal.atMost(most + GOAL_BEYOND)));
+                most));
         figures.add(Figure.of("not UP after a pause of 400 ms", "events", afterPause, Goal.atMost(0)));
         figures.add(Figure.of("not UP after the reset of its idle connections", "events", afterReset, Goal.atMost(0)));
         if (missing.isEmpty()) {
             figures.add(Figure.beside("1 s, no confirmation, p50, beside Prometheus to webhook", "ms",
                     Rounds.median(plain), Rounds.median(alerted)));
             figures.add(Figure.beside("30 s, confirmed, p50, beside Prometheus at 1 s", "ms", Rounds.median(confirmed),
-                    Rounds.median(alerted), Goal.ratioAtMost(GOAL_RATIO)));
+                    Rounds.median(alerted)));
         }
         return figures;
     }

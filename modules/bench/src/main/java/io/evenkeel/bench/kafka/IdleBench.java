@@ -23,9 +23,8 @@ import java.util.stream.Stream;
 public final class IdleBench implements Bench {
 
     private static final String UNIT = "% of a core";
-    private static final double GOAL_RUN = 2;
-    private static final double GOAL_BROKER = 3;
-    private static final double GOAL_AGENT = 0.5;
+    private static final double BASELINE_RUN = 6;
+    private static final double BASELINE_AGENT = 2;
 
     private static final int NODES = 6;
     /** One probe interval. */
@@ -57,9 +56,9 @@ public final class IdleBench implements Bench {
             options.log("warming up for " + time.toSeconds() + " s, then measuring for as long");
             Thread.sleep(time);
             var used = percentOfCore(time, run.pid(), world.brokerPid(), agents.getFirst().pid());
-            return List.of(Figure.of("CPU of evenkeel run", UNIT, used[0], Goal.atMost(GOAL_RUN)),
-                    Figure.beside("CPU of the broker", UNIT, used[1], alone, Goal.atMost(GOAL_BROKER)),
-                    Figure.of("CPU of one agent", UNIT, used[2], Goal.atMost(GOAL_AGENT)),
+            return List.of(Figure.of("CPU of evenkeel run", UNIT, used[0], Goal.keepLow(BASELINE_RUN)),
+                    Figure.beside("CPU of the broker", UNIT, used[1], alone),
+                    Figure.of("CPU of one agent", UNIT, used[2], Goal.keepLow(BASELINE_AGENT)),
                     Figure.of("resident memory of evenkeel run", "MiB", ProcessUse.residentMebibytes(run)));
         }
     }

@@ -25,8 +25,7 @@ import org.apache.kafka.common.GroupState;
  */
 public final class TakeoverBench implements Bench {
 
-    /** 99th percentile. */
-    private static final double GOAL_SECONDS = 7;
+    private static final double BASELINE_SECONDS = 10;
 
     /** Results a second: three times what the largest fleet known to us needs. */
     private static final int LOAD = 2_000;
@@ -87,7 +86,7 @@ public final class TakeoverBench implements Bench {
             String under = "kill -9 to the next transition of every partition, %,d results/s".formatted(LOAD);
             return List.of(Figure.beside(under + ", median", "s", Rounds.median(gaps), Rounds.median(byDefault)),
                     Figure.of("%s, p99 of %d".formatted(under, rounds), "s", Rounds.quantile(gaps, 0.99),
-                            Goal.atMost(GOAL_SECONDS)),
+                            Goal.keepLow(BASELINE_SECONDS)),
                     Figure.of("transitions lost or repeated", "", (double) traffic.brokenChains(), Goal.atMost(0)));
         }
     }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,7 +45,7 @@ final class Traffic implements AutoCloseable {
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final Serializer<Object> serializer;
     private final Deserializer<Object> deserializer;
-    private final Map<String, Long> transitions = new ConcurrentHashMap<>();
+    private final Set<String> transitions = ConcurrentHashMap.newKeySet();
     private final Map<String, Long> references = new ConcurrentHashMap<>();
     private final Map<Integer, Seen> newest = new ConcurrentHashMap<>();
     private final Map<String, Long> versions = new HashMap<>();
@@ -93,7 +94,7 @@ final class Traffic implements AutoCloseable {
         if (bytes.topic().equals(KafkaWorld.REFERENCE.name())) {
             references.put(new String(bytes.value(), UTF_8), nanos);
         } else if (deserializer.deserialize(bytes.topic(), bytes.value()) instanceof NodeTransition transition) {
-            transitions.putIfAbsent(transition.node() + " " + transition.to(), nanos);
+            transitions.add(transition.node() + " " + transition.to());
             newest.put(bytes.partition(), new Seen(bytes.timestamp(), nanos));
             long before =
                     Objects.requireNonNullElse(versions.put(transition.node().toString(), transition.version()), 0L);
@@ -153,12 +154,7 @@ final class Traffic implements AutoCloseable {
     }
 
     boolean has(SoloNode node, NodeState state) {
-        return transitions.containsKey(node.node() + " " + state);
-    }
-
-    /** The time at which the first transition of a node to a state was read. */
-    long readAt(SoloNode node, NodeState state) {
-        return Objects.requireNonNull(transitions.get(node.node() + " " + state));
+        return transitions.contains(node.node() + " " + state);
     }
 
     /** The newest transition of each partition. */

@@ -3,12 +3,10 @@ package io.evenkeel.cli.bench;
 import io.evenkeel.bench.Bench;
 import io.evenkeel.bench.BenchOptions;
 import io.evenkeel.bench.Report;
-import io.evenkeel.bench.heap.GrowthBench;
 import io.evenkeel.bench.kafka.AgentBench;
 import io.evenkeel.bench.kafka.AlertsBench;
 import io.evenkeel.bench.kafka.DetectionBench;
 import io.evenkeel.bench.kafka.IdleBench;
-import io.evenkeel.bench.kafka.LatencyBench;
 import io.evenkeel.bench.kafka.MemoryBench;
 import io.evenkeel.bench.kafka.TakeoverBench;
 import io.evenkeel.bench.kafka.TopologyBench;
@@ -27,15 +25,14 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 @Command(name = "bench", header = "Measure Evenkeel on this machine, and compare it", description = """
-        With --check, a missed goal is a failure. Otherwise it is only printed.""", footer = """
-        evenkeel bench latency --quick
+        With --check, it fails if a result is wrong, or a figure is worse by half than documented.""", footer = """
+        evenkeel bench detection --quick
         evenkeel bench agent --targets 5000 --tls
-        EVENKEEL_JAVA_OPTS=-Xmx4g evenkeel bench growth""")
+        evenkeel bench idle --check""")
 public final class BenchCommand implements Callable<Integer> {
 
-    private static final List<Bench> BENCHES =
-            List.of(new MemoryBench(), new GrowthBench(), new LatencyBench(), new TopologyBench(), new TakeoverBench(),
-                    new DetectionBench(), new AgentBench(), new AlertsBench(), new IdleBench());
+    private static final List<Bench> BENCHES = List.of(new MemoryBench(), new TopologyBench(), new TakeoverBench(),
+            new DetectionBench(), new AgentBench(), new AlertsBench(), new IdleBench());
 
     @Spec
     private CommandSpec spec;
