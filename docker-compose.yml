@@ -40,7 +40,15 @@ services:
     image: evenkeel-aws
     build: {context: ., dockerfile: deploy/Dockerfile, target: aws}
     command: elasticsearch-primary elasticsearch-standby
-    ports: ["127.0.0.1:4566:4566"]
+    ports: ["127.0.0.1:4566:4566", "127.0.0.1:8000:8000"]
+
+  # An application on port 8000. It shares the network of aws, to reach its name server.
+  example:
+    build: {context: ., dockerfile: deploy/examples/search-service/Dockerfile}
+    network_mode: service:aws
+    environment:
+      SEARCH_URL: http://search.evenkeel.test:9200
+      SEARCH_DNS: 127.0.0.1:5353
 
   kafka:
     image: apache/kafka:4.3.2

@@ -18,6 +18,7 @@
   <!-- Data flows down this list, dependencies point up it (docs/understand/architecture.md). -->
   <modules>
     <module>modules/core</module>
+    <module>modules/client</module>
     <module>modules/events</module>
     <module>modules/probe</module>
     <module>modules/topology</module>
@@ -66,6 +67,8 @@
     <snakeyaml.version>2.7</snakeyaml.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <resilience4j.version>2.4.0</resilience4j.version>
+    <caffeine.version>3.2.0</caffeine.version>
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <junit.version>5.14.4</junit.version>
@@ -78,6 +81,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-events</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-probe</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-topology</artifactId><version>${project.version}</version></dependency>
@@ -123,6 +127,8 @@
       <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>${httpcore5.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
+      <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-circuitbreaker</artifactId><version>${resilience4j.version}</version></dependency>
+      <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${dnsjava.version}</version></dependency>

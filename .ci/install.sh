@@ -15,6 +15,7 @@ need() {
 need mvn maven
 need setpriv util-linux
 need kcat kcat
+[ -x /usr/sbin/haproxy ] || need haproxy haproxy
 need aws awscli
 need python3 python3
 if [ "${#missing[@]}" -gt 0 ]; then
@@ -27,3 +28,11 @@ if ! "$python/bin/python" -c 'import confluent_kafka.schema_registry.avro' 2>/de
   python3 -m venv "$python" || { apt_install python3-venv && python3 -m venv "$python"; }
   "$python/bin/pip" install -q 'confluent-kafka[avro,schemaregistry]==2.16.2'
 fi
+
+# Our Python client, with each major version of the official one.
+for version in 8.19.3 9.6.2; do
+  python=$HOME/.cache/evenkeel/client-${version%%.*}
+  [ -x "$python/bin/pip" ] || python3 -m venv "$python"
+  "$python/bin/pip" install -q -e './modules/client-python[async,kafka,test]' "elasticsearch==$version" \
+    -r deploy/examples/search-service/requirements.txt
+done

@@ -76,7 +76,7 @@ fails_over() {
   within 60 bash -c 'podman logs evenkeel_aws_1 2>&1 | grep "is now elasticsearch-standby"'
 }
 scraped() { [ "$(curl -fsS 'http://127.0.0.1:9090/api/v1/query?query=sum(up)' | grep -o '"4"')" = '"4"' ]; }
-rules() { (cd deploy/prometheus && promtool check config prometheus.yml && promtool test rules evenkeel-alerts.test.yml); }
+rules() { (cd deploy/prometheus && promtool check config prometheus.yml && promtool test rules ./*.test.yml); }
 compose() {
   point 'promtool accepts the alert rules, and their tests pass' rules
   trap down EXIT

@@ -3,6 +3,7 @@ package io.evenkeel.lab;
 import io.evenkeel.lab.aws.AwsEndpoint;
 import io.evenkeel.lab.aws.AwsEndpointSettings;
 import io.evenkeel.lab.aws.InstanceLauncher;
+import io.evenkeel.lab.dns.DnsServer;
 import java.net.URI;
 import java.util.List;
 import software.amazon.awssdk.services.route53.model.RRType;
@@ -11,6 +12,8 @@ import software.amazon.awssdk.services.route53.model.RRType;
 public final class AwsMain {
 
     private static final int PORT = 4566;
+    /** On loopback, which the example application shares. */
+    private static final int DNS_PORT = 5353;
 
     private AwsMain() {}
 
@@ -25,6 +28,7 @@ public final class AwsMain {
                 InstanceLauncher.NONE);
         var made = new AwsProvision(aws.uri(), RRType.CNAME, List.of(arguments[0]), arguments[1])
                 .make(LabDnsStrategy.HEALTH_CHECK, URI.create("http://127.0.0.1:" + PORT));
+        DnsServer.start(aws.publishedZones(), DNS_PORT);
         System.out.println("the health check of search is " + made.healthCheckId());
         Thread.currentThread().join();
     }

@@ -1,0 +1,34 @@
+# promtool test rules evenkeel-client-alerts.test.yml
+rule_files: [evenkeel-client-alerts.yml]
+tests:
+  - name: each alert fires for the broken application, and none for the one that went through a failover
+    interval: 1m
+    input_series:
+      - {series: 'evenkeel_client_calls_seconds_count{job="broken", service="search", outcome="ok"}', values: '0+80x20'}
+      - {series: 'evenkeel_client_calls_seconds_count{job="healthy", service="search", outcome="ok"}', values: '0+100x20'}
+      - {series: 'evenkeel_client_calls_seconds_count{job="broken", service="search", outcome="error"}', values: '0+10x20'}
+      - {series: 'evenkeel_client_calls_seconds_count{job="healthy", service="search", outcome="error"}', values: '0x17 50 100 100'}
+      - {series: 'evenkeel_client_calls_seconds_count{job="broken", service="search", outcome="stale"}', values: '0+10x20'}
+      - {series: 'evenkeel_client_calls_seconds_count{job="healthy", service="search", outcome="stale"}', values: '0x17 50 100 100'}
+      - {series: 'evenkeel_client_calls_seconds_bucket{job="broken", service="search", le="2.5"}', values: '0+90x20'}
+      - {series: 'evenkeel_client_calls_seconds_bucket{job="healthy", service="search", le="2.5"}', values: '0+100x20'}
+      - {series: 'evenkeel_client_calls_seconds_bucket{job="broken", service="search", le="10.0"}', values: '0+100x20'}
+      - {series: 'evenkeel_client_calls_seconds_bucket{job="healthy", service="search", le="10.0"}', values: '0+100x20'}
+      - {series: 'evenkeel_client_calls_seconds_bucket{job="broken", service="search", le="+Inf"}', values: '0+100x20'}
+      - {series: 'evenkeel_client_calls_seconds_bucket{job="healthy", service="search", le="+Inf"}', values: '0+100x20'}
+      - {series: 'evenkeel_client_retries_total{job="broken", service="search"}', values: '0+10x20'}
+      - {series: 'evenkeel_client_retries_total{job="healthy", service="search"}', values: '0x17 20 40 40'}
+      - {series: 'evenkeel_client_switches_total{job="broken", service="search"}', values: '0+1x20'}
+      - {series: 'evenkeel_client_switches_total{job="healthy", service="search"}', values: '0x18 1 1'}
+      - {series: 'evenkeel_client_queued_writes_seconds_count{job="broken", service="search", outcome="error"}', values: '0+1x20'}
+      - {series: 'evenkeel_client_queued_writes_seconds_count{job="healthy", service="search", outcome="error"}', values: '0x20'}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="EvenkeelClientErrors", job="broken"}', value: 1}
+          - {labels: '{alertname="EvenkeelClientStaleAnswers", job="broken"}', value: 1}
+          - {labels: '{alertname="EvenkeelClientSlow", job="broken"}', value: 1}
+          - {labels: '{alertname="EvenkeelClientRetries", job="broken"}', value: 1}
+          - {labels: '{alertname="EvenkeelClientFlapping", job="broken"}', value: 1}
+          - {labels: '{alertname="EvenkeelClientQueuedWritesFail", job="broken"}', value: 1}

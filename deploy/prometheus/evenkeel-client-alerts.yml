@@ -1,0 +1,49 @@
+# Alerts about applications that use Evenkeel's Java or Python client. The delays outlast a normal failover.
+groups:
+  - name: evenkeel-client
+    rules:
+      - alert: EvenkeelClientErrors
+        expr: >
+          sum by (job, service) (rate(evenkeel_client_calls_seconds_count{outcome="error"}[2m]))
+          / sum by (job, service) (rate(evenkeel_client_calls_seconds_count[2m])) > 0.05
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: 'More than 5 % of the calls from {{ $labels.job }} to {{ $labels.service }} fail.'
+          action: Run evenkeel alerts. If the active cluster is healthy, check the DNS, network and login of the application.
+      - alert: EvenkeelClientStaleAnswers
+        expr: sum by (job, service) (rate(evenkeel_client_calls_seconds_count{outcome="stale"}[2m])) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.job }} serves stale answers, because {{ $labels.service }} is unavailable.'
+          action: Run evenkeel alerts. Searches will fail when the cached answers expire.
+      - alert: EvenkeelClientSlow
+        expr: histogram_quantile(0.99, sum by (job, service, le) (rate(evenkeel_client_calls_seconds_bucket[5m]))) > 2.5
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'More than 1 % of the calls from {{ $labels.job }} to {{ $labels.service }} take over 2.5 s.'
+          action: Check the load of the active cluster, and whether the application has enough connections.
+      - alert: EvenkeelClientRetries
+        expr: >
+          sum by (job, service) (rate(evenkeel_client_retries_total[5m]))
+          / sum by (job, service) (rate(evenkeel_client_calls_seconds_count[5m])) > 0.05
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.job }} retries more than 5 % of its calls to {{ $labels.service }}.'
+          action: Check the active cluster for rejected requests and for nodes that are down.
+      - alert: EvenkeelClientFlapping
+        expr: max by (job, service) (increase(evenkeel_client_switches_total[15m])) > 4
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.job }} switches again and again between addresses of {{ $labels.service }}.'
+          action: Check that all name servers agree, and that each answer has all addresses of one cluster.
+      - alert: EvenkeelClientQueuedWritesFail
+        expr: sum by (job, service) (rate(evenkeel_client_queued_writes_seconds_count{outcome="error"}[2m])) > 0
+        for: 3m
+        labels: {severity: page}
+        annotations:
+          summary: '{{ $labels.job }} cannot queue writes for {{ $labels.service }}.'
+          action: Check that Kafka is up, that the topic of the index exists, and that the application may write to it.

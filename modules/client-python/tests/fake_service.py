@@ -1,0 +1,111 @@
+"""Two HTTP servers with the faults of faults.csv behind one name."""
+
+import socket
+import struct
+import threading
+import time
+from contextlib import suppress
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+LIMIT = 60
+PRIMARY, STANDBY, DEAD = "127.0.56.1", "127.0.56.2", "127.0.56.3"
+
+
+def wait_until(condition):
+    end = time.monotonic() + LIMIT
+    while not condition():
+        assert time.monotonic() < end, "the condition did not become true"
+        time.sleep(0.01)
+
+
+class FaultServer(ThreadingHTTPServer):
+    request_queue_size = 100
+
+    def __init__(self, address, port):
+        super().__init__((address, port), Handler)
+        self.connections = set()
+        self.release = threading.Event()
+        self.tls = None
+        self.play("200")
+        threading.Thread(target=self.serve_forever, args=[0.005], daemon=True).start()
+
+    def server_bind(self):
+        """Without the reverse DNS lookup of HTTPServer."""
+        self.socket.bind(self.server_address)
+        self.server_address = self.socket.getsockname()
+
+    def play(self, fault):
+        self.steps = fault.split()
+        self.requests = []
+
+    def process_request_thread(self, request, client):
+        self.connections.add(client)
+        with suppress(OSError), self.tls.wrap_socket(request, server_side=True) if self.tls else request as connection:
+            Handler(connection, client, self)
+        self.connections.remove(client)
+
+
+class Handler(BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True
+
+    def do_GET(self):
+        server = self.server
+        self.rfile.read(int(self.headers.get("content-length", 0)))
+        server.requests.append(self.path)
+        match step := server.steps[min(len(server.requests), len(server.steps)) - 1]:
+            case "hang":
+                pass
+            case "reset":
+                self.connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+                self.close_connection = True
+            case "trickle":
+                self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Length: 99999\r\n\r\n")
+                while not server.release.wait(0.05):
+                    self.wfile.write(b" ")
+            case "held":
+                server.release.wait()
+                self.answer("200")
+            case "partial":
+                self.answer("200", failed_shards=1)
+            case _:
+                self.answer(*step.split("+"))
+
+    do_POST = do_PUT = do_DELETE = do_GET
+
+    def answer(self, status, retry_after=None, failed_shards=0):
+        body = f'{{"_shards":{{"failed":{failed_shards}}},"from":"{self.server.server_address[0]}"}}'
+        self.send_response_only(int(status))
+        self.send_header("X-Elastic-Product", "Elasticsearch")
+        self.send_header("Content-Type", "application/json")
+        self.send_header("Content-Length", len(body))
+        if retry_after:
+            self.send_header("Retry-After", retry_after)
+        self.end_headers()
+        self.wfile.write(body.encode())
+
+
+class FakeService:
+    def __init__(self, host):
+        self.host = host
+        self.primary = FaultServer(PRIMARY, 0)
+        self.port = self.primary.server_address[1]
+        self.standby = FaultServer(STANDBY, self.port)
+        self.addresses = [PRIMARY]
+        self.lookups = 0
+
+    def resolve(self, _host):
+        self.lookups += 1
+        return self.addresses
+
+    def resolve_to(self, *addresses):
+        """Returns when the client has handled the new answer."""
+        self.addresses = addresses
+        before = self.lookups
+        wait_until(lambda: self.lookups >= before + 2)
+
+    def close(self):
+        for server in (self.primary, self.standby):
+            server.release.set()
+            server.shutdown()
+            server.server_close()

@@ -1,0 +1,71 @@
+import pytest
+from elasticsearch import ApiError
+from prometheus_client import REGISTRY
+
+from evenkeel_client import StaleAnswers, age_of
+
+DOWN = "503+600"  # The long Retry-After saves the time of retries.
+
+
+@pytest.fixture
+def cache():
+    return StaleAnswers(max_bytes=1 << 20, max_age=3600)
+
+
+@pytest.fixture
+def client(connect, cache):
+    return connect(basic_auth=("ann", "a"), stale_answers=cache)
+
+
+def assert_no_answer(client, **options):
+    with pytest.raises(ApiError):
+        client.search(**options)
+
+
+@pytest.mark.parametrize("fault", ["reset", "429+600", DOWN])
+def test_serves_the_last_answer_with_its_age_only_while_the_service_is_down(service, client, fault):
+    before = client.search()
+    service.primary.play(fault)
+    during = client.search(opaque_id="2")
+    service.primary.play("200")
+
+    assert age_of(before) is None
+    assert age_of(during) > 0
+    assert during.body == before.body
+    assert age_of(client.search()) is None
+    labels = {"service": service.host, "outcome": "stale"}
+    assert REGISTRY.get_sample_value("evenkeel_client_calls_seconds_count", labels) == 1
+
+
+def test_other_logins_and_other_queries_do_not_share_an_entry(service, connect, cache, client):
+    service.primary.play("200 " + DOWN)
+    client.search()
+
+    assert_no_answer(connect(basic_auth=("ann", "a"), stale_answers=cache))  # It may have another certificate.
+    assert_no_answer(client, basic_auth=("bob", "b"))
+    assert_no_answer(client, headers={"es-security-runas-user": "bob"})
+    assert_no_answer(client, size=2)
+    assert age_of(client.search()) > 0
+
+
+def test_a_refused_login_removes_the_entry(service, client):
+    service.primary.play("200 403 " + DOWN)
+    client.search()
+
+    assert_no_answer(client)
+    assert_no_answer(client)
+
+
+def test_a_partial_answer_does_not_replace_a_complete_one(service, client):
+    service.primary.play("200 partial " + DOWN)
+
+    assert [client.search()["_shards"]["failed"] for _ in range(3)] == [0, 1, 0]
+
+
+@pytest.mark.parametrize("max_bytes, max_age", [(100, 3600), (100_000, 1e-6)])
+def test_keeps_nothing_beyond_its_limits(service, connect, max_bytes, max_age):
+    service.primary.play("200 " + DOWN)
+    client = connect(stale_answers=StaleAnswers(max_bytes=max_bytes, max_age=max_age))
+    client.search()
+
+    assert_no_answer(client)

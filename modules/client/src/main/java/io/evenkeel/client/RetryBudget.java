@@ -1,0 +1,52 @@
+package io.evenkeel.client;
+
+import io.github.resilience4j.core.IntervalFunction;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Decides how long a retry waits. Retries add at most 10 % to the load, after a reserve of 10. Thread-safe. */
+final class RetryBudget {
+    private static final int MAX_ATTEMPTS = 3;
+    private static final int CALLS_PER_RETRY = 10;
+    private static final int RESERVE = 10 * CALLS_PER_RETRY;
+    private static final IntervalFunction BACKOFF =
+            IntervalFunction.ofExponentialRandomBackoff(Duration.ofMillis(100), 2, 0.5);
+
+    private int tokens = RESERVE;
+
+    synchronized void onCall() {
+        tokens = Math.min(RESERVE, tokens + 1);
+    }
+
+    /** Returns the pause before the next attempt, or nothing if the call must end. */
+    synchronized Optional<Duration> acquire(int attempts, @Nullable String retryAfter, Duration timeLeft, Instant now) {
+        if (attempts >= MAX_ATTEMPTS || tokens < CALLS_PER_RETRY) {
+            return Optional.empty();
+        }
+        var pause = parse(retryAfter, now).plusMillis(BACKOFF.apply(attempts));
+        if (pause.compareTo(timeLeft) >= 0) {
+            return Optional.empty();
+        }
+        tokens -= CALLS_PER_RETRY;
+        return Optional.of(pause);
+    }
+
+    private static Duration parse(@Nullable String retryAfter, Instant now) {
+        if (retryAfter == null) {
+            return Duration.ZERO;
+        }
+        if (retryAfter.matches("\\d{1,18}")) {
+            return Duration.ofSeconds(Long.parseLong(retryAfter));
+        }
+        try {
+            var at = DateTimeFormatter.RFC_1123_DATE_TIME.parse(retryAfter, Instant::from);
+            return at.isAfter(now) ? Duration.between(now, at) : Duration.ZERO;
+        } catch (DateTimeParseException invalid) {
+            return Duration.ZERO;
+        }
+    }
+}

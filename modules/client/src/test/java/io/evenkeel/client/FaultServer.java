@@ -1,0 +1,145 @@
+package io.evenkeel.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import javax.net.ServerSocketFactory;
+
+/** An HTTP server with the faults of faults.csv. The field "took" of its answers is the last byte of its address. */
+final class FaultServer implements AutoCloseable {
+    private static final Pattern LENGTH = Pattern.compile("(?i)content-length: (\\d+)");
+
+    final List<String> requests = new CopyOnWriteArrayList<>();
+    final Set<Socket> connections = ConcurrentHashMap.newKeySet();
+    /** Lets the step "held" answer. */
+    final CountDownLatch release = new CountDownLatch(1);
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ServerSocket listener;
+    private List<String> steps = List.of("200");
+
+    FaultServer(ServerSocketFactory sockets, int lastByte, int port) throws IOException {
+        listener = sockets.createServerSocket(port, 100,
+                InetAddress.getByAddress(new byte[]{127, 0, 55, (byte) lastByte}));
+        threads.execute(this::accept);
+    }
+
+    int port() {
+        return listener.getLocalPort();
+    }
+
+    InetAddress address() {
+        return listener.getInetAddress();
+    }
+
+    synchronized void play(String fault) {
+        steps = List.of(fault.split(" "));
+        requests.clear();
+    }
+
+    private synchronized String receive(String request) {
+        requests.add(request);
+        return steps.get(Math.min(requests.size(), steps.size()) - 1);
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                var socket = listener.accept();
+                connections.add(socket);
+                threads.execute(() -> serve(socket));
+            }
+        } catch (IOException closed) {
+            threads.shutdownNow();
+        }
+    }
+
+    private void serve(Socket socket) {
+        try (socket) {
+            var in = new BufferedInputStream(socket.getInputStream());
+            while (true) {
+                answer(socket, receive(read(in)));
+            }
+        } catch (IOException | InterruptedException closed) {
+            connections.remove(socket);
+        }
+    }
+
+    private static String read(InputStream in) throws IOException {
+        String head = readUntil(in, "\r\n\r\n");
+        var length = LENGTH.matcher(head);
+        if (length.find()) {
+            return head + new String(in.readNBytes(Integer.parseInt(length.group(1))), UTF_8);
+        }
+        return head.contains("chunked") ? head + readUntil(in, "0\r\n\r\n") : head;
+    }
+
+    private static String readUntil(InputStream in, String end) throws IOException {
+        var text = new StringBuilder();
+        while (text.indexOf(end) < 0) {
+            int next = in.read();
+            if (next < 0) {
+                throw new IOException("the client closed the connection");
+            }
+            text.append((char) next);
+        }
+        return text.toString();
+    }
+
+    private void answer(Socket socket, String step) throws IOException, InterruptedException {
+        var out = socket.getOutputStream();
+        switch (step) {
+            case "hang" -> {
+            }
+            case "reset" -> {
+                socket.setSoLinger(true, 0);
+                socket.close();
+            }
+            case "trickle" -> {
+                out.write("HTTP/1.1 200 OK\r\nContent-Length: 99999\r\n\r\n".getBytes(UTF_8));
+                while (!release.await(50, TimeUnit.MILLISECONDS)) {
+                    out.write(' ');
+                }
+            }
+            case "held" -> {
+                release.await();
+                out.write(response("200", 0));
+            }
+            case "partial" -> out.write(response("200", 1));
+            default -> out.write(response(step, 0));
+        }
+    }
+
+    private byte[] response(String step, int failedShards) {
+        String status = step.substring(0, 3);
+        String body = status.equals("200")
+                ? "{'took':%d,'timed_out':false,'_shards':{'total':2,'successful':1,'failed':%d},'hits':{'hits':[]}}"
+                        .formatted(address().getAddress()[3], failedShards)
+                : "{'error':{'type':'fault','reason':'fault'},'status':%s}".formatted(status);
+        String retryAfter = step.contains("+") ? "Retry-After: " + step.substring(4) + "\r\n" : "";
+        return ("HTTP/1.1 " + status + " -\r\nX-Elastic-Product: Elasticsearch\r\nContent-Type: application/json\r\n"
+                + retryAfter + "Content-Length: " + body.length() + "\r\n\r\n" + body.replace("'", "\""))
+                .getBytes(UTF_8);
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+        for (var socket : connections) {
+            socket.close();
+        }
+    }
+}
