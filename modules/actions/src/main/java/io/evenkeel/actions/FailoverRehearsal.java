@@ -25,12 +25,14 @@ public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLook
         var problems = new ArrayList<>(route.problems());
         var notChecked = new ArrayList<>(route.notChecked());
         String name = route.leadsTo();
+        boolean searchable = false;
         if (route.name().isEmpty()) {
             notChecked.add("where the name of the service leads, because dns.recordName is not set");
         } else if (!route.targets().isEmpty()) {
-            name = followed(route, problems);
+            var answer = addresses(route.name(), problems);
+            name = followed(route, answer, problems);
+            searchable = !name.isEmpty() && searchByName(new ClusterId(name), route.name(), answer, problems);
         }
-        boolean searchable = !name.isEmpty() && search(new ClusterId(name)).isEmpty();
         if (!name.equals(service.standby().value())) {
             search(service.standby()).forEach(problem -> problems.add("the standby cannot take over: " + problem));
         }
@@ -39,8 +41,7 @@ public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLook
     }
 
     /** The cluster that the name leads to; empty when it is none of the two, or both. */
-    private String followed(DnsRouting route, List<String> problems) {
-        var answer = addresses(route.name(), problems);
+    private String followed(DnsRouting route, Set<String> answer, List<String> problems) {
         if (answer.isEmpty()) {
             return "";
         }
@@ -62,6 +63,18 @@ public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLook
                 : route.name() + " leads to " + String.join(" and ", reached) + " at once: " + String.join(", ", answer)
                         + ". The resolver ignores the failover routing of Route 53");
         return "";
+    }
+
+    /** A failure is a problem of the name only if the cluster itself works. */
+    private boolean searchByName(ClusterId cluster, String recordName, Set<String> answer, List<String> problems)
+            throws InterruptedException {
+        // Any label matches a wildcard, and certificates have no final dot.
+        String host = recordName.replaceFirst("^(\\*|\\\\052)", "evenkeel").replaceFirst("\\.$", "");
+        var failure = clusters.searchByName(cluster, host, answer, timeout);
+        if (failure.isPresent() && search(cluster).isEmpty()) {
+            problems.add(failure.get() + ". If clients use another scheme or port, set the endpoint of " + cluster);
+        }
+        return failure.isEmpty();
     }
 
     private Set<String> addresses(String name, List<String> problems) {

@@ -1,5 +1,6 @@
 package io.evenkeel.events;
 
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.alert.Alert;
@@ -59,6 +60,7 @@ public final class Keys {
             case StandingOrder order -> order.key();
             case OneTimeOrder order -> order.id();
             case TrafficCheck check -> check.service().value();
+            case DataComparison comparison -> comparison.service().value();
             case ClusterFacts facts -> facts.cluster().value();
             case PolicyRecord policy -> policy.revision() + "/" + policy.part();
             default -> throw new IllegalArgumentException("not an event: " + event.getClass().getName());

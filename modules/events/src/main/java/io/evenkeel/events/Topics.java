@@ -60,6 +60,11 @@ public record Topics(String prefix) {
         return compacted("cluster-facts", SPREAD, 0);
     }
 
+    /** What the two clusters of a service have of the same indices. Key: service. */
+    public TopicSpec dataComparisons() {
+        return kept("data-comparisons", 1, 7);
+    }
+
     public TopicSpec policies() {
         return compacted("policies", 1, 0);
     }
@@ -156,11 +161,11 @@ public record Topics(String prefix) {
     }
 
     public List<TopicSpec> all() {
-        return List.of(probeResults(), targets(), clusterFacts(), policies(), nodeTransitions(), clusterTransitions(),
-                nodeStates(), clusterStates(), vantageTransitions(), vantageStates(), healthProgress(),
-                failoverTransitions(), serviceStates(), decisionInputs(), decisions(), actionRequests(),
-                actionOutcomes(), problems(), alerts(), notifications(), alertDeliveries(), standingOrders(),
-                oneTimeOrders(), deadLetters());
+        return List.of(probeResults(), targets(), clusterFacts(), dataComparisons(), policies(), nodeTransitions(),
+                clusterTransitions(), nodeStates(), clusterStates(), vantageTransitions(), vantageStates(),
+                healthProgress(), failoverTransitions(), serviceStates(), decisionInputs(), decisions(),
+                actionRequests(), actionOutcomes(), problems(), alerts(), notifications(), alertDeliveries(),
+                standingOrders(), oneTimeOrders(), deadLetters());
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.evenkeel.events;
 
+import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
@@ -150,7 +152,8 @@ public final class Samples {
                         TIMING),
                 new ClusterProbed(CLUSTER, SOURCE,
                         new ClusterView(3, 3, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN,
-                                new ClusterView.Members.Listed(new TreeSet<>(List.of("data-1", "data-2"))), ""),
+                                new ClusterView.Members.Listed(new TreeSet<>(List.of("data-1", "data-2"))), "",
+                                new ClusterView.Endpoint("https://lb", Proof.GONE)),
                         TIMING),
                 new NodeReported(NODE, "i-0abc", SOURCE, new Outcome.Failure(FailureReason.SLOW, "2 s"), TIMING),
                 new Tick("run-1", 99, new Tick.PolicyPointer("rev-1", 3)), TARGET,
@@ -190,6 +193,12 @@ public final class Samples {
                         "storm", T0, "rev-1"),
                 facts(), ClusterFacts.none(CLUSTER),
                 new PolicyRecord("rev-1", 2, 3, "health: {failureThreshold: 3}", "run-1"), new HealthProgress(7, T0),
+                new DataComparison(new ServiceId("search"), Duration.ofMillis(7),
+                        List.of(new DataComparison.Side(new ClusterId("standby"),
+                                List.of(new IndexData("orders", true, new IndexData.Documents(9, T0),
+                                        new IndexData.Documents(7, T0.minusSeconds(1)), T0.minusSeconds(2))),
+                                List.of("orders"))),
+                        "primary: no answer"),
                 new TrafficCheck(new ServiceId("search"), Duration.ofMillis(7), "primary", "standby", true,
                         List.of("no SECONDARY record"), List.of("the right to change it")));
     }

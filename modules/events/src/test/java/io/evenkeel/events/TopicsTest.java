@@ -10,7 +10,7 @@ class TopicsTest {
     @Test
     void namesHavePrefixAndVersion() {
         assertThat(new Topics().probeResults().name()).isEqualTo("evenkeel.probe-results.v1");
-        assertThat(new Topics("").all()).hasSize(24)
+        assertThat(new Topics("").all()).hasSize(25)
                 .extracting(TopicSpec::name)
                 .contains("standing-orders.v1")
                 .doesNotHaveDuplicates();
@@ -27,8 +27,8 @@ class TopicsTest {
         var topics = new Topics();
         assertThat(topics.all()).filteredOn(topic -> topic.partitions() == 1)
                 .containsExactlyInAnyOrder(topics.policies(), topics.failoverTransitions(), topics.serviceStates(),
-                        topics.decisionInputs(), topics.decisions(), topics.problems(), topics.alerts(),
-                        topics.notifications(), topics.alertDeliveries(), topics.standingOrders(),
+                        topics.decisionInputs(), topics.decisions(), topics.problems(), topics.dataComparisons(),
+                        topics.alerts(), topics.notifications(), topics.alertDeliveries(), topics.standingOrders(),
                         topics.oneTimeOrders());
         assertThat(topics.all()).filteredOn(topic -> topic.partitions() != 1)
                 .allSatisfy(topic -> assertThat(topic.partitions()).isEqualTo(12));

@@ -29,7 +29,7 @@ final class AwsProvision {
     private final String standby;
 
     AwsProvision(URI endpoint) {
-        this(endpoint, RRType.A, LabPlan.primaryAddresses(), LabPlan.standbyHost());
+        this(endpoint, RRType.A, List.of(LabPlan.balancerHost()), LabPlan.standbyHost());
     }
 
     /** @param type of the records that lead to {@code primary} or {@code standby} */

@@ -1,5 +1,6 @@
 package io.evenkeel.lab;
 
+import java.time.Instant;
 import io.evenkeel.lab.process.LabException;
 import java.io.IOException;
 import java.net.URI;
@@ -13,12 +14,12 @@ import java.util.List;
 /** The indices in the lab's clusters. */
 public final class Indices {
 
-    private static final List<String> ALL = List.of(LabPlan.CANARY_INDEX, "products");
+    private static final List<String> ALL = List.of(LabPlan.CANARY_INDEX, "products", LabPlan.ORDERS_INDEX);
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
 
     private Indices() {}
 
-    /** The canary index and a few products to search for. */
+    /** The canary index, a few products to search for, and a first order. */
     static void fill(URI node, int replicas) {
         for (String index : ALL) {
             // Allocate the shards of a lost node at once. The default waits a minute for the node to return.
@@ -27,9 +28,16 @@ public final class Indices {
                      "index.unassigned.node_left.delayed_timeout": "1s"}}""".formatted(replicas));
         }
         call(node, "PUT", "/" + LabPlan.CANARY_INDEX + "/_doc/1?refresh=true", "{\"canary\": true}");
+        writeOrder(node, "first", Instant.parse("2026-01-01T00:00:00Z"));
         for (int i = 1; i <= 5; i++) {
             call(node, "PUT", "/products/_doc/" + i + "?refresh=true", "{\"name\": \"product " + i + "\"}");
         }
+    }
+
+    /** Returns when the order can be searched. */
+    public static void writeOrder(URI node, String id, Instant at) {
+        call(node, "PUT", "/" + LabPlan.ORDERS_INDEX + "/_doc/" + id + "?refresh=true",
+                "{\"%s\": \"%s\"}".formatted(LabPlan.TIME_FIELD, at));
     }
 
     /** Puts a copy of each shard on every data node. */

@@ -1,5 +1,8 @@
 package io.evenkeel.lab;
 
+import io.evenkeel.core.facts.DataComparison;
+import java.net.URI;
+import io.evenkeel.lab.dns.LabResolver;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.events.Topics;
@@ -69,6 +72,8 @@ public final class Lab implements AutoCloseable {
     private final Path config;
     private final EvenkeelProcesses own;
     private final LabView view;
+    private final LoadBalancer balancer;
+    private final Copier copier;
 
     private Lab(LabOptions options) {
         this.options = options;
@@ -98,11 +103,13 @@ public final class Lab implements AutoCloseable {
                     LabPlan.ZONES.subList(0, 2), Duration.ZERO, Map.of("evenkeel-cluster", LabPlan.PRIMARY.value())));
             provision = new AwsProvision(aws.uri());
             made = provision.make(options.strategy(), receiver.snsEndpoint());
+            balancer = started(new LoadBalancer(LabPlan.balancerHost(), ports.http(), this::livingUrls));
             config = writeConfig(kafka);
             options.progress().accept("configuration of the pipeline: " + config);
             own = new EvenkeelProcesses(options.evenkeel(), processes, config, aws.uri());
             own.startPipeline();
             awaitGreen(instances);
+            copier = started(new Copier(this::primaryUrl, standby.url(), new LabResolver(dns.address())));
             serdes = started(new EventSerdes(Map.of("schema.registry.url", registry.url().toString())));
             events = started(followEvents());
             view = new LabView(events);
@@ -201,13 +208,14 @@ public final class Lab implements AutoCloseable {
         return new LabEvents(bootstrapServers, serdes, this::log);
     }
 
-    /** Hides heartbeats and notifications for programs, since they would hide everything else. */
+    /** Hides comparisons, heartbeats and notifications for programs, since they would hide everything else. */
     private void log(LabEvents.Seen seen) {
         boolean noise = switch (seen.event()) {
             case Notification notification ->
                 notification.kind() == Notification.Kind.HEARTBEAT || notification.kind() == Notification.Kind.EVENT;
             case Delivery delivery -> delivery.incident().equals(Notification.HEARTBEATS)
                     || delivery.incident().startsWith(Notification.EVENTS);
+            case DataComparison _ -> true;
             default -> false;
         };
         if (!noise) {
@@ -215,10 +223,13 @@ public final class Lab implements AutoCloseable {
         }
     }
 
-    /** Waits until every node is UP, both clusters are HEALTHY and no alert fires. */
+    /** Waits until every node is UP, both clusters are HEALTHY and compared, and no alert fires. */
     private void awaitInOrder() {
         await("the pipeline did not report the lab as healthy", HEALTHY_WITHIN,
                 () -> view.troubles(primary.all(), standby));
+        var healthyAt = Instant.now();
+        await("the agents did not compare the data of the clusters", HEALTHY_WITHIN,
+                () -> view.comparisonTroubles(healthyAt));
     }
 
     /** @param lacking lists what is still missing; the wait ends when it is empty */
@@ -253,6 +264,7 @@ public final class Lab implements AutoCloseable {
         var dead = primary.all().stream().filter(node -> !node.isAlive()).toList();
         dead.forEach(ElasticsearchNode::start);
         own.startMissing();
+        balancer.restartIfClosed();
         ElasticsearchHealth.awaitGreen(primary.all(), GREEN_WITHIN, _ -> {});
         // Wait for the primary first: if the standby is healthy and the primary is not, traffic fails over.
         await("the pipeline did not see the primary healthy", HEALTHY_WITHIN,
@@ -262,6 +274,8 @@ public final class Lab implements AutoCloseable {
             standby.start();
             ElasticsearchHealth.awaitGreen(List.of(standby), GREEN_WITHIN, _ -> {});
         }
+        copier.reconcile();
+        copier.resume();
         awaitInOrder();
     }
 
@@ -304,6 +318,24 @@ public final class Lab implements AutoCloseable {
 
     public AwsEndpoint aws() {
         return aws;
+    }
+
+    public Copier copier() {
+        return copier;
+    }
+
+    /** The endpoint of the primary. */
+    public LoadBalancer balancer() {
+        return balancer;
+    }
+
+    /** @throws LabException if no node of the primary is alive */
+    public URI primaryUrl() {
+        return livingUrls().stream().findFirst().orElseThrow(() -> new LabException("no node of the primary is alive"));
+    }
+
+    private List<URI> livingUrls() {
+        return primary.all().stream().filter(ElasticsearchNode::isAlive).map(ElasticsearchNode::url).toList();
     }
 
     public DnsServer dns() {

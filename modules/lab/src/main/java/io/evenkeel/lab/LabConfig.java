@@ -47,6 +47,7 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                 %s
                 clusters:
                   - id: primary
+                    endpoint: %s
                     clusterName: %s
                     seeds: [%s]
                     nodes:
@@ -68,6 +69,7 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                     primary: primary
                     standby: standby
                     dns: %s
+                    catchUp: {indices: [%s], timeField: %s, maxLag: %ds}
                 decision:
                   armed: true
                   actAfter: %ds
@@ -101,11 +103,12 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                 metrics: {port: 0}
                 """
                 .formatted(bootstrapServers(), replicas, folder.resolve("state"), SecuredListener.properties(kafka),
-                        registry, vantages(), PrimaryCluster.NAME, seeds(), masters(), LabPlan.DATA_GROUP,
-                        LabPlan.CANARY_INDEX, Lab.STANDBY_NAME, standbyUrl(), standbyUrl(), LabPlan.CANARY_INDEX, dns(),
-                        LabPlan.ACT_AFTER.toSeconds(), folder, receiver.pagerUrl(), folder.resolve("pager.key"),
-                        folder.resolve("chat.url"), folder.resolve("deadman.url"), aws.topicArn(), LabPlan.EVENT_BUS,
-                        registry, bootstrapServers().split(",", 2)[0]);
+                        registry, vantages(), url(LabPlan.balancerHost()), PrimaryCluster.NAME, seeds(), masters(),
+                        LabPlan.DATA_GROUP, LabPlan.CANARY_INDEX, Lab.STANDBY_NAME, standbyUrl(), standbyUrl(),
+                        LabPlan.CANARY_INDEX, dns(), LabPlan.ORDERS_INDEX, LabPlan.TIME_FIELD,
+                        LabPlan.MAX_LAG.toSeconds(), LabPlan.ACT_AFTER.toSeconds(), folder, receiver.pagerUrl(),
+                        folder.resolve("pager.key"), folder.resolve("chat.url"), folder.resolve("deadman.url"),
+                        aws.topicArn(), LabPlan.EVENT_BUS, registry, bootstrapServers().split(",", 2)[0]);
     }
 
     private String bootstrapServers() {
@@ -148,7 +151,7 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                         .formatted(aws.healthCheckId(), aws.hostedZoneId(), LabPlan.DNS_NAME, resolver);
             case RECORD_SET ->
                 "{strategy: record-set, hostedZoneId: %s, recordName: %s, type: A, ttl: 5s, primaryValues: %s, standbyValues: %s, resolver: \"%s\"}"
-                        .formatted(aws.hostedZoneId(), LabPlan.DNS_NAME, LabPlan.primaryAddresses(),
+                        .formatted(aws.hostedZoneId(), LabPlan.DNS_NAME, List.of(LabPlan.balancerHost()),
                                 List.of(LabPlan.standbyHost()), resolver);
         };
     }

@@ -44,9 +44,13 @@ public final class LabEvents implements AutoCloseable {
         consumer = new KafkaConsumer<>(
                 new KafkaSettings(Map.of("bootstrap.servers", bootstrapServers)).reader("evenkeel-lab"),
                 new StringDeserializer(), new ByteArrayDeserializer());
-        consumer.assign(List.of(topics.nodeTransitions(), topics.clusterTransitions(), topics.failoverTransitions(),
-                topics.decisions(), topics.actionOutcomes(), topics.alerts(), topics.notifications(),
-                topics.alertDeliveries()).stream().flatMap(topic -> partitions(topic).stream()).toList());
+        consumer.assign(List
+                .of(topics.nodeTransitions(), topics.clusterTransitions(), topics.failoverTransitions(),
+                        topics.decisions(), topics.actionOutcomes(), topics.alerts(), topics.notifications(),
+                        topics.alertDeliveries(), topics.dataComparisons())
+                .stream()
+                .flatMap(topic -> partitions(topic).stream())
+                .toList());
         consumer.seekToBeginning(consumer.assignment());
         thread = Thread.ofPlatform().daemon().name("lab-events").start(this::follow);
     }

@@ -21,6 +21,10 @@ public final class LabPlan {
     public static final String TOPIC = "evenkeel-events";
     public static final String EVENT_BUS = "evenkeel";
     public static final String CANARY_INDEX = "evenkeel-canary";
+    /** The index of {@code catchUp}. Applications write it directly, and {@link Copier} replicates it. */
+    public static final String ORDERS_INDEX = "orders";
+    public static final String TIME_FIELD = "at";
+    public static final Duration MAX_LAG = Duration.ofSeconds(10);
 
     /** AWS's Region and zones, as far as the lab's endpoint is concerned. */
     public static final String REGION = "us-east-1";
@@ -52,9 +56,9 @@ public final class LabPlan {
         return IntStream.rangeClosed(1, DATA_SLOTS_PER_ZONE).mapToObj(i -> "127.77." + subnet + "." + i).toList();
     }
 
-    /** The values of the primary DNS record: the first data address in each of the two zones where the group starts. */
-    static List<String> primaryAddresses() {
-        return List.of(dataHosts(ZONES.get(0)).getFirst(), dataHosts(ZONES.get(1)).getFirst());
+    /** The load balancer of the primary. Clients reach the only node of the standby directly. */
+    static String balancerHost() {
+        return "127.77.0.1";
     }
 
     static String standbyHost() {
@@ -69,6 +73,7 @@ public final class LabPlan {
         }
         ZONES.subList(0, 2).forEach(zone -> hosts.addAll(dataHosts(zone)));
         hosts.add(standbyHost());
+        hosts.add(balancerHost());
         return hosts;
     }
 }

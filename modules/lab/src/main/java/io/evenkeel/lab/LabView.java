@@ -1,5 +1,6 @@
 package io.evenkeel.lab;
 
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.health.event.ClusterState;
@@ -44,6 +45,15 @@ public final class LabView {
         return known != null && known.to() == ClusterState.HEALTHY
                 ? List.of()
                 : List.of(cluster + " is " + (known == null ? "not known" : known.to()));
+    }
+
+    /** One line unless an agent has read both clusters since then. */
+    List<String> comparisonTroubles(Instant since) {
+        var problems = events.all(DataComparison.class, since, _ -> true)
+                .stream()
+                .map(seen -> ((DataComparison) seen.event()).problem())
+                .toList();
+        return problems.contains("") ? List.of() : List.of(problems.isEmpty() ? "no result yet" : problems.getLast());
     }
 
     private static void addUnlessUp(Map<String, NodeTransition> newest, ClusterId cluster, ElasticsearchNode node,

@@ -1,5 +1,6 @@
 package io.evenkeel.probe;
 
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.probe.discovery.TargetWriter;
 import io.evenkeel.probe.schedule.ResultOutbox;
@@ -30,6 +31,8 @@ interface AgentBus extends ResultOutbox.Sink, TargetWriter, AutoCloseable {
     boolean awaitCaughtUp(Duration timeout) throws InterruptedException;
 
     void publish(ClusterFacts facts);
+
+    void publish(DataComparison comparison);
 
     @Override
     void close();

@@ -1,5 +1,7 @@
 package io.evenkeel.probe;
 
+import java.util.Set;
+import java.net.URI;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.FactGroup;
@@ -70,7 +72,7 @@ final class ClusterPreflight implements AutoCloseable {
         this.http = new ProbeHttp(settings.credentials(), 0);
         this.known = book.known(settings.cluster());
         this.nodeProbe = new NodeProbe(http, known);
-        this.clusterProbe = new ClusterProbe(http, known);
+        this.clusterProbe = new ClusterProbe(http, known, settings.endpoint());
     }
 
     NodePreflight node(NodeId node, String autoScalingGroup, Duration within) throws InterruptedException {
@@ -94,7 +96,18 @@ final class ClusterPreflight implements AutoCloseable {
         try (var parts = new ParallelReads(threads, within)) {
             var view = parts.await(parts.start("the cluster",
                     () -> view(urls, ClusterProbes.shorter(settings.pace().timeout(), within))));
-            return new SearchPreflight(view.value(), ParallelReads.problems(view));
+            return new SearchPreflight(view.value().map(ClusterView::throughEndpoint), ParallelReads.problems(view));
+        }
+    }
+
+    /** The name has no scheme, port and path, so they come from the endpoint, or else from the first configured URL. */
+    Optional<String> searchByName(String name, Set<String> addresses, Duration timeout) {
+        var model = URI
+                .create(settings.endpoint().isEmpty() ? settings.discovery().urls().getFirst() : settings.endpoint());
+        String url = model.getScheme() + "://" + name + (model.getPort() < 0 ? "" : ":" + model.getPort())
+                + model.getRawPath();
+        try (var probe = new ClusterProbe(http.resolvingTo(addresses), known)) {
+            return probe.searchThrough(url, settings.canaryIndex(), timeout);
         }
     }
 

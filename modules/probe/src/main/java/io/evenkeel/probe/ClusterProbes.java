@@ -1,5 +1,6 @@
 package io.evenkeel.probe;
 
+import io.evenkeel.probe.data.DataProbe;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -76,7 +77,7 @@ final class ClusterProbes implements AutoCloseable {
         this.confirmingProbe = new NodeProbe(nodeHttp.alwaysConnecting(), known);
         this.confirmations = new Confirmations(nodeHttp);
         this.disks = new DiskWatch(nodeHttp, System::nanoTime);
-        this.clusterProbe = new ClusterProbe(clusterHttp, known);
+        this.clusterProbe = new ClusterProbe(clusterHttp, known, settings.endpoint());
         this.clusterConfirmation = new ClusterConfirmation(() -> probeCluster(Purpose.CONFIRMATION, Duration.ZERO));
         this.factReader = new FactReader(
                 new FactReader.Subject(settings.cluster(), settings.clusterName(), reporter.agent(),
@@ -93,6 +94,11 @@ final class ClusterProbes implements AutoCloseable {
 
     ClusterSettings settings() {
         return settings;
+    }
+
+    /** The cluster as one side of a comparison. */
+    DataProbe.Cluster side() {
+        return new DataProbe.Cluster(settings.cluster(), clusterHttp, book.known(settings.cluster()), this::urls);
     }
 
     int idleConnections() {

@@ -1,5 +1,6 @@
 package io.evenkeel.probe;
 
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
@@ -20,13 +21,17 @@ import java.util.stream.Stream;
  * @param pace of its probes
  * @param roles pace for nodes of these roles, where it differs
  * @param vantages all vantages that should probe it. This agent's may be missing
+ * @param services those whose primary it is
+ * @param endpoint URL of the load balancer that its clients use; empty if there is none
  */
 public record ClusterSettings(ClusterId cluster, String clusterName, DiscoverySettings discovery, String canaryIndex,
-        ProbePace pace, Map<NodeRole, ProbePace> roles, List<Vantage> vantages, Credentials credentials) {
+        ProbePace pace, Map<NodeRole, ProbePace> roles, List<Vantage> vantages, Credentials credentials,
+        List<Service> services, String endpoint) {
 
     public ClusterSettings {
         vantages = List.copyOf(vantages);
         roles = Map.copyOf(roles);
+        services = List.copyOf(services);
         if (vantages.isEmpty()) {
             throw new IllegalArgumentException("cluster " + cluster + " needs at least one vantage");
         }
@@ -35,10 +40,10 @@ public record ClusterSettings(ClusterId cluster, String clusterName, DiscoverySe
         }
     }
 
-    /** The same pace for all roles. */
+    /** The same pace for all roles, no service and no endpoint. */
     public ClusterSettings(ClusterId cluster, String clusterName, DiscoverySettings discovery, String canaryIndex,
             ProbePace pace, List<Vantage> vantages, Credentials credentials) {
-        this(cluster, clusterName, discovery, canaryIndex, pace, Map.of(), vantages, credentials);
+        this(cluster, clusterName, discovery, canaryIndex, pace, Map.of(), vantages, credentials, List.of(), "");
     }
 
     public ProbePace paceOf(NodeTarget node) {

@@ -1,5 +1,6 @@
 package io.evenkeel.probe;
 
+import java.util.Set;
 import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -81,6 +82,12 @@ public final class ElasticsearchPreflight implements PreflightProbe, AutoCloseab
     public SearchPreflight search(ClusterId id, Duration timeout) throws InterruptedException {
         var cluster = clusters.get(id.value());
         return cluster == null ? new SearchPreflight(Optional.empty(), notConfigured(id)) : cluster.search(timeout);
+    }
+
+    @Override
+    public Optional<String> searchByName(ClusterId id, String name, Set<String> addresses, Duration timeout) {
+        var cluster = clusters.get(id.value());
+        return cluster == null ? Optional.of(notConfigured(id)) : cluster.searchByName(name, addresses, timeout);
     }
 
     private static String notConfigured(ClusterId cluster) {

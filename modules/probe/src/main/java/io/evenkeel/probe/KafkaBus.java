@@ -1,5 +1,6 @@
 package io.evenkeel.probe;
 
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.probe.ProbeResult;
@@ -74,6 +75,11 @@ final class KafkaBus implements AgentBus {
     public void publish(ClusterFacts facts) {
         // As results do, facts carry their age from when they entered the producer.
         var _ = results.send(topics.clusterFacts(), facts);
+    }
+
+    @Override
+    public void publish(DataComparison comparison) {
+        var _ = results.send(topics.dataComparisons(), comparison);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.evenkeel.probe;
 
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.probe.data.DataProbe;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
 import io.evenkeel.probe.discovery.TargetBook;
@@ -37,6 +39,7 @@ final class ProbedTargets implements AutoCloseable {
     private final ResultReporter reporter;
     private final TargetBook book = new TargetBook();
     private final Map<String, ClusterProbes> clusters = new HashMap<>();
+    private final List<ClusterTask> comparisons = new ArrayList<>();
     private volatile Shares shares = Shares.NONE;
     private volatile Duration discoveryInterval = AgentSettings.DISCOVERY_INTERVAL;
     private boolean hadShares;
@@ -86,6 +89,29 @@ final class ProbedTargets implements AutoCloseable {
             }
         }
         fresh.forEach(this::start);
+        comparisons.forEach(ClusterTask::close);
+        comparisons.clear();
+        wanted.forEach(settings -> settings.services().forEach(this::startComparing));
+    }
+
+    /** In each vantage, the agent that is responsible for the primary compares the data of a service. */
+    private void startComparing(Service service) {
+        var catchUp = service.catchUp();
+        var primary = clusters.get(service.primary().value());
+        var standby = clusters.get(service.standby().value());
+        if (catchUp == null || primary == null || standby == null) {
+            return;
+        }
+        var probe = new DataProbe(service.id(), catchUp, List.of(primary.side(), standby.side()));
+        var task = new ClusterTask("comparison", () -> shares.hold(service.primary().value()), () -> {
+            // Only the targets say which cluster a node must belong to.
+            if (bus.awaitCaughtUp(catchUp.interval())) {
+                bus.publish(probe.compare(Instant.now()));
+            }
+            return catchUp.interval();
+        });
+        comparisons.add(task);
+        task.start();
     }
 
     private ClusterProbes probes(ClusterSettings settings) {
@@ -144,6 +170,7 @@ final class ProbedTargets implements AutoCloseable {
             });
             cluster.wake();
         }
+        comparisons.forEach(ClusterTask::wake);
         hadShares = true;
         LOG.atInfo()
                 .setMessage("agent has new shares of its vantage's targets")
@@ -172,6 +199,7 @@ final class ProbedTargets implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        comparisons.forEach(ClusterTask::close);
         clusters.values().forEach(ClusterProbes::close);
     }
 }

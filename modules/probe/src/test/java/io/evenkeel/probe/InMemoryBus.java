@@ -1,5 +1,6 @@
 package io.evenkeel.probe;
 
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -89,6 +90,11 @@ final class InMemoryBus implements AgentBus {
     @Override
     public void publish(ClusterFacts read) {
         facts.add(read);
+    }
+
+    @Override
+    public void publish(DataComparison comparison) {
+        written.add(comparison);
     }
 
     List<ClusterFacts> facts() {

@@ -233,9 +233,9 @@ final class ProbeAgentTest {
         var configured = new StaticNode("n1", node.url(), "zone-a", Set.of("master"));
         var calm = new ProbePace(Duration.ofMinutes(10), Duration.ofSeconds(1));
         var quick = new ProbePace(Duration.ofMillis(200), Duration.ofMillis(190));
-        var cluster =
-                new ClusterSettings(CLUSTER, "search", DiscoverySettings.of(List.of(), List.of(configured), List.of()),
-                        "canary", calm, Map.of(NodeRole.MASTER, quick), List.of(VANTAGE), Credentials.NONE);
+        var cluster = new ClusterSettings(CLUSTER, "search",
+                DiscoverySettings.of(List.of(), List.of(configured), List.of()), "canary", calm,
+                Map.of(NodeRole.MASTER, quick), List.of(VANTAGE), Credentials.NONE, List.of(), "");
         // When
         var settings = new AgentSettings(VANTAGE, "test/1", List.of(cluster), Duration.ofSeconds(1), null);
         try (var paced = new ProbeAgent(settings, bus, AutoScalingGroups.NONE)) {

@@ -150,4 +150,11 @@ public final class InMemoryPreflight implements PreflightProbe {
         checks++;
         return new SearchPreflight(id.value().equals("standby") ? standby : active, trouble);
     }
+
+    @Override
+    public Optional<String> searchByName(ClusterId id, String name, Set<String> addresses, Duration timeout) {
+        return search(id, timeout).view().filter(ClusterView::servesSearches).isPresent()
+                ? Optional.empty()
+                : Optional.of(name + " fails");
+    }
 }

@@ -70,7 +70,7 @@ public final class AgentCommand implements Callable<Integer> {
                                 + String.join(", ", read.vantages().stream().map(Vantage::name).toList())));
         var topics = new Topics(read.kafka().topicPrefix());
         var kafka = new KafkaSettings(read.kafka().clientSettings());
-        var used = List.of(topics.targets(), topics.probeResults(), topics.clusterFacts());
+        var used = List.of(topics.targets(), topics.probeResults(), topics.dataComparisons(), topics.clusterFacts());
         var readiness = new Readiness();
         try (var signal = new ShutdownSignal();
                 var serdes = new EventSerdes(read.registry().settings());

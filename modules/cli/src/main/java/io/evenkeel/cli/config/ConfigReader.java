@@ -168,7 +168,8 @@ final class ConfigReader {
         var cluster = new Cluster(id, section.text("clusterName", ""), urls(section, "seeds"),
                 section.sections("nodes").stream().map(ConfigReader::staticNode).toList(), groups(section),
                 aws(section.section("aws")), section.text("canaryIndex", "evenkeel-canary"), pace, roles,
-                ClusterLogin.read(section), section.optionalText("caCertificate").map(Path::of));
+                ClusterLogin.read(section), section.optionalText("caCertificate").map(Path::of),
+                section.optionalUrl("endpoint"));
         if (cluster.seeds().isEmpty() && cluster.nodes().isEmpty()) {
             section.complain("seeds", "must list at least one address, unless 'nodes' is set");
         }

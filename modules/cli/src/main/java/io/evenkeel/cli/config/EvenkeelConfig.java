@@ -67,10 +67,11 @@ public record EvenkeelConfig(String source, Kafka kafka, Registry registry, List
      * @param aws where its Auto Scaling groups are
      * @param pace of cluster probes
      * @param roles pace of node probes, by role
+     * @param endpoint the load balancer that its clients use
      */
     public record Cluster(ClusterId id, String clusterName, List<URI> seeds, List<StaticNode> nodes,
             List<String> autoScalingGroups, AwsPlace aws, String canaryIndex, ProbePace pace,
-            Map<NodeRole, ProbePace> roles, Login login, Optional<Path> caCertificate) {
+            Map<NodeRole, ProbePace> roles, Login login, Optional<Path> caCertificate, Optional<URI> endpoint) {
 
         /** The longest interval of all its probes. */
         public Duration longestInterval() {

@@ -24,10 +24,16 @@ public final class AgentSetup {
     }
 
     public static List<ClusterSettings> clusters(EvenkeelConfig read) {
-        return read.clusters().stream().map(cluster -> cluster(cluster, read.vantages())).toList();
+        return read.clusters().stream().map(cluster -> cluster(cluster, read)).toList();
     }
 
-    private static ClusterSettings cluster(EvenkeelConfig.Cluster cluster, List<Vantage> vantages) {
+    private static ClusterSettings cluster(EvenkeelConfig.Cluster cluster, EvenkeelConfig read) {
+        var services = read.policies()
+                .decision()
+                .services()
+                .stream()
+                .filter(service -> service.primary().equals(cluster.id()))
+                .toList();
         var discovery =
                 DiscoverySettings
                         .of(cluster.seeds().stream().map(URI::toString).toList(),
@@ -39,7 +45,8 @@ public final class AgentSetup {
                                 cluster.autoScalingGroups())
                         .in(cluster.aws());
         return new ClusterSettings(cluster.id(), cluster.clusterName(), discovery, cluster.canaryIndex(),
-                cluster.pace(), cluster.roles(), vantages, access(cluster));
+                cluster.pace(), cluster.roles(), read.vantages(), access(cluster), services,
+                cluster.endpoint().map(URI::toString).orElse(""));
     }
 
     private static Credentials access(EvenkeelConfig.Cluster cluster) {

@@ -31,7 +31,8 @@ final class LabFaultIT {
                     List.of("red-index", "agent-dead", "hold", "two-nodes-at-once", "zone-out", "no-capacity",
                             "pipeline-killed")),
             new Lab("record-set", List.of("kill-data-node", "kill-master", "kill-quorum", "standby-dead",
-                    "kill-primary", "dns-changed-back")));
+                    "kill-primary", "dns-changed-back")),
+            new Lab("record-set", List.of("balancer-dead")));
 
     /** What every CI run plays: each kind of action, a hold, and a crash in the middle of a failover. */
     private static final List<Lab> ESSENTIAL =

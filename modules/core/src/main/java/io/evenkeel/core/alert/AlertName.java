@@ -46,6 +46,12 @@ public enum AlertName {
     FAILOVER_INCOMPLETE("FailoverIncomplete"),
     /** A failover would not work now. */
     FAILOVER_NOT_READY("FailoverNotReady"),
+    /** The cluster that should take over lacks data, or its data cannot be compared. */
+    STANDBY_BEHIND("StandbyBehind"),
+    /** Clients still write to the cluster that traffic has left. */
+    WRITES_SPLIT("WritesSplit"),
+    /** The active cluster is a CCR follower. */
+    WRITES_REJECTED("WritesRejected"),
     /** A zone fails as a whole. */
     ZONE_IMPAIRED("ZoneImpaired"),
     /** All actions are stopped. */

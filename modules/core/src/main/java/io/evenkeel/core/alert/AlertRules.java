@@ -21,8 +21,8 @@ import java.util.TreeMap;
  *          FLAPPING, UNKNOWN: WARN.   RECOVERING: INFO
  *          it was replaced, and the new one is not UP yet: WARN, and PAGE once that takes too long
  * vantage  SILENT, UNRELIABLE: WARN, once for all clusters
- * cluster  FAILED: PAGE, and WARN once its services have failed over.   QUORUM_LOST: PAGE.   DEGRADED, UNKNOWN: WARN
- * service  runs on its standby: WARN
+ * cluster  FAILED: PAGE, and WARN once its services work again.   QUORUM_LOST: PAGE.   DEGRADED, UNKNOWN: WARN
+ * service  runs on its standby, or that is behind: WARN.   Writes are split or rejected: PAGE
  * stops    tripped brake, a rule that threw: PAGE.   Storm, impaired zone: PAGE after ten seconds
  * health   a partition has been more than 30 s behind for a minute: PAGE
  * blind    no cluster is known to work, no action is carried out, no pager delivers, each for two minutes: PAGE
@@ -70,11 +70,17 @@ public final class AlertRules {
             case DecisionInput.OutcomeReported(var outcome) -> onOutcome(outcome);
             case DecisionInput.HealthProgressed(var progress) ->
                 step.state().watermarks().advance(progress.partition(), progress.evaluatedUpTo());
-            case DecisionInput.TrafficChecked(var check) -> new TrafficAlerts(step).on(check);
+            case DecisionInput.TrafficChecked(var check) -> {
+                new TrafficAlerts(step).on(check);
+                new ClusterAlerts(step).on(check);
+            }
+            case DecisionInput.DataCompared(var comparison, var receivedAt) ->
+                step.state().comparisons().add(comparison, receivedAt);
             case DecisionInput.Ticked() -> {
                 new NodeAlerts(step).onTick();
                 new StopAlerts(step).onTick();
                 new ClusterAlerts(step).onTick();
+                new DataAlerts(step).onTick();
                 new ObserverAlerts(step).onTick();
             }
             case DecisionInput.StandingOrderSet _,

@@ -1,5 +1,6 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.decision.state.Comparisons;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.state.HealthWatermarks;
@@ -20,7 +21,9 @@ public final class AlertState {
     private final Table<ServiceStatus> services = tables.table("service", ServiceStatus.class);
     private final Table<KnownDecision> decisions = tables.table("decision", KnownDecision.class);
     private final Table<String> undos = tables.table("undo", String.class);
+    private final Table<KnownMove> moves = tables.table("move", KnownMove.class);
     private final Table<Instant> begun = tables.table("begun", Instant.class);
+    private final Comparisons comparisons = new Comparisons(tables);
     private final HealthWatermarks watermarks;
 
     /** @param partitions the partition of HEALTH that judges a cluster */
@@ -31,6 +34,10 @@ public final class AlertState {
     /** All tables, to store and load them. */
     public Tables tables() {
         return tables;
+    }
+
+    Comparisons comparisons() {
+        return comparisons;
     }
 
     /** By subject. */
@@ -66,6 +73,11 @@ public final class AlertState {
     /** By service id: the command that moves traffic back. */
     Table<String> undos() {
         return undos;
+    }
+
+    /** By service id. */
+    Table<KnownMove> moves() {
+        return moves;
     }
 
     /** Since when something lasts that is an alert only after a while. */

@@ -1,5 +1,6 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert.Severity;
@@ -38,6 +39,7 @@ final class ClusterAlerts {
     }
 
     void on(ClusterTransition transition) {
+        state.comparisons().noteOutage(transition);
         if (transition.to() == ClusterState.RETIRED) {
             state.clusters().remove(transition.cluster().value());
             step.resolve(transition.cluster().value(), transition.cluster() + " is retired");
@@ -70,8 +72,24 @@ final class ClusterAlerts {
     }
 
     void on(ServiceStatus status) {
-
+        var before = state.services().get(status.service().value());
+        if (before != null && !before.active().equals(status.active())) {
+            state.moves().put(status.service().value(), new KnownMove(status.since(), false));
+        }
         state.services().put(status.service().value(), status);
+        updateBothSides(status);
+    }
+
+    void on(TrafficCheck check) {
+        var status = state.services().get(check.service().value());
+        var move = state.moves().get(check.service().value());
+        if (status != null && move != null && check.searchable() && check.name().equals(status.active().value())) {
+            state.moves().put(check.service().value(), new KnownMove(move.at(), true));
+            updateBothSides(status);
+        }
+    }
+
+    private void updateBothSides(ServiceStatus status) {
         step.policy().services().stream().filter(service -> service.id().equals(status.service())).forEach(service -> {
             update(service.primary());
             update(service.standby());
@@ -91,6 +109,7 @@ final class ClusterAlerts {
 
     /** A page is sent without the decision, or without a greater cause, if that takes too long. */
     void onTick() {
+        step.policy().services().stream().filter(service -> service.catchUp() != null).forEach(this::updateProtection);
         state.clusters().values().stream().filter(this::isPending).forEach(cluster -> update(cluster.cluster()));
         // While files differ, the file of this process may be the one that lacks a new service.
         if (state.open()
@@ -114,6 +133,7 @@ final class ClusterAlerts {
 
     /** Nothing else would end the alerts of a service that is not in the configuration any more. */
     private void forget(ServiceId service) {
+        new DataAlerts(step).forget(service);
         for (var subject : List.of("*/service/" + service, service + "/progress", service + "/readiness")) {
             step.resolve(subject, service + " is not in the configuration any more");
         }
@@ -206,9 +226,10 @@ final class ClusterAlerts {
         var active = status == null ? service.primary() : status.active();
         var other = service.other(cluster);
         var known = state.clusters().get(other.value());
+        var move = state.moves().get(service.id().value());
         return new ServiceUse(service.id(), other, known == null ? ClusterState.UNKNOWN : known.state(),
-                active.equals(cluster), hasFailedOver(service, status), decision(service, cluster),
-                Objects.requireNonNullElse(state.undos().get(service.id().value()), ""));
+                active.equals(cluster), hasFailedOver(service, status), move != null && move.proved(),
+                decision(service, cluster), Objects.requireNonNullElse(state.undos().get(service.id().value()), ""));
     }
 
     /** Empty also if it is older than the failure: then it says that the cluster has not failed. */
@@ -236,7 +257,8 @@ final class ClusterAlerts {
         step.report(new Problem(subject, new IncidentId("service/" + service.id(), status.since()).toString(),
                 Severity.WARN, Labels.of(AlertName.SERVICE_UNPROTECTED, Labels.CLUSTER, service.primary().value()),
                 ClusterTexts.unprotected(use(service, service.primary()), service.primary(),
-                        primary != null && primary.state() == ClusterState.HEALTHY),
+                        primary != null && primary.state() == ClusterState.HEALTHY,
+                        state.comparisons().judge(service, service.primary(), step.now())),
                 status.since()));
     }
 }

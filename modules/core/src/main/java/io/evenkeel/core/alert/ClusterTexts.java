@@ -1,5 +1,7 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.decision.state.DataVerdict;
+import java.util.Optional;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.text.CommandLine;
@@ -21,7 +23,11 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
 
     /** The services of this cluster have failed over, so users lose nothing. */
     boolean isSurvived() {
-        return served().isEmpty() && uses.stream().anyMatch(this::isMovedAway);
+        return served().isEmpty() && uses.stream().anyMatch(this::isMovedAway) && unproved().isEmpty();
+    }
+
+    private Optional<ServiceUse> unproved() {
+        return uses.stream().filter(use -> isMovedAway(use) && !use.isProved()).findFirst();
     }
 
     private boolean isMovedAway(ServiceUse use) {
@@ -40,6 +46,13 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
         if (uses.isEmpty()) {
             return AlertText.of(cluster.cluster() + " is down. Evenkeel does nothing, because no service uses it",
                     why(), reason());
+        }
+        var unproved = unproved();
+        if (unproved.isPresent()) {
+            var use = unproved.get();
+            return AlertText.of(use.service() + " may still be down. Traffic was moved to " + use.other(),
+                    CommandLine.evenkeel("why", use.service().value()), "No search through its name has worked yet",
+                    reason());
         }
         var first = uses.getFirst();
         return isSurvived()
@@ -121,14 +134,23 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
     }
 
     /** @param works whether the primary is healthy, so that traffic can go back */
-    static AlertText unprotected(ServiceUse use, ClusterId primary, boolean works) {
+    static AlertText unprotected(ServiceUse use, ClusterId primary, boolean works, DataVerdict data) {
         String still = use.service() + " runs on " + use.other() + " and cannot fail over again. ";
-        return works
-                ? AlertText.of(still + primary + " works: move traffic back",
-                        CommandLine.evenkeel("why", use.service().value()),
-                        "First copy the new data from " + use.other() + " to " + primary
-                                + (use.undo().isEmpty() ? "" : ". Then run: " + use.undo()))
-                : AlertText.of(still + primary + " is not healthy yet", "");
+        if (!works) {
+            return AlertText.of(still + primary + " is not healthy yet", "");
+        }
+        String why = CommandLine.evenkeel("why", use.service().value());
+        String then = use.undo().isEmpty() ? "" : ". Then run: " + use.undo();
+        String copy = "First copy the new data from " + use.other() + " to " + primary;
+        return switch (data) {
+            case DataVerdict.NotChecked _ ->
+                AlertText.of(still + primary + " works: move traffic back", why, copy + " (data not checked)" + then);
+            case DataVerdict.CaughtUp(var detail) -> AlertText.of(still + primary + " is ready for a failback", why,
+                    detail, use.undo().isEmpty() ? "" : "To move traffic back: " + use.undo());
+            case DataVerdict.Behind _ -> AlertText.of(still + primary + " works, but has not caught up", why, copy);
+            case DataVerdict.Unknown(var detail) ->
+                AlertText.of(still + primary + " works, but may lack data", why, detail);
+        };
     }
 
     private String why() {

@@ -1,5 +1,6 @@
 package io.evenkeel.core.decision;
 
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -32,6 +33,9 @@ public sealed interface DecisionInput {
     /** @param receivedAt append time of the agent's record, not of its copy in {@code decision-inputs} */
     record FactsRead(ClusterFacts facts, Instant receivedAt) implements DecisionInput {}
 
+    /** @param receivedAt append time of the original record */
+    record DataCompared(DataComparison comparison, Instant receivedAt) implements DecisionInput {}
+
     record TrafficChecked(TrafficCheck check) implements DecisionInput {}
 
     record OneTimeOrderGiven(OneTimeOrder order) implements DecisionInput {}
@@ -53,6 +57,7 @@ public sealed interface DecisionInput {
             case FactsRead(var facts, _) -> Optional.of(facts.cluster());
             case RuleFailed(var cluster, _) -> Optional.of(cluster);
             case TrafficChecked _,
+                    DataCompared _,
                     OutcomeReported _,
                     StandingOrderSet _,
                     StandingOrderReleased _,

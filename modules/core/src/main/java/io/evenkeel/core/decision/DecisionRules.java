@@ -61,6 +61,7 @@ public final class DecisionRules {
             }
             case DecisionInput.ClusterChanged(var transition) -> {
                 boolean isNew = state.cluster(transition.cluster()).version() < transition.version();
+                state.comparisons().noteOutage(transition);
                 new Faults(step).onCluster(transition);
                 if (isNew && !transition.ruleError().isEmpty()) {
                     isolate(step, transition.cluster(), transition.ruleError());
@@ -79,6 +80,8 @@ public final class DecisionRules {
                 state.put(state.facts(facts.cluster()).with(facts, receivedAt));
                 new FactProblems(step).check(facts.cluster());
             }
+            case DecisionInput.DataCompared(var comparison, var receivedAt) ->
+                state.comparisons().add(comparison, receivedAt);
             case DecisionInput.TrafficChecked(var check) -> new TrafficChecks(step).on(check);
             case DecisionInput.RuleFailed(var cluster, var error) -> isolate(step, cluster, error);
             case DecisionInput.HealthProgressed(var progress) ->

@@ -1,5 +1,7 @@
 package io.evenkeel.core.facts;
 
+import java.util.Set;
+import java.util.Optional;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
 import java.time.Duration;
@@ -25,4 +27,12 @@ public interface PreflightProbe {
      * @throws InterruptedException when the process stops
      */
     SearchPreflight search(ClusterId cluster, Duration timeout) throws InterruptedException;
+
+    /**
+     * Searches through the name of a service, as its clients do.
+     *
+     * @param addresses what the resolver of the clients returns for the name
+     * @return why this cluster did not serve the search; empty if it did
+     */
+    Optional<String> searchByName(ClusterId cluster, String name, Set<String> addresses, Duration timeout);
 }

@@ -10,7 +10,7 @@ import java.util.List;
  * @param age time from the first read until the record was sent
  * @param record id of the cluster that Route 53 leads to; empty when unknown
  * @param name id of the cluster that the service's name leads to, as its resolver answers; empty when unknown
- * @param searchable whether a search works on the cluster that the name leads to
+ * @param searchable whether that cluster has served a search through the name
  * @param problems one line each; empty when a failover should work
  * @param notChecked what only a change would prove, one line each
  */

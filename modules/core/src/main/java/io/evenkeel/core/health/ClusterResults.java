@@ -21,19 +21,19 @@ final class ClusterResults {
         if (!cluster.expects(source.vantage())) {
             return cluster;
         }
-        var view = result.view();
         var observed = moment.now().minus(result.timing().ageAtSend());
         var known = cluster.tallies().get(source.vantage());
         if (known != null && known.knows(source, observed)) {
             return cluster;
         }
+        var view = known == null ? result.view() : known.interpret(result.view());
         var evidence = new Evidence(source, observed, result.purpose(), view.healthy(),
                 summary(view, known == null ? "" : known.newest().summary()));
         // After a silence the older results are too old to count.
-        var before = known == null || known.isSilent(moment, policy.staleAfter())
-                ? ClusterTally.none(known != null && known.answered(), evidence)
-                : known;
-        var doubt = doubt(result, policy);
+        var before = known == null
+                ? ClusterTally.none(evidence)
+                : known.isSilent(moment, policy.staleAfter()) ? known.restarted(evidence) : known;
+        var doubt = doubt(result, view, policy);
         if (result.purpose() == ProbeResult.Purpose.CONFIRMATION) {
             return cluster.with(source.vantage(),
                     before.confirmed(doubt.isNone() && view.canary() == Proof.GONE, evidence));
@@ -42,8 +42,7 @@ final class ClusterResults {
                 doubt.isNone() ? before.plus(view, evidence) : before.doubted(doubt, evidence));
     }
 
-    private static Doubt doubt(ClusterProbed result, HealthPolicy policy) {
-        var view = result.view();
+    private static Doubt doubt(ClusterProbed result, ClusterView view, HealthPolicy policy) {
         String ownProblem = view.healthy() ? "" : Doubts.of(result.source(), result.timing(), policy);
         if (!ownProblem.isEmpty()) {
             return new Doubt(Vote.State.UNRELIABLE, ownProblem);

@@ -1,5 +1,8 @@
 package io.evenkeel.core.health;
 
+import java.util.Objects;
+import io.evenkeel.core.probe.Proof;
+import org.jspecify.annotations.Nullable;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.health.event.Evidence;
 import io.evenkeel.core.health.event.Vote;
@@ -19,11 +22,12 @@ import java.time.Instant;
  * @param failingSince time of the first of the {@code failing} or {@code gone} results; {@link Instant#MAX} if there is
  *     none
  * @param answered whether the vantage has ever had an answer from this cluster. If not, it has no vote
+ * @param provenEndpoint the last URL through which the vantage could search; null if there is none
  * @param doubt why the newest result does not count
  * @param newest the newest result
  */
 public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant failingSince, boolean answered,
-        Doubt doubt, Evidence newest) {
+        @Nullable String provenEndpoint, Doubt doubt, Evidence newest) {
 
     /** @param vote the vote of a vantage with this doubt; UP stands for no doubt */
     public record Doubt(Vote.State vote, String reason) {
@@ -36,8 +40,26 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
     }
 
     /** Before the first result that counts. */
-    static ClusterTally none(boolean answered, Evidence evidence) {
-        return new ClusterTally(ClusterCounts.NONE, evidence.observedAt(), Instant.MAX, answered, Doubt.NONE, evidence);
+    static ClusterTally none(Evidence evidence) {
+        return new ClusterTally(ClusterCounts.NONE, evidence.observedAt(), Instant.MAX, false, null, Doubt.NONE,
+                evidence);
+    }
+
+    /** Forgets the results, but not what has answered. */
+    ClusterTally restarted(Evidence evidence) {
+        return new ClusterTally(ClusterCounts.NONE, evidence.observedAt(), Instant.MAX, answered, provenEndpoint,
+                Doubt.NONE, evidence);
+    }
+
+    /** An endpoint that has never worked from here may be misspelled or behind a firewall, so it cannot fail. */
+    ClusterView interpret(ClusterView view) {
+        var endpoint = view.endpoint();
+        return endpoint != null && endpoint.url().equals(provenEndpointAfter(view)) ? view.throughEndpoint() : view;
+    }
+
+    private @Nullable String provenEndpointAfter(ClusterView view) {
+        var endpoint = view.endpoint();
+        return endpoint != null && endpoint.canary() == Proof.SERVED ? endpoint.url() : provenEndpoint;
     }
 
     /** A duplicate; or a result of another boot that is older than the newest. */
@@ -56,6 +78,7 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
         var next = counts.plus(view);
         boolean known = answered || view.isOwnAnswer();
         return new ClusterTally(next, same ? streakSince : evidence.observedAt(), failingSince(next, evidence), known,
+                provenEndpointAfter(view),
                 known ? Doubt.NONE : new Doubt(Vote.State.UNRELIABLE, "has never had an answer from this cluster"),
                 evidence);
     }
@@ -63,7 +86,8 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
     /** With a probe that follows a first sign of death. See {@link ClusterCounts#plusConfirmation}. */
     ClusterTally confirmed(boolean refused, Evidence evidence) {
         var next = counts.plusConfirmation(refused);
-        return new ClusterTally(next, streakSince, failingSince(next, evidence), answered, doubt, evidence);
+        return new ClusterTally(next, streakSince, failingSince(next, evidence), answered, provenEndpoint, doubt,
+                evidence);
     }
 
     private Instant failingSince(ClusterCounts next, Evidence evidence) {
@@ -75,7 +99,7 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
 
     /** With a result that does not count. */
     ClusterTally doubted(Doubt why, Evidence evidence) {
-        return new ClusterTally(counts, streakSince, failingSince, answered, why, evidence);
+        return new ClusterTally(counts, streakSince, failingSince, answered, provenEndpoint, why, evidence);
     }
 
     Vote vote(Vantage vantage, HealthPolicy policy, EvaluationTime moment) {
@@ -105,6 +129,6 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
         int most = Math.max(policy.failureThreshold(), policy.recoveryThreshold() + 1);
         return counts.upTo(most).equals(other.counts.upTo(most)) && streakSince.equals(other.streakSince)
                 && failingSince.equals(other.failingSince) && answered == other.answered
-                && doubt.vote() == other.doubt.vote();
+                && Objects.equals(provenEndpoint, other.provenEndpoint) && doubt.vote() == other.doubt.vote();
     }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.core.probe;
 
+import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.SortedSet;
@@ -17,9 +18,13 @@ import java.util.stream.Stream;
  * @param master whether a node that answered sees an elected master
  * @param members nodes in the cluster state of the elected master
  * @param detail what went wrong, in one line of at most 300 characters; empty if nothing did
+ * @param endpoint null if the cluster has none
  */
 public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colour colour, Master master,
-        Members members, String detail) {
+        Members members, String detail, @Nullable Endpoint endpoint) {
+
+    /** @param canary what the canary query proved through the load balancer that clients use */
+    public record Endpoint(String url, Proof canary) {}
 
     /** The members of the cluster, according to a node that sees an elected master. */
     public sealed interface Members {
@@ -47,6 +52,12 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colou
         this(nodesTried, nodesAnswered, canary, colour, master, new Members.Unknown(), detail);
     }
 
+    /** Without an endpoint. */
+    public ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colour colour, Master master, Members members,
+            String detail) {
+        this(nodesTried, nodesAnswered, canary, colour, master, members, detail, null);
+    }
+
     public ClusterView {
         if (nodesTried < 1 || nodesAnswered < 0 || nodesAnswered > nodesTried) {
             throw new IllegalArgumentException("nodesAnswered must be 0 to nodesTried, and nodesTried >= 1, were "
@@ -54,21 +65,44 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colou
         }
     }
 
+    /**
+     * The view of clients, who have only the endpoint: working nodes do not help them if it is dead. The nodes still
+     * decide if the endpoint proves nothing, or if they explain its failure.
+     */
+    public ClusterView throughEndpoint() {
+        if (endpoint == null) {
+            return this;
+        }
+        if (endpoint.canary() == Proof.SERVED) {
+            return withCanary(Proof.SERVED);
+        }
+        boolean explained = canary.isOutage() || canary == Proof.OVERLOADED;
+        return endpoint.canary().isOutage() && !explained ? withCanary(Proof.FAILED) : this;
+    }
+
+    private ClusterView withCanary(Proof next) {
+        return new ClusterView(nodesTried, nodesAnswered, next, colour, master, members, detail, endpoint);
+    }
+
+    private boolean canaryWorks() {
+        return canary == Proof.SERVED && (endpoint == null || endpoint.canary() == Proof.SERVED);
+    }
+
     /** The canary works, there is a master, and the status is green or yellow. */
     public boolean healthy() {
-        return canary == Proof.SERVED && master == Master.SEEN && (colour == Colour.GREEN || colour == Colour.YELLOW);
+        return canaryWorks() && master == Master.SEEN && (colour == Colour.GREEN || colour == Colour.YELLOW);
     }
 
     /** The canary works, and nothing is known to be missing. The cluster may refuse to report its status. */
     public boolean servesSearches() {
-        return canary == Proof.SERVED && master != Master.ABSENT && colour != Colour.RED;
+        return canaryWorks() && master != Master.ABSENT && colour != Colour.RED;
     }
 
     /** One line for people, such as {@code searches work, status red}. */
     public String summary() {
         var findings = new ArrayList<String>();
         if (canary == Proof.SERVED) {
-            findings.add("searches work");
+            findings.add(canaryWorks() ? "searches work" : "searches work on the nodes");
         } else if (canary == Proof.ALIVE) {
             findings.add("test search refused");
         }

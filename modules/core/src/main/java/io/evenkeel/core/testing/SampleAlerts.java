@@ -1,5 +1,9 @@
 package io.evenkeel.core.testing;
 
+import io.evenkeel.core.facts.DataComparison.Side;
+import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
@@ -55,9 +59,9 @@ public final class SampleAlerts {
     private static final ClusterId PRIMARY = new ClusterId("primary");
     private static final String DATA_2 = "primary/data-2@1795342503250000";
 
-    private static final AlertPolicy POLICY = new AlertPolicy(
-            List.of(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, new ClusterId("standby"))),
-            Set.of("pager"));
+    private static final AlertPolicy POLICY =
+            new AlertPolicy(List.of(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY,
+                    new ClusterId("standby"), new CatchUp(List.of("orders"), "at", CatchUp.MAX_LAG))), Set.of("pager"));
 
     private final AlertState state = new AlertState(_ -> 0);
     private final List<Alert> alerts = new ArrayList<>();
@@ -129,7 +133,8 @@ public final class SampleAlerts {
                 .cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", "")
                 .decision(INCIDENT, "search", Decision.Action.FAIL_OVER, Decision.Verdict.ACT, "all 14 gates passed")
                 .failedOver()
-                .onStandby();
+                .onStandby()
+                .reached();
         return about("primary",
                 status == Alert.Status.RESOLVED ? sample.cluster(ClusterState.HEALTHY, 3, "", "") : sample);
     }
@@ -194,6 +199,12 @@ public final class SampleAlerts {
             case RIGHTS_MISSING -> sample.report(RunProblems.rights("host-1",
                     "kafka-acls.sh --add" + " --allow-principal User:run --operation Write --transactional-id evenkeel."
                             + " --resource-pattern-type prefixed"));
+            case STANDBY_BEHIND -> sample.cluster(ClusterState.HEALTHY, 3, "", "")
+                    .healthyStandby()
+                    .onPrimary()
+                    .compared(Instant.EPOCH, List.of());
+            case WRITES_SPLIT -> sample.onStandby().compared(T0.plusSeconds(1), List.of());
+            case WRITES_REJECTED -> sample.onStandby().compared(Instant.EPOCH, List.of("orders"));
             case HEALTH_STALLED -> sample.stalled();
             case SERVICE_UNPROTECTED -> sample.cluster(ClusterState.HEALTHY, 3, "", "").onStandby();
             case BLIND -> sample.vantage(VantageState.SILENT, "no results for 94 s")
@@ -234,8 +245,38 @@ public final class SampleAlerts {
         return this;
     }
 
+    /** For three minutes, the standby lacks orders of the primary. */
+    private SampleAlerts compared(Instant uncopied, List<String> followers) {
+        var all = new IndexData.Documents(5200, T0.plusSeconds(1));
+        var some = new IndexData.Documents(4100, all.newest().minusSeconds(600));
+        var sides = List.of(new Side(PRIMARY, List.of(new IndexData("orders", true, all, all, uncopied)), List.of()),
+                new Side(new ClusterId("standby"), List.of(new IndexData("orders", true, some, some, Instant.EPOCH)),
+                        followers));
+        for (int i = 0; i < 3; i++) {
+            on(new DecisionInput.HealthProgressed(new HealthProgress(0, now)));
+            on(new DecisionInput.DataCompared(new DataComparison(new ServiceId("search"), Duration.ZERO, sides, ""),
+                    now)).pass(Duration.ZERO);
+        }
+        return this;
+    }
+
+    private SampleAlerts healthyStandby() {
+        return on(new DecisionInput.ClusterChanged(new ClusterTransition(new ClusterId("standby"), ClusterState.UNKNOWN,
+                ClusterState.HEALTHY, now, 2, 1, T0, "", Voters.of(3, 3), List.of(), List.of(), "r1")));
+    }
+
+    private SampleAlerts reached() {
+        return on(new DecisionInput.TrafficChecked(new TrafficCheck(new ServiceId("search"), Duration.ZERO, "standby",
+                "standby", true, List.of(), List.of())));
+    }
+
+    private SampleAlerts onPrimary() {
+        return on(new AlertInput.ServiceMoved(
+                new ServiceStatus(new ServiceId("search"), PRIMARY, new ServicePhase.Stable(), T0, 1)));
+    }
+
     private SampleAlerts onStandby() {
-        return on(new AlertInput.ServiceMoved(new ServiceStatus(new ServiceId("search"), new ClusterId("standby"),
-                new ServicePhase.Stable(), T0, 2)));
+        return onPrimary().on(new AlertInput.ServiceMoved(new ServiceStatus(new ServiceId("search"),
+                new ClusterId("standby"), new ServicePhase.Stable(), T0, 2)));
     }
 }

@@ -77,7 +77,8 @@ class GatesTest {
         world.cluster(PRIMARY, ClusterState.FAILED);
         assertThat(world.last().gates()).extracting(answer -> answer.gate().label())
                 .containsExactly("rule-error", "brake", "hold", "maintenance", "evidence", "votes", "input-lag",
-                        "latch", "standby", "attempts", "fail-over-after", "cool-down", "approval", "disarm", "armed");
+                        "latch", "standby", "catch-up", "follower", "attempts", "fail-over-after", "cool-down",
+                        "approval", "disarm", "armed");
     }
 
     @Test

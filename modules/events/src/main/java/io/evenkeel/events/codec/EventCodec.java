@@ -1,5 +1,6 @@
 package io.evenkeel.events.codec;
 
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.alert.Alert;
@@ -58,6 +59,7 @@ public final class EventCodec {
             case Notification notification -> NotificationCodec.encode(notification);
             case Delivery delivery -> NotificationCodec.encode(delivery);
             case TrafficCheck check -> FailoverCodec.encode(check);
+            case DataComparison comparison -> ComparisonCodec.encode(comparison);
             case ClusterFacts facts -> FactsCodec.encode(facts);
             case PolicyRecord policy -> new io.evenkeel.events.avro.Policy(policy.revision(), policy.part(),
                     policy.parts(), policy.content(), policy.publishedBy());
@@ -99,6 +101,7 @@ public final class EventCodec {
             case io.evenkeel.events.avro.Notification notification -> NotificationCodec.decode(notification);
             case io.evenkeel.events.avro.Delivery delivery -> NotificationCodec.decode(delivery);
             case io.evenkeel.events.avro.TrafficCheck check -> FailoverCodec.decode(check);
+            case io.evenkeel.events.avro.DataComparison comparison -> ComparisonCodec.decode(comparison);
             case io.evenkeel.events.avro.ClusterFacts facts -> FactsCodec.decode(facts);
             case io.evenkeel.events.avro.Policy policy -> new PolicyRecord(policy.getRevision(), policy.getPart(),
                     policy.getParts(), policy.getContent(), policy.getPublishedBy());

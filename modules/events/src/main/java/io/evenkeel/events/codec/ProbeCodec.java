@@ -1,5 +1,6 @@
 package io.evenkeel.events.codec;
 
+import java.util.Objects;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.probe.ClusterView;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Probe results. Nodes and clusters share one record type. */
 final class ProbeCodec {
+
+    private static final ClusterView.Endpoint NO_ENDPOINT = new ClusterView.Endpoint("", Proof.NOTHING);
 
     private ProbeCodec() {}
 
@@ -112,6 +115,7 @@ final class ProbeCodec {
     }
 
     private static io.evenkeel.events.avro.ClusterView view(ClusterView view) {
+        var endpoint = Objects.requireNonNullElse(view.endpoint(), NO_ENDPOINT);
         return io.evenkeel.events.avro.ClusterView.newBuilder()
                 .setNodesTried(view.nodesTried())
                 .setNodesAnswered(view.nodesAnswered())
@@ -120,6 +124,8 @@ final class ProbeCodec {
                 .setMaster(AvroValues.same(Master.class, view.master()))
                 .setMembers(members(view.members()))
                 .setDetail(view.detail())
+                .setEndpoint(endpoint.url())
+                .setEndpointCanary(AvroValues.same(io.evenkeel.events.avro.Proof.class, endpoint.canary()))
                 .build();
     }
 
@@ -139,6 +145,10 @@ final class ProbeCodec {
                 AvroValues.sameOr(Proof.NOTHING, avro.getCanary()),
                 AvroValues.same(ClusterView.Colour.class, avro.getColour()),
                 AvroValues.same(ClusterView.Master.class, avro.getMaster()), members(avro.getMembers()),
-                avro.getDetail());
+                avro.getDetail(),
+                avro.getEndpoint().isEmpty()
+                        ? null
+                        : new ClusterView.Endpoint(avro.getEndpoint(),
+                                AvroValues.sameOr(Proof.NOTHING, avro.getEndpointCanary())));
     }
 }

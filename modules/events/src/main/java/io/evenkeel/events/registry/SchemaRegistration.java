@@ -1,5 +1,6 @@
 package io.evenkeel.events.registry;
 
+import io.evenkeel.events.avro.DataComparison;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.avro.ActionOutcome;
@@ -157,7 +158,7 @@ public final class SchemaRegistration {
         schemas.put(topics.decisionInputs(),
                 List.of(NodeTransition.SCHEMA$, ClusterTransition.SCHEMA$, VantageTransition.SCHEMA$,
                         FailoverTransition.SCHEMA$, TrafficCheck.SCHEMA$, ActionOutcome.SCHEMA$, Target.SCHEMA$,
-                        ClusterFacts.SCHEMA$, HealthProgress.SCHEMA$, Tick.SCHEMA$));
+                        ClusterFacts.SCHEMA$, DataComparison.SCHEMA$, HealthProgress.SCHEMA$, Tick.SCHEMA$));
         schemas.put(topics.decisions(), List.of(Decision.SCHEMA$));
         schemas.put(topics.actionRequests(), List.of(ActionRequest.SCHEMA$));
         schemas.put(topics.actionOutcomes(), List.of(ActionOutcome.SCHEMA$));
@@ -166,6 +167,7 @@ public final class SchemaRegistration {
         schemas.put(topics.notifications(), List.of(Notification.SCHEMA$));
         schemas.put(topics.alertDeliveries(), List.of(Delivery.SCHEMA$));
         schemas.put(topics.clusterFacts(), List.of(ClusterFacts.SCHEMA$));
+        schemas.put(topics.dataComparisons(), List.of(DataComparison.SCHEMA$));
         return schemas;
     }
 }

@@ -27,7 +27,8 @@ public final class Rights {
             case RUN -> List.of(beginning(TOPIC, prefix, CREATE, READ, WRITE, DESCRIBE_CONFIGS),
                     beginning(GROUP, prefix, READ), beginning(TRANSACTIONAL_ID, prefix, WRITE));
             case AGENT -> List.of(on(List.of(topics.targets()), READ, WRITE, DESCRIBE_CONFIGS),
-                    on(List.of(topics.probeResults(), topics.clusterFacts()), WRITE, DESCRIBE_CONFIGS),
+                    on(List.of(topics.probeResults(), topics.dataComparisons(), topics.clusterFacts()), WRITE,
+                            DESCRIBE_CONFIGS),
                     beginning(GROUP, prefix + "agents.", READ));
             case SERVE -> List.of(
                     on(List.of(topics.alerts(), topics.standingOrders(), topics.notifications(), topics.decisions(),

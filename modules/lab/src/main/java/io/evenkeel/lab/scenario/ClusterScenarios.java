@@ -1,5 +1,11 @@
 package io.evenkeel.lab.scenario;
 
+import java.util.UUID;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.Labels;
+import java.time.Instant;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.alert.Alert;
@@ -37,9 +43,30 @@ final class ClusterScenarios {
         PeopleNotified.awaitOneIncidentResolved(stage);
     }
 
+    static void balancerDead(Stage stage) throws InterruptedException {
+        var lab = stage.lab();
+        stage.fault("the load balancer of the primary dies", lab.balancer()::close);
+        awaitFailover(stage);
+        PeopleNotified.awaitPaged(stage);
+        stage.require("no node was DOWN",
+                () -> stage.noneSinceFault(NodeTransition.class, t -> t.to() == NodeState.DOWN));
+        stage.await("proved through the name", Alert.class, alert -> alert.title().contains("works again, on standby"),
+                Alert::title, ACTED_WITHIN);
+        stage.act("a client still writes to the primary",
+                () -> Indices.writeOrder(lab.primaryUrl(), UUID.randomUUID().toString(), Instant.now()));
+        stage.await("page", Alert.class, alert -> alert.label(Labels.NAME).equals(AlertName.WRITES_SPLIT.label()),
+                Alert::title, DETECTED_WITHIN);
+        goBack(stage);
+        stage.reach("a client of that name got an answer", NamedClient.search(lab));
+    }
+
     private static void failOver(Stage stage) throws InterruptedException {
         stage.fault("kill -9 every primary node",
                 () -> stage.lab().primaryNodes().parallelStream().forEach(ElasticsearchNode::kill9));
+        awaitFailover(stage);
+    }
+
+    private static void awaitFailover(Stage stage) throws InterruptedException {
         awaitFailed(stage, LabPlan.PRIMARY);
         awaitDecided(stage);
         stage.await("Route 53 was changed", ActionOutcome.class, outcome -> outcome.status().isEffective(),

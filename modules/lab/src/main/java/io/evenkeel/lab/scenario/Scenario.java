@@ -17,6 +17,8 @@ public enum Scenario {
     ZONE_OUT("zone-out", "kill -9 every node of a zone: one decision for the zone, no replacements, no failover"),
     NO_CAPACITY("no-capacity", "AWS cannot launch a replacement: one page with the reason, no second node is ended"),
     STANDBY_DEAD("standby-dead", "kill -9 the standby, then the primary: a page, no failover"),
+    BALANCER_DEAD("balancer-dead",
+            "the load balancer of the primary dies, its nodes work: traffic moves to the standby"),
     DNS_CHANGED_BACK("dns-changed-back", "a person moves traffic back to the dead primary: a page, no second failover"),
     AGENT_DEAD("agent-dead", "kill -9 an agent: an alert; then a data node: replaced"),
     PIPELINE_KILLED("pipeline-killed", "kill -9 run in the middle of a failover: another one completes it, once");
@@ -63,6 +65,7 @@ public enum Scenario {
             case NO_CAPACITY -> StormScenarios.noCapacity(stage);
             case DNS_CHANGED_BACK -> ClusterScenarios.dnsChangedBack(stage);
             case STANDBY_DEAD -> ClusterScenarios.standbyDead(stage);
+            case BALANCER_DEAD -> ClusterScenarios.balancerDead(stage);
             case AGENT_DEAD -> NodeScenarios.agentDead(stage);
             case PIPELINE_KILLED -> ClusterScenarios.pipelineKilled(stage);
         }

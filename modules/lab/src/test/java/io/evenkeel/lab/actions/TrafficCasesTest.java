@@ -215,6 +215,16 @@ class TrafficCasesTest {
         assertThat(check.name()).isEqualTo("primary");
     }
 
+    @Test
+    void onlyASearchThroughTheNameProvesAFailover() throws Exception {
+        var id = switchCheck();
+        createPair(id, _ -> {});
+        adapters.trafficSwitch(byCheck(id)).switchTo(STANDBY);
+
+        await().untilAsserted(() -> assertThat(rehearse(byCheck(id)).searchable()).isTrue());
+        assertThat(rehearse(new DnsStrategy.HealthCheck(id, PRIMARY, STANDBY, "", "")).searchable()).isFalse();
+    }
+
     /** external-dns marks its records with TXT records of the same name and routing. */
     @Test
     void ownershipRecordsOfTheSameNameAreNoTargets() throws Exception {

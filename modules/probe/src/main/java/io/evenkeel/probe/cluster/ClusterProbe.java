@@ -1,5 +1,6 @@
 package io.evenkeel.probe.cluster;
 
+import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.evenkeel.core.probe.ClusterView;
@@ -51,6 +52,7 @@ public final class ClusterProbe implements AutoCloseable {
 
     private final ProbeHttp http;
     private final ClusterIdentity known;
+    private final String endpoint;
     private final AtomicInteger next = new AtomicInteger();
     private final Set<String> useless = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads =
@@ -62,6 +64,12 @@ public final class ClusterProbe implements AutoCloseable {
 
     /** @param known the cluster that should respond */
     public ClusterProbe(ProbeHttp http, ClusterIdentity known) {
+        this(http, known, "");
+    }
+
+    /** @param endpoint URL of the load balancer that clients use; empty if there is none */
+    public ClusterProbe(ProbeHttp http, ClusterIdentity known, String endpoint) {
+        this.endpoint = endpoint;
         this.http = http;
         this.known = known;
     }
@@ -91,6 +99,33 @@ public final class ClusterProbe implements AutoCloseable {
         }
         long end = System.nanoTime() + timeout.toNanos();
         var query = canaryQuery(canaryIndex, timeout);
+        if (endpoint.isEmpty()) {
+            return probeNodes(configured, urls, query, end);
+        }
+        // A load balancer that takes no new connections may still serve old ones.
+        var answers = ask(http.alwaysConnecting(), endpoint, query, end);
+        var nodes = probeNodes(configured, urls, query, end);
+        return withEndpoint(nodes, answers.join());
+    }
+
+    /** Searches through one URL alone. Returns why this cluster did not serve the search, if it did not. */
+    public Optional<String> searchThrough(String url, String canaryIndex, Duration timeout) {
+        return ask(http, url, canaryQuery(canaryIndex, timeout), System.nanoTime() + timeout.toNanos()).join()
+                .endpointProblem();
+    }
+
+    private static ClusterView withEndpoint(ClusterView nodes, NodeAnswers endpoint) {
+        String detail = endpoint.endpointProblem()
+                .filter(_ -> !nodes.canary().isOutage())
+                .map(problem -> OneLine
+                        .line("endpoint " + problem + (nodes.detail().isEmpty() ? "" : "; " + nodes.detail())))
+                .orElse(nodes.detail());
+        return new ClusterView(nodes.nodesTried(), nodes.nodesAnswered(), nodes.canary(), nodes.colour(),
+                nodes.master(), nodes.members(), detail,
+                new ClusterView.Endpoint(endpoint.url(), endpoint.endpointProof()));
+    }
+
+    private ClusterView probeNodes(List<String> configured, List<String> urls, String query, long end) {
         var first = chosen(configured, urls);
         var nodes = new ArrayList<>(ask(first, query, end));
         var view = view(configured, nodes);
@@ -105,7 +140,7 @@ public final class ClusterProbe implements AutoCloseable {
 
     private List<NodeAnswers> ask(Collection<String> urls, String canaryQuery, long end) {
         return urls.stream()
-                .map(url -> ask(url, canaryQuery, end))
+                .map(url -> ask(http, url, canaryQuery, end))
                 .toList()
                 .stream()
                 .map(CompletableFuture::join)
@@ -142,10 +177,11 @@ public final class ClusterProbe implements AutoCloseable {
                 + "ms&filter_path=timed_out,_shards.failed,error.type";
     }
 
-    private CompletableFuture<NodeAnswers> ask(String url, String canaryQuery, long end) {
+    private CompletableFuture<NodeAnswers> ask(ProbeHttp client, String url, String canaryQuery, long end) {
         // In parallel, so that a hanging search does not hide colour and master.
-        var canary = later(() -> get(url, canaryQuery, end));
-        var state = later(() -> List.of(get(url, Elasticsearch.HEALTH, end), get(url, Elasticsearch.STATE, end)));
+        var canary = later(() -> get(client, url, canaryQuery, end));
+        var state = later(
+                () -> List.of(get(client, url, Elasticsearch.HEALTH, end), get(client, url, Elasticsearch.STATE, end)));
         return canary.thenCombine(state,
                 (search, two) -> new NodeAnswers(url, search, two.getFirst(), two.getLast(), known));
     }
@@ -154,13 +190,13 @@ public final class ClusterProbe implements AutoCloseable {
         return CompletableFuture.supplyAsync(request, threads);
     }
 
-    private ProbeResponse get(String url, String path, long end) {
+    private static ProbeResponse get(ProbeHttp client, String url, String path, long end) {
         var left = Duration.ofNanos(end - System.nanoTime());
         if (left.isNegative()) {
             return new ProbeResponse.Failed(FailureReason.READ_TIMEOUT, "no time left for the request");
         }
         try {
-            return http.get(Elasticsearch.uri(url, path), left);
+            return client.get(Elasticsearch.uri(url, path), left);
         } catch (IllegalArgumentException e) {
             return new ProbeResponse.Failed(FailureReason.OTHER, OneLine.of(e));
         }

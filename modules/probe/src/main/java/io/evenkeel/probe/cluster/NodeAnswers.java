@@ -1,5 +1,6 @@
 package io.evenkeel.probe.cluster;
 
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.probe.ClusterView.Colour;
 import io.evenkeel.core.probe.ClusterView.Master;
@@ -37,6 +38,23 @@ record NodeAnswers(String url, ProbeResponse canary, ProbeResponse health, Probe
         return !tree.path("timed_out").asBoolean(true) && tree.path("_shards").path("failed").asInt(1) == 0
                 ? Proof.SERVED
                 : Proof.FAILED;
+    }
+
+    /**
+     * What these responses prove about a load balancer. If Elasticsearch answered one of them, the search may only have
+     * met a dead node. Another cluster proves nothing about this one.
+     */
+    Proof endpointProof() {
+        boolean forwards = colour() != Colour.UNKNOWN || masterSeen() != Master.UNKNOWN;
+        return origin() != Origin.OWN || (forwards && canaryProof().isOutage()) ? Proof.NOTHING : canaryProof();
+    }
+
+    /** Empty if this cluster served the search. */
+    Optional<String> endpointProblem() {
+        if (origin() != Origin.OWN) {
+            return Optional.of(url + " leads to another cluster");
+        }
+        return canaryProof() == Proof.SERVED ? Optional.empty() : Optional.of(url + " fails: " + problem());
     }
 
     /** Whether no index has a single shard left, so that not only the canary fails. */

@@ -1,5 +1,7 @@
 package io.evenkeel.probe.http;
 
+import java.net.InetAddress;
+import java.util.Collection;
 import io.evenkeel.core.probe.FailureReason;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -62,6 +64,12 @@ public final class ProbeHttp implements AutoCloseable {
      */
     public ProbeHttp alwaysConnecting() {
         return new ProbeHttp(credentials, tls, connections, names, true);
+    }
+
+    /** The same client, but each request opens a connection to one of these IP addresses, whatever its host name. */
+    public ProbeHttp resolvingTo(Collection<String> addresses) {
+        var fixed = addresses.stream().map(InetAddress::ofLiteral).toArray(InetAddress[]::new);
+        return new ProbeHttp(credentials, tls, connections, new HostResolver(_ -> fixed), true);
     }
 
     /**

@@ -99,6 +99,13 @@ final class CaseWorld implements AutoCloseable {
         }
     }
 
+    /** Configures the load balancer of a cluster. */
+    CaseWorld endpoint(FakeCluster cluster, String url) {
+        Optional.ofNullable(clusterProbes.put(cluster, new ClusterProbe(http, book.known(cluster.id), url)))
+                .ifPresent(ClusterProbe::close);
+        return this;
+    }
+
     /** Each vantage probes everything at each interval. */
     CaseWorld pass(Duration time) {
         for (var end = now.plus(time); now.isBefore(end);) {

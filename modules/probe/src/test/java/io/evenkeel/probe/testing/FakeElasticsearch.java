@@ -39,6 +39,7 @@ public final class FakeElasticsearch implements AutoCloseable {
             new Scripted(200, "{\"version\":7,\"master_node\":\"x\",\"nodes\":{\"x\":{\"name\":\"n1\"}}}");
     private volatile Scripted factState = new Scripted(200, "{}");
     private volatile Scripted allDisks = new Scripted(200, "{}");
+    private volatile Scripted indexSettings = new Scripted(200, "{}");
     private volatile boolean canaryHangs;
     private volatile String prefix = "";
 
@@ -95,6 +96,11 @@ public final class FakeElasticsearch implements AutoCloseable {
 
     public FakeElasticsearch canary(int status, String body) {
         canary = new Scripted(status, body);
+        return this;
+    }
+
+    public FakeElasticsearch indexSettings(String body) {
+        indexSettings = new Scripted(200, body);
         return this;
     }
 
@@ -191,6 +197,7 @@ public final class FakeElasticsearch implements AutoCloseable {
                 }
                 yield canary;
             }
+            case String other when other.contains("/_settings/index.") -> indexSettings;
             default -> new Scripted(400, "{\"error\":{\"type\":\"unexpected request\"}}");
         };
     }

@@ -10,7 +10,8 @@ import org.apache.kafka.streams.Topology;
 
 /**
  * node-, cluster- and vantage-transitions, health-progress, action-outcomes, standing-orders, one-time-orders,
- * cluster-facts -> copy -> decision-inputs (one partition, one order). Part of the DECISION application.
+ * cluster-facts, data-comparisons -> copy -> decision-inputs (one partition, one order). Part of the DECISION
+ * application.
  */
 public final class CopyTopology {
 
@@ -26,7 +27,7 @@ public final class CopyTopology {
         topology.addSource(READ, new ByteArrayDeserializer(), new ByteArrayDeserializer(),
                 topics.nodeTransitions().name(), topics.clusterTransitions().name(), topics.vantageTransitions().name(),
                 topics.healthProgress().name(), topics.actionOutcomes().name(), topics.standingOrders().name(),
-                topics.oneTimeOrders().name(), topics.clusterFacts().name());
+                topics.oneTimeOrders().name(), topics.dataComparisons().name(), topics.clusterFacts().name());
         var commits = new PromptCommits();
         topology.addProcessor(COPY, () -> new CopyProcessor(commits, topics.healthProgress()), READ);
         topology.addSink(INPUTS, topics.decisionInputs().name(), new ByteArraySerializer(), new ByteArraySerializer(),

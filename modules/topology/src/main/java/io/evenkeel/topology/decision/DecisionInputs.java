@@ -1,5 +1,6 @@
 package io.evenkeel.topology.decision;
 
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -33,6 +34,8 @@ public final class DecisionInputs {
             case StandingOrder order -> Optional.of(new DecisionInput.StandingOrderSet(order));
             case OneTimeOrder order -> Optional.of(new DecisionInput.OneTimeOrderGiven(order));
             case ClusterFacts facts -> Optional.of(new DecisionInput.FactsRead(facts, writtenAt(record)));
+            case DataComparison comparison ->
+                Optional.of(new DecisionInput.DataCompared(comparison, writtenAt(record)));
             case TrafficCheck check -> Optional.of(new DecisionInput.TrafficChecked(check));
             case Tick _ -> Optional.of(new DecisionInput.Ticked());
             case Tombstone released -> Optional.of(new DecisionInput.StandingOrderReleased(released.key()));

@@ -1,5 +1,8 @@
 package io.evenkeel.topology.decision;
 
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.decision.state.Comparisons;
+import io.evenkeel.core.facts.IndexData;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.Command;
@@ -77,6 +80,9 @@ class StoredDecisionStateTest {
                 new TreeMap<>(Map.of("d1", new ClusterFacts.NodeDisk(7, 8))),
                 new TreeMap<>(Map.of("group", ScalingGroup.complete(List.of("i-1"), List.of("Launch"), "InProgress"))));
 
+        var side = new DataComparison.Side(CLUSTER, List.of(IndexData.missing("orders")), List.of("logs"));
+        var reading = new Comparisons.Reading(
+                new DataComparison(new ServiceId("search"), Duration.ofSeconds(1), List.of(side), "a problem"), T0);
         return Map.ofEntries(
                 Map.entry("cluster",
                         new ClusterSituation(CLUSTER, ClusterState.DEGRADED, ClusterCause.CANARY_REFUSED, T0, 3,
@@ -107,6 +113,8 @@ class StoredDecisionStateTest {
                 Map.entry("one-time-order",
                         new OneTimeOrder("o-1", OneTimeOrder.Kind.APPROVE, "inc-1", "search", "ann", "yes", T0,
                                 T0.plusSeconds(60), 7)),
+                Map.entry("comparison", reading), Map.entry("complete-comparison", reading),
+                Map.entry("compared-side", reading), Map.entry("away", T0),
                 Map.entry("ended-stop", new EndedStop("primary", T0)),
                 Map.entry("missing-facts", new MissingFacts(CLUSTER, T0, "AccessDenied", true)),
                 Map.entry("dry-run", new DryRuns(3, T0, "inc-1")),

@@ -37,6 +37,8 @@ public enum GateName {
     SERVICE,
     LATCH,
     STANDBY,
+    CATCH_UP,
+    FOLLOWER,
     ATTEMPTS,
     ACT_AFTER,
     BLOCK_PERIOD,

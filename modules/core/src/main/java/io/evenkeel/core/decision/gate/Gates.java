@@ -36,11 +36,11 @@ public final class Gates {
             PaceGates::attempts, PaceGates::actAfter, PaceGates::blockPeriod, ModeGates::approval,
             OrderGates.on(Kind.DISARM), ModeGates::armed);
 
-    private static final List<Gate<GateContext.Failover>> FAILOVER =
-            List.of(OrderGates.on(Kind.BRAKE), OrderGates.on(Kind.HOLD), OrderGates.on(Kind.MAINTENANCE),
-                    EvidenceGates::clusterHasFailed, EvidenceGates::clusterVotes, EvidenceGates::inputLag,
-                    ServiceGates::latch, ServiceGates::standby, PaceGates::attempts, PaceGates::failOverAfter,
-                    PaceGates::coolDown, ModeGates::approval, OrderGates.on(Kind.DISARM), ModeGates::armed);
+    private static final List<Gate<GateContext.Failover>> FAILOVER = List.of(OrderGates.on(Kind.BRAKE),
+            OrderGates.on(Kind.HOLD), OrderGates.on(Kind.MAINTENANCE), EvidenceGates::clusterHasFailed,
+            EvidenceGates::clusterVotes, EvidenceGates::inputLag, ServiceGates::latch, ServiceGates::standby,
+            DataGates::catchUp, DataGates::follower, PaceGates::attempts, PaceGates::failOverAfter, PaceGates::coolDown,
+            ModeGates::approval, OrderGates.on(Kind.DISARM), ModeGates::armed);
 
     private Gates() {}
 

@@ -18,4 +18,14 @@ public record CatchUp(List<String> indices, String timeField, Duration maxLag) {
     public CatchUp {
         indices = List.copyOf(indices);
     }
+
+    /** Time between two comparisons by one vantage: a quarter of {@code maxLag}, from 2 s to 30 s. */
+    public Duration interval() {
+        return Duration.ofSeconds(Math.clamp(maxLag.toSeconds() / 4, 2, 30));
+    }
+
+    /** How long a comparison counts. One may be lost, and the next one may be slow. */
+    public Duration maxAge() {
+        return interval().multipliedBy(2).plusSeconds(20);
+    }
 }

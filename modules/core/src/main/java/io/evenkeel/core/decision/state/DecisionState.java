@@ -35,6 +35,7 @@ public final class DecisionState {
     private final Table<KnownTraffic> traffic = tables.table("traffic", KnownTraffic.class);
     private final Table<EndedStop> endedStops = tables.table("ended-stop", EndedStop.class);
     private final Table<MissingFacts> missingFacts = tables.table("missing-facts", MissingFacts.class);
+    private final Comparisons comparisons = new Comparisons(tables);
     private final HealthWatermarks watermarks;
 
     /** @param partitions the partition of HEALTH that judges a cluster */
@@ -51,6 +52,10 @@ public final class DecisionState {
     /** All tables, to store and load them. */
     public Tables tables() {
         return tables;
+    }
+
+    public Comparisons comparisons() {
+        return comparisons;
     }
 
     /** By cluster id. */

@@ -1,0 +1,125 @@
+package io.evenkeel.core.alert;
+
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.alert.Alert.Severity;
+import java.time.Duration;
+import io.evenkeel.core.text.CommandLine;
+import java.util.List;
+import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.state.DataVerdict;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.policy.CatchUp;
+
+/** The alerts about the data of a service with {@code catchUp}. */
+final class DataAlerts {
+
+    private static final List<AlertName> NAMES =
+            List.of(AlertName.STANDBY_BEHIND, AlertName.WRITES_SPLIT, AlertName.WRITES_REJECTED);
+
+    private final AlertStep step;
+    private final AlertState state;
+
+    DataAlerts(AlertStep step) {
+        this.step = step;
+        this.state = step.state();
+    }
+
+    void onTick() {
+        for (var service : step.policy().services()) {
+            var catchUp = service.catchUp();
+            var status = state.services().get(service.id().value());
+            if (catchUp == null) {
+                forget(service.id());
+            } else if (status != null && !status.isSwitching()) {
+                checkLag(service, catchUp, status.active());
+                checkSplit(service, catchUp, status.active());
+                checkFollowers(service, status.active());
+            }
+        }
+    }
+
+    void forget(ServiceId service) {
+        NAMES.forEach(name -> resolve(name, service, "The data of " + service + " is not checked any more"));
+    }
+
+    /** In an outage and after a failover, other alerts say what the data lacks. */
+    private void checkLag(Service service, CatchUp catchUp, ClusterId active) {
+        var name = AlertName.STANDBY_BEHIND;
+        var verdict = state.comparisons().judge(service, service.standby(), step.now());
+        if (!active.equals(service.primary())) {
+            resolve(name, service.id(), service.id() + " runs on " + active + " now");
+        } else if (verdict.allowsMove()) {
+            resolve(name, service.id(), verdict.detail());
+        } else if (works(service.primary()) && works(service.standby())) {
+            String why = verdict instanceof DataVerdict.Behind
+                    ? service.standby() + " is behind"
+                    : "its data cannot be compared";
+            reportAfter(catchUp.maxAge(), name, Severity.WARN, service.id(),
+                    AlertText.of(service.id() + " would not fail over, because " + why,
+                            CommandLine.evenkeel("can-failover", service.id().value()), verdict.detail()));
+        } else {
+            state.begun().remove(subject(name, service.id()));
+        }
+    }
+
+    private boolean works(ClusterId cluster) {
+        var known = state.clusters().get(cluster.value());
+        return known != null && (known.state() == ClusterState.HEALTHY || known.state() == ClusterState.DEGRADED);
+    }
+
+    /** Waits for another comparison, because a deletion that is being replicated looks the same. */
+    private void checkSplit(Service service, CatchUp catchUp, ClusterId active) {
+        var name = AlertName.WRITES_SPLIT;
+        var old = service.other(active);
+        var move = state.moves().get(service.id().value());
+        var indices =
+                move == null ? List.<String>of() : state.comparisons().findUncopiedWrites(service, old, move.at());
+        if (indices.isEmpty()) {
+            resolve(name, service.id(), active + " has the newest writes of " + old);
+        } else {
+            reportAfter(catchUp.interval().multipliedBy(2), name, Severity.PAGE, service.id(),
+                    AlertText.of(
+                            "Clients of " + service.id() + " wrote to " + old + " after traffic moved. " + active
+                                    + " lacks these writes",
+                            CommandLine.evenkeel("why", service.id().value()), "Indices: " + String.join(", ", indices),
+                            "Restart the clients that keep old connections. Then copy their writes to " + active));
+        }
+    }
+
+    private void checkFollowers(Service service, ClusterId active) {
+        var name = AlertName.WRITES_REJECTED;
+        state.comparisons()
+                .describeFollowers(service, active)
+                .ifPresentOrElse(
+                        steps -> reportAfter(Duration.ZERO, name, Severity.PAGE, service.id(),
+                                AlertText.of("Writes fail for " + service.id() + ": " + active + " is a CCR follower",
+                                        CommandLine.evenkeel("why", service.id().value()), steps)),
+                        () -> resolve(name, service.id(), active + " is no CCR follower"));
+    }
+
+    /** The numbers change with each comparison, so only a new title is published again. */
+    private void reportAfter(Duration delay, AlertName name, Severity severity, ServiceId service, AlertText text) {
+        String subject = subject(name, service);
+        var since = state.begun().get(subject);
+        if (since == null) {
+            since = step.now();
+            state.begun().put(subject, since);
+        }
+        var open = state.open().get(subject);
+        if (!step.now().isBefore(since.plus(delay)) && (open == null || !open.alert().title().equals(text.title()))) {
+            step.report(new Problem(subject, new IncidentId(subject, since).toString(), severity,
+                    Labels.of(name, Labels.SERVICE, service.value()), text, since));
+        }
+    }
+
+    private void resolve(AlertName name, ServiceId service, String line) {
+        state.begun().remove(subject(name, service));
+        step.resolve(subject(name, service), line);
+    }
+
+    private static String subject(AlertName name, ServiceId service) {
+        return service + "/" + name.label();
+    }
+}

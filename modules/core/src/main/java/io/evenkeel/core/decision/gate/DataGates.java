@@ -1,0 +1,57 @@
+package io.evenkeel.core.decision.gate;
+
+import io.evenkeel.core.decision.state.Fault;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.Decision;
+import java.util.Set;
+import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.decision.event.GateName;
+import java.util.Comparator;
+import java.time.Instant;
+import io.evenkeel.core.health.event.ClusterState;
+
+/** Does the cluster that gets the traffic have the data, and does it take writes? */
+final class DataGates {
+
+    private static final Set<ClusterState> OUTAGES =
+            Set.of(ClusterState.FAILED, ClusterState.QUORUM_LOST, ClusterState.OVERLOADED);
+
+    private DataGates() {}
+
+    static GateAnswer catchUp(GateContext.Move move) {
+        var verdict = move.state().comparisons().judge(move.service(), move.to(), writtenUntil(move));
+        return verdict
+                .allowsMove()
+                        ? GateAnswer.yes(GateName.CATCH_UP, verdict.detail())
+                        : GateAnswer.notYet(GateName.CATCH_UP, verdict.detail())
+                                .endedBy(CommandLine.evenkeel("switch", move.service().id().value(), "--to",
+                                        move.to().value(), "--force", GateName.CATCH_UP.label()) + " "
+                                        + CommandLine.REASON);
+    }
+
+    /** A cluster in an outage cannot be read, so the last comparison before the outage still counts. */
+    private static Instant writtenUntil(GateContext.Move move) {
+        return move.state()
+                .faults()
+                .values()
+                .stream()
+                .filter(fault -> fault.action() == Decision.Action.FAIL_OVER && fault.cluster().equals(move.from()))
+                .filter(_ -> OUTAGES.contains(move.state().cluster(move.from()).state()))
+                .map(Fault::firstFailureAt)
+                .max(Comparator.naturalOrder())
+                .orElse(move.now());
+    }
+
+    /** A failover to a standby that follows still saves the searches. Any other move to a follower is refused. */
+    static GateAnswer follower(GateContext.Move move) {
+        boolean savesSearches = move instanceof GateContext.Automatic && move.to().equals(move.service().standby());
+        return move.state()
+                .comparisons()
+                .describeFollowers(move.service(), move.to())
+                .map(steps -> savesSearches
+                        ? GateAnswer.yes(GateName.FOLLOWER, steps)
+                        : GateAnswer.no(GateName.FOLLOWER, steps))
+                .orElseGet(() -> GateAnswer.yes(GateName.FOLLOWER,
+                        "no index of " + move.to() + " is known as a CCR follower"));
+    }
+}

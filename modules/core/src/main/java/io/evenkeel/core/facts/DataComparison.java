@@ -1,0 +1,40 @@
+package io.evenkeel.core.facts;
+
+import java.util.Optional;
+import java.time.Duration;
+import io.evenkeel.core.cluster.ClusterId;
+import java.util.List;
+import io.evenkeel.core.cluster.ServiceId;
+
+/**
+ * What the two clusters of a service had of the indices of {@code catchUp} at the same time.
+ *
+ * @param age time from the first read until the record was sent
+ * @param sides the clusters that could be read
+ * @param problem why a cluster could not be read; empty if both were
+ */
+public record DataComparison(ServiceId service, Duration age, List<Side> sides, String problem) {
+
+    /** @param followers indices that follow a leader by cross-cluster replication, and so reject writes */
+    public record Side(ClusterId cluster, List<IndexData> indices, List<String> followers) {
+        public Side {
+            indices = List.copyOf(indices);
+            followers = List.copyOf(followers);
+        }
+
+        public IndexData index(String name) {
+            return indices.stream()
+                    .filter(index -> index.name().equals(name))
+                    .findFirst()
+                    .orElseGet(() -> IndexData.missing(name));
+        }
+    }
+
+    public DataComparison {
+        sides = List.copyOf(sides);
+    }
+
+    public Optional<Side> side(ClusterId cluster) {
+        return sides.stream().filter(side -> side.cluster().equals(cluster)).findFirst();
+    }
+}

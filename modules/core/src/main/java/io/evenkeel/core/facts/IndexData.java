@@ -1,0 +1,49 @@
+package io.evenkeel.core.facts;
+
+import java.util.Optional;
+import java.time.Duration;
+import io.evenkeel.core.time.Durations;
+import java.time.Instant;
+
+/**
+ * What one cluster has of an entry of {@code catchUp.indices}.
+ *
+ * @param due the documents that are older than {@code maxLag}, so that the other cluster should have them
+ * @param newestUncopied of the newest due documents, the time of the newest that the other cluster lacks; EPOCH if it
+ *     has them all
+ */
+public record IndexData(String name, boolean exists, Documents all, Documents due, Instant newestUncopied) {
+
+    /** @param newest the greatest value of the time field; EPOCH if there is none */
+    public record Documents(long count, Instant newest) {
+        public static final Documents NONE = new Documents(0, Instant.EPOCH);
+    }
+
+    public static IndexData missing(String name) {
+        return new IndexData(name, false, Documents.NONE, Documents.NONE, Instant.EPOCH);
+    }
+
+    /** Says that this copy is missing or emptied, if it is. */
+    public Optional<String> describeLoss(IndexData source) {
+        if (!exists) {
+            return Optional.of(name + " is missing");
+        }
+        return all.count() == 0 && source.all.count() > 0
+                ? Optional.of(name + " has 0 of " + source.all.count() + " documents")
+                : Optional.empty();
+    }
+
+    /** Says how far this copy is behind, if it lacks more than the writes of the last {@code maxLag}. */
+    public Optional<String> describeLag(IndexData source, Duration maxLag) {
+        var gap = Duration.between(all.newest(), source.all.newest());
+        boolean lacksDueWrites = all.count() < source.due.count() || all.newest().isBefore(source.due.newest());
+        // The first insert after a quiet hour opens a gap of an hour, so the gap counts only for updates. A document
+        // that is updated all the time never becomes due.
+        boolean lacksUpdates = gap.compareTo(maxLag) > 0 && all.count() > source.due.count();
+        String amount = name + " has " + all.count() + " of " + source.all.count() + " documents"
+                + (gap.toSeconds() > 0
+                        ? ", and its newest is " + Durations.text(Duration.ofSeconds(gap.toSeconds())) + " older"
+                        : "");
+        return describeLoss(source).or(() -> Optional.of(amount).filter(_ -> lacksDueWrites || lacksUpdates));
+    }
+}

@@ -1,0 +1,135 @@
+package io.evenkeel.core.alert;
+
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.facts.DataComparison.Side;
+import io.evenkeel.core.facts.IndexData.Documents;
+import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
+import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
+import org.junit.jupiter.api.BeforeEach;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.facts.IndexData;
+import java.time.Duration;
+import java.util.Set;
+import io.evenkeel.core.decision.event.ServicePhase;
+import java.util.List;
+import io.evenkeel.core.facts.TrafficCheck;
+import org.junit.jupiter.api.Test;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.cluster.ServiceId;
+import java.util.ArrayList;
+import io.evenkeel.core.decision.DecisionWorld;
+import java.time.Instant;
+import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.decision.policy.CatchUp;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class DataAlertsTest {
+
+    private static final Instant T0 = Instant.parse("2026-11-22T10:00:00Z");
+    private static final Service SEARCH = new Service(new ServiceId("search"), PRIMARY, STANDBY,
+            new CatchUp(List.of("orders"), "at", CatchUp.MAX_LAG));
+
+    private final AlertState state = new AlertState(_ -> 0);
+    private final List<Alert> alerts = new ArrayList<>();
+    private Instant now = T0;
+
+    @BeforeEach
+    void start() {
+        cluster(PRIMARY, ClusterState.HEALTHY);
+        cluster(STANDBY, ClusterState.HEALTHY);
+        moveTo(PRIMARY);
+    }
+
+    @Test
+    void aLagThatLastsWarnsOnceWhileItGrows() {
+        compareForAMinute(6, 5, Instant.EPOCH);
+        assertThat(alerts).isEmpty();
+        compareForAMinute(7, 5, Instant.EPOCH);
+        compareForAMinute(8, 5, Instant.EPOCH);
+        compareForAMinute(8, 8, Instant.EPOCH);
+        assertThat(named(AlertName.STANDBY_BEHIND)).extracting(Alert::status)
+                .containsExactly(Alert.Status.FIRING, Alert.Status.RESOLVED);
+    }
+
+    @Test
+    void missingComparisonsWarn() {
+        tickFor(90);
+        assertThat(named(AlertName.STANDBY_BEHIND).getLast().title()).endsWith("its data cannot be compared");
+    }
+
+    @Test
+    void theOpenAlertSaysWhenThePrimaryIsReady() {
+        moveTo(STANDBY);
+        compareForAMinute(5, 9, Instant.EPOCH);
+        assertThat(named(AlertName.SERVICE_UNPROTECTED).getLast().title()).contains("has not caught up");
+        compareForAMinute(9, 9, Instant.EPOCH);
+        assertThat(named(AlertName.SERVICE_UNPROTECTED).getLast().title()).contains("ready for a failback");
+        tickFor(60);
+        assertThat(named(AlertName.SERVICE_UNPROTECTED).getLast().title()).contains("may lack data");
+    }
+
+    @Test
+    void onlyWritesAfterTheMoveAreSplit() {
+        moveTo(STANDBY);
+        compareForAMinute(9, 9, T0.minusSeconds(1));
+        assertThat(named(AlertName.WRITES_SPLIT)).isEmpty();
+        compareForAMinute(9, 9, T0.plusSeconds(1));
+        assertThat(named(AlertName.WRITES_SPLIT)).extracting(Alert::severity).containsExactly(Alert.Severity.PAGE);
+    }
+
+    @Test
+    void thePageStaysUntilTheStandbyServesASearchThroughTheName() {
+        cluster(PRIMARY, ClusterState.FAILED);
+        moveTo(STANDBY);
+        checkName(STANDBY, false);
+        checkName(PRIMARY, true);
+        assertThat(named(AlertName.CLUSTER_FAILED).getLast().severity()).isEqualTo(Alert.Severity.PAGE);
+        assertThat(alerts).noneMatch(alert -> alert.title().contains("works again"));
+        checkName(STANDBY, true);
+        assertThat(named(AlertName.CLUSTER_FAILED).getLast().title()).startsWith("search works again");
+    }
+
+    private List<Alert> named(AlertName name) {
+        return alerts.stream().filter(alert -> alert.label(Labels.NAME).equals(name.label())).toList();
+    }
+
+    private void checkName(ClusterId leadsTo, boolean searchable) {
+        apply(new DecisionInput.TrafficChecked(new TrafficCheck(SEARCH.id(), Duration.ZERO, "standby", leadsTo.value(),
+                searchable, List.of(), List.of())));
+    }
+
+    private void compareForAMinute(int onPrimary, int onStandby, Instant onlyOnPrimary) {
+        var sides = List.of(side(PRIMARY, onPrimary, onlyOnPrimary), side(STANDBY, onStandby, Instant.EPOCH));
+        apply(new DecisionInput.DataCompared(new DataComparison(SEARCH.id(), Duration.ZERO, sides, ""), now));
+        tickFor(60);
+    }
+
+    private static Side side(ClusterId cluster, int count, Instant uncopied) {
+        var all = new Documents(count, T0);
+        return new Side(cluster, List.of(new IndexData("orders", true, all, all, uncopied)), List.of());
+    }
+
+    private void tickFor(int seconds) {
+        apply(new DecisionInput.Ticked());
+        now = now.plusSeconds(seconds);
+        apply(new DecisionInput.Ticked());
+    }
+
+    private void cluster(ClusterId cluster, ClusterState to) {
+        apply(new DecisionInput.ClusterChanged(DecisionWorld.transition(cluster, ClusterState.UNKNOWN, to, now, 1)));
+    }
+
+    private void moveTo(ClusterId active) {
+        apply(new AlertInput.ServiceMoved(new ServiceStatus(SEARCH.id(), active, new ServicePhase.Stable(), now, 1)));
+    }
+
+    private void apply(DecisionInput input) {
+        apply(new AlertInput.Shared(input));
+    }
+
+    private void apply(AlertInput input) {
+        alerts.addAll(AlertRules.apply(state, new AlertPolicy(List.of(SEARCH), Set.of()), input, now));
+    }
+}

@@ -1,0 +1,123 @@
+package io.evenkeel.core.decision;
+
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.facts.DataComparison.Side;
+import io.evenkeel.core.facts.IndexData.Documents;
+import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
+import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
+import static io.evenkeel.core.decision.DecisionWorld.SERVICE;
+import io.evenkeel.core.facts.IndexData;
+import java.time.Duration;
+import java.util.List;
+import io.evenkeel.core.action.ActionOutcome;
+import org.junit.jupiter.api.Test;
+import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.health.event.ClusterState;
+import java.time.Instant;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class DataGatesTest {
+
+    private static final Service SEARCH =
+            new Service(SERVICE, PRIMARY, STANDBY, new CatchUp(List.of("orders"), "at", CatchUp.MAX_LAG));
+
+    private final DecisionWorld world =
+            new DecisionWorld(DecisionPolicy.defaults("r1", List.of(SEARCH)).withArmed(true));
+
+    private static Side side(ClusterId cluster, int documents, String... followers) {
+        var all = new Documents(documents, DecisionWorld.T0);
+        return new Side(cluster, List.of(new IndexData("orders", true, all, all, Instant.EPOCH)), List.of(followers));
+    }
+
+    private DecisionWorld compare(Side... sides) {
+        return compareAt(world.now, sides);
+    }
+
+    private DecisionWorld compareAt(Instant at, Side... sides) {
+        return world.apply(
+                new DecisionInput.DataCompared(new DataComparison(SERVICE, Duration.ZERO, List.of(sides), ""), at));
+    }
+
+    private void failPrimary() {
+        world.cluster(PRIMARY, ClusterState.FAILED).later(600);
+    }
+
+    private GateAnswer answer(GateName gate) {
+        return world.last().gates().stream().filter(answer -> answer.gate() == gate).findFirst().orElseThrow();
+    }
+
+    private void assertFailoverIsBlocked(String reason) {
+        failPrimary();
+        assertThat(world.requests).isEmpty();
+        assertThat(answer(GateName.CATCH_UP).detail()).contains(reason);
+        assertThat(answer(GateName.CATCH_UP).command())
+                .startsWith("evenkeel switch search --to standby --force catch-up --reason");
+    }
+
+    @Test
+    void theLastComparisonBeforeTheOutageCountsHoweverLongThatLasts() {
+        compare(side(PRIMARY, 9), side(STANDBY, 9)).later(30);
+        compare(side(STANDBY, 9));
+        failPrimary();
+        assertThat(world.requests).hasSize(1);
+    }
+
+    @Test
+    void noComparisonBlocks() {
+        assertFailoverIsBlocked("never compared");
+    }
+
+    @Test
+    void aComparisonOfOtherIndicesBlocks() {
+        compare(new Side(PRIMARY, List.of(), List.of()), side(STANDBY, 9));
+        assertFailoverIsBlocked("never compared");
+    }
+
+    @Test
+    void aComparisonLongBeforeTheOutageBlocks() {
+        compare(side(PRIMARY, 9), side(STANDBY, 9)).later(81);
+        assertFailoverIsBlocked("last compared at 10:02 UTC");
+    }
+
+    @Test
+    void aLateComparisonDoesNotHideALag() {
+        compare(side(PRIMARY, 9), side(STANDBY, 5));
+        compareAt(world.now.minusSeconds(1), side(PRIMARY, 5), side(STANDBY, 5));
+        assertFailoverIsBlocked("orders has 5 of 9 documents");
+    }
+
+    @Test
+    void aComparisonBeforeAnOutageOfTheTargetBlocks() {
+        compare(side(PRIMARY, 9), side(STANDBY, 9)).later(1)
+                .cluster(STANDBY, ClusterState.FAILED)
+                .cluster(STANDBY, ClusterState.HEALTHY);
+        assertFailoverIsBlocked("not compared since its outage");
+    }
+
+    @Test
+    void anIndexThatWasLostSinceTheComparisonBlocks() {
+        compare(side(PRIMARY, 9), side(STANDBY, 9));
+        compare(new Side(STANDBY, List.of(IndexData.missing("orders")), List.of()));
+        assertFailoverIsBlocked("orders is missing");
+    }
+
+    @Test
+    void trafficFailsOverToAFollowerButDoesNotReturnToOne() {
+        compare(side(PRIMARY, 9), side(STANDBY, 9, "orders"));
+        failPrimary();
+        world.outcome(world.requests.getFirst(), ActionOutcome.Status.SUCCEEDED)
+                .cluster(PRIMARY, ClusterState.HEALTHY)
+                .later(3600);
+
+        compare(side(PRIMARY, 9, "orders"), side(STANDBY, 12)).cluster(STANDBY, ClusterState.FAILED);
+
+        assertThat(answer(GateName.CATCH_UP).detail()).startsWith("primary is behind standby");
+        assertThat(answer(GateName.FOLLOWER).isYes()).isFalse();
+        assertThat(answer(GateName.FOLLOWER).detail()).contains("_ccr/unfollow");
+    }
+}

@@ -1,0 +1,49 @@
+package io.evenkeel.core.facts;
+
+import io.evenkeel.core.facts.IndexData.Documents;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.Optional;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.time.Instant;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class IndexDataTest {
+
+    private static final Instant NOW = Instant.parse("2026-11-22T10:00:00Z");
+
+    /** Each number is the age of a document in minutes. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            no new writes               | 90 60    | 90 60 |
+            an insert after a quiet day | 1440 0   | 1440  |
+            recent inserts              | 9 1 0 0  | 9 1   |
+            the copy is ahead           | 9        | 9 5   |
+            both are empty              | ''       | ''    |
+            emptied                     | 1 0      | ''    | orders has 0 of 2 documents
+            the last insert never came  | 61 60    | 61    | orders has 1 of 2 documents, and its newest is 1m older
+            the last update never came  | 60       | 61    | orders has 1 of 1 documents, and its newest is 1m older
+            constant updates never come | 60 0     | 60 9  | orders has 2 of 2 documents, and its newest is 9m older
+            a gap from an outage        | 60 9 8 0 | 60 0  | orders has 2 of 4 documents
+            """)
+    void aCopyIsBehindIfItLacksMoreThanRecentWrites(String name, String source, String copy, @Nullable String lag) {
+        assertThat(index(copy).describeLag(index(source), Duration.ofMinutes(2))).as(name)
+                .isEqualTo(Optional.ofNullable(lag));
+    }
+
+    private static IndexData index(String ages) {
+        return new IndexData("orders", true, atLeast(0, ages), atLeast(2, ages), Instant.EPOCH);
+    }
+
+    private static Documents atLeast(int minutes, String ages) {
+        var times = Stream.of(ages.split(" "))
+                .filter(age -> !age.isEmpty())
+                .map(Long::valueOf)
+                .filter(age -> age >= minutes)
+                .map(age -> NOW.minus(Duration.ofMinutes(age)))
+                .toList();
+        return times.isEmpty() ? Documents.NONE : new Documents(times.size(), times.getLast());
+    }
+}

@@ -1,0 +1,50 @@
+package io.evenkeel.events.codec;
+
+import io.evenkeel.events.avro.ComparedSide;
+import io.evenkeel.events.avro.ComparedIndex;
+import io.evenkeel.core.facts.DataComparison.Side;
+import io.evenkeel.core.facts.IndexData.Documents;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.IndexData;
+
+/** Comparisons of the data of two clusters. */
+final class ComparisonCodec {
+
+    private ComparisonCodec() {}
+
+    static io.evenkeel.events.avro.DataComparison encode(DataComparison comparison) {
+        return new io.evenkeel.events.avro.DataComparison(comparison.service().value(),
+                AvroValues.micros(comparison.age()), comparison.sides().stream().map(ComparisonCodec::encode).toList(),
+                comparison.problem());
+    }
+
+    private static ComparedSide encode(Side side) {
+        return new ComparedSide(side.cluster().value(), side.indices().stream().map(ComparisonCodec::encode).toList(),
+                side.followers());
+    }
+
+    private static ComparedIndex encode(IndexData index) {
+        return new ComparedIndex(index.name(), index.exists(), index.all().count(),
+                AvroValues.micros(index.all().newest()), index.due().count(), AvroValues.micros(index.due().newest()),
+                AvroValues.micros(index.newestUncopied()));
+    }
+
+    static DataComparison decode(io.evenkeel.events.avro.DataComparison avro) {
+        return new DataComparison(new ServiceId(avro.getService()), AvroValues.duration(avro.getAgeAtSendMicros()),
+                avro.getSides().stream().map(ComparisonCodec::decode).toList(), avro.getProblem());
+    }
+
+    private static Side decode(ComparedSide avro) {
+        return new Side(new ClusterId(avro.getCluster()),
+                avro.getIndices().stream().map(ComparisonCodec::decode).toList(), avro.getFollowers());
+    }
+
+    private static IndexData decode(ComparedIndex avro) {
+        return new IndexData(avro.getName(), avro.getExists(),
+                new Documents(avro.getDocuments(), AvroValues.instant(avro.getNewestMicros())),
+                new Documents(avro.getDueDocuments(), AvroValues.instant(avro.getNewestDueMicros())),
+                AvroValues.instant(avro.getNewestUncopiedMicros()));
+    }
+}

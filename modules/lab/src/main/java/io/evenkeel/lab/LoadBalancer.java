@@ -1,0 +1,93 @@
+package io.evenkeel.lab;
+
+import java.net.Socket;
+import java.net.ServerSocket;
+import java.net.InetAddress;
+import java.net.ConnectException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.function.Supplier;
+import io.evenkeel.lab.process.LabException;
+
+/** Plays a Network Load Balancer: it passes each TCP connection to the first node that accepts it. Thread-safe. */
+public final class LoadBalancer implements AutoCloseable {
+
+    private final String host;
+    private final int port;
+    private final Supplier<List<URI>> nodes;
+    private ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+    LoadBalancer(String host, int port, Supplier<List<URI>> nodes) {
+        this.host = host;
+        this.port = port;
+        this.nodes = nodes;
+        listen(threads);
+    }
+
+    synchronized void restartIfClosed() {
+        if (threads.isShutdown()) {
+            threads = Executors.newVirtualThreadPerTaskExecutor();
+            listen(threads);
+        }
+    }
+
+    private void listen(Executor executor) {
+        try {
+            var server = new ServerSocket(port, 0, InetAddress.getAllByName(host)[0]);
+            executor.execute(() -> accept(server, executor));
+        } catch (IOException e) {
+            throw new LabException("the load balancer can't listen on " + host + ":" + port + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void accept(ServerSocket server, Executor executor) {
+        try (server) {
+            while (true) {
+                var client = server.accept();
+                executor.execute(() -> forward(client, executor));
+            }
+        } catch (IOException | RejectedExecutionException _) {
+            // The load balancer was closed.
+        }
+    }
+
+    private void forward(Socket client, Executor executor) {
+        try (client; var node = connect()) {
+            executor.execute(() -> transfer(node, client));
+            transfer(client, node);
+        } catch (IOException | RejectedExecutionException _) {
+            // The client sees that its connection is closed.
+        }
+    }
+
+    private Socket connect() throws IOException {
+        for (var node : nodes.get()) {
+            try {
+                return new Socket(InetAddress.getAllByName(node.getHost())[0], node.getPort());
+            } catch (ConnectException _) {
+                // The next node may be alive.
+            }
+        }
+        throw new ConnectException("no node accepts connections");
+    }
+
+    private static void transfer(Socket from, Socket to) {
+        try (to) {
+            to.setTcpNoDelay(true);
+            from.getInputStream().transferTo(to.getOutputStream());
+        } catch (IOException _) {
+            // One end has closed the connection, and now the other one is closed too.
+        }
+    }
+
+    /** Ends all connections and refuses new ones: an interrupted virtual thread closes the socket that it waits for. */
+    @Override
+    public synchronized void close() {
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,110 @@
+package io.evenkeel.probe.data;
+
+import io.evenkeel.core.facts.IndexData.Documents;
+import io.evenkeel.core.facts.DataComparison.Side;
+import java.util.Collections;
+import java.io.IOException;
+import java.util.Optional;
+import io.evenkeel.probe.http.ProbeResponse;
+import io.evenkeel.probe.http.Elasticsearch;
+import java.util.List;
+import io.evenkeel.core.cluster.ServiceId;
+import java.util.ArrayList;
+import java.time.Instant;
+import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.policy.CatchUp;
+import java.util.function.Supplier;
+import io.evenkeel.core.facts.IndexData;
+import java.time.Duration;
+import io.evenkeel.probe.http.ClusterIdentity;
+import io.evenkeel.core.facts.DataComparison;
+import java.util.LinkedHashMap;
+import io.evenkeel.events.json.Json;
+
+/** Reads what both clusters of a service have of the indices of {@code catchUp}. It changes and judges nothing. */
+public record DataProbe(ServiceId service, CatchUp catchUp, List<Cluster> clusters) {
+
+    private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
+    private static final int NODES_TRIED = 5;
+
+    /** @param urls of its nodes */
+    public record Cluster(ClusterId id, ProbeHttp http, ClusterIdentity known, Supplier<List<String>> urls) {}
+
+    /** Reads once. A cluster that cannot be read completely is left out. */
+    public DataComparison compare(Instant now) {
+        long began = System.nanoTime();
+        var problems = new ArrayList<String>();
+        var readers = new LinkedHashMap<ClusterId, IndexReader>();
+        for (var cluster : clusters) {
+            connect(cluster).ifPresentOrElse(reader -> readers.put(cluster.id(), reader),
+                    () -> problems.add(cluster.id() + ": no node reports an elected master"));
+        }
+        var sides = new ArrayList<Side>();
+        readers.forEach((cluster, reader) -> {
+            var other = readers.values().stream().filter(each -> !each.equals(reader)).findFirst();
+            try {
+                sides.add(readSide(cluster, reader, other, now));
+            } catch (IOException e) {
+                problems.add(cluster + ": " + e.getMessage());
+            }
+        });
+        return new DataComparison(service, Duration.ofNanos(System.nanoTime() - began), sides,
+                String.join("; ", problems));
+    }
+
+    /** Tries nodes in random order, so that a dead rack does not spoil every comparison. */
+    private Optional<IndexReader> connect(Cluster cluster) {
+        var urls = new ArrayList<>(cluster.urls().get());
+        Collections.shuffle(urls);
+        return urls.stream()
+                .limit(NODES_TRIED)
+                .filter(url -> isMember(cluster, url))
+                .findFirst()
+                .map(url -> new IndexReader(cluster.http(), url, catchUp.timeField()));
+    }
+
+    /** A seed may lead to the other cluster, which would then be compared with itself. */
+    private static boolean isMember(Cluster cluster, String url) {
+        var response = cluster.http().get(Elasticsearch.uri(url, Elasticsearch.STATE), NODE_TIMEOUT);
+        var state = Json.tree(response instanceof ProbeResponse.Response(_, String body) ? body : "");
+        return Elasticsearch.hasMaster(state)
+                && cluster.known().origin(state.path("cluster_uuid").asText()) == ClusterIdentity.Origin.OWN;
+    }
+
+    private Side readSide(ClusterId cluster, IndexReader reader, Optional<IndexReader> other, Instant now)
+            throws IOException {
+        var indices = new ArrayList<IndexData>();
+        var followers = new ArrayList<String>();
+        for (String index : catchUp.indices()) {
+            var due = reader.readUpTo(index, now.minus(catchUp.maxLag()));
+            var all = reader.readAll(index).documents();
+            requireUsableTime(index, all, now);
+            var uncopied = other.map(there -> findUncopied(there, index, due)).orElse(Instant.EPOCH);
+            indices.add(new IndexData(index, due.indexExists(), all, due.documents(), uncopied));
+            followers.addAll(reader.findFollowers(index));
+        }
+        return new Side(cluster, indices, followers);
+    }
+
+    private static Instant findUncopied(IndexReader other, String index, IndexReader.Hits due) {
+        try {
+            return other.findNewestLacking(index, due);
+        } catch (IOException _) {
+            // Reading the other cluster reports its problem.
+            return Instant.EPOCH;
+        }
+    }
+
+    private void requireUsableTime(String index, Documents all, Instant now) throws IOException {
+        if (all.count() > 0 && all.newest().equals(Instant.EPOCH)) {
+            throw new IOException("no document of " + index + " has the date field " + catchUp.timeField()
+                    + ". Check catchUp.timeField");
+        }
+        // Such documents become due too late, which would hide a lag.
+        if (all.newest().isAfter(now.plus(catchUp.maxLag()).plus(catchUp.maxAge()))) {
+            throw new IOException(catchUp.timeField() + " of a document in " + index
+                    + " is in the future. Check the document, and the clocks of writers and agents");
+        }
+    }
+}

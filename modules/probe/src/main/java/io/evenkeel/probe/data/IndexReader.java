@@ -1,0 +1,122 @@
+package io.evenkeel.probe.data;
+
+import java.math.BigDecimal;
+import io.evenkeel.core.facts.IndexData.Documents;
+import java.util.SequencedMap;
+import java.net.URLEncoder;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
+import io.evenkeel.probe.http.ProbeResponse;
+import io.evenkeel.probe.http.Elasticsearch;
+import java.util.List;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
+import java.util.ArrayList;
+import java.time.Instant;
+import io.evenkeel.probe.http.ProbeHttp;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import io.evenkeel.events.json.Json;
+
+/** Reads indices through one node. An incomplete result is an {@link IOException}, never a smaller number. */
+record IndexReader(ProbeHttp http, String url, String timeField) {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int SAMPLE_SIZE = 50;
+    /** Queries travel in the URL, and Elasticsearch accepts 4 KiB there. */
+    private static final int ID_CHARACTERS = 2500;
+    /** The settings that mark a follower in Elasticsearch and in OpenSearch. */
+    private static final String FOLLOWING = "index.xpack.ccr.following_index";
+    private static final String LEADER = "index.plugins.replication.follower.leader_index";
+
+    /** @param times of the newest documents by id, newest first */
+    record Hits(boolean indexExists, long count, SequencedMap<String, Instant> times) {
+        Documents documents() {
+            return new Documents(count, times.isEmpty() ? Instant.EPOCH : times.firstEntry().getValue());
+        }
+    }
+
+    Hits readAll(String index) throws IOException {
+        return search(index, Map.of("match_all", Map.of()), 1);
+    }
+
+    /** Includes documents without a time. */
+    Hits readUpTo(String index, Instant time) throws IOException {
+        var newer = Map.of("range", Map.of(timeField, Map.of("gt", time.toEpochMilli(), "format", "epoch_millis")));
+        return search(index, Map.of("bool", Map.of("must_not", newer)), SAMPLE_SIZE);
+    }
+
+    /** The time of the newest of these documents that is absent or older here; EPOCH if none is. */
+    Instant findNewestLacking(String index, Hits sample) throws IOException {
+        var ids = new ArrayList<String>();
+        int length = 0;
+        for (String id : sample.times().keySet()) {
+            length += encode(id).length();
+            if (length <= ID_CHARACTERS) {
+                ids.add(id);
+            }
+        }
+        var here = search(index, Map.of("ids", Map.of("values", ids)), SAMPLE_SIZE).times();
+        return sample.times()
+                .entrySet()
+                .stream()
+                .limit(ids.size())
+                .filter(document -> here.getOrDefault(document.getKey(), Instant.MIN).isBefore(document.getValue()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse(Instant.EPOCH);
+    }
+
+    List<String> findFollowers(String index) throws IOException {
+        var indices = get(index, "_settings/" + FOLLOWING + "," + LEADER + "?flat_settings=true&local=true");
+        return indices.properties()
+                .stream()
+                .filter(entry -> isFollower(entry.getValue().path("settings")))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
+    private static boolean isFollower(JsonNode settings) {
+        return settings.path(FOLLOWING).asBoolean() || settings.has(LEADER);
+    }
+
+    private Hits search(String index, Map<String, ?> query, int size) throws IOException {
+        var request = Map.of("query", query, "size", size, "track_total_hits", true, "_source", false, "sort",
+                Map.of(timeField, Map.of("order", "desc", "unmapped_type", "date")), "docvalue_fields",
+                List.of(Map.of("field", timeField, "format", "epoch_millis")));
+        var result =
+                get(index, "_search?allow_partial_search_results=false&source_content_type=application/json&source="
+                        + encode(request));
+        if (!result.isMissingNode() && result.path("timed_out").asBoolean(true)) {
+            throw new IOException(index + ": incomplete search result");
+        }
+        var times = new LinkedHashMap<String, Instant>();
+        for (var hit : result.at("/hits/hits")) {
+            // The value of a date_nanos field has a fraction.
+            long millis = new BigDecimal(hit.path("fields").path(timeField).path(0).asText("0")).longValue();
+            times.putIfAbsent(hit.path("_id").asText(), Instant.ofEpochMilli(millis));
+        }
+        return new Hits(result.at("/_shards/total").asInt() > 0, result.at("/hits/total/value").asLong(), times);
+    }
+
+    /** Returns a missing node if the index does not exist. */
+    private JsonNode get(String index, String request) throws IOException {
+        var response = http.get(Elasticsearch.uri(url, "/" + index + "/" + request), TIMEOUT);
+        if (response instanceof ProbeResponse.Response(int status, String body)) {
+            var tree = Json.tree(body);
+            if (status == 200 && tree.isObject()) {
+                return tree;
+            }
+            if (tree.at("/error/type").asText().equals("index_not_found_exception")) {
+                return MissingNode.getInstance();
+            }
+        }
+        throw new IOException(index + ": " + Elasticsearch.problem(response));
+    }
+
+    private static String encode(Object json) throws IOException {
+        return URLEncoder.encode(new String(Json.bytes(json), UTF_8), UTF_8);
+    }
+}

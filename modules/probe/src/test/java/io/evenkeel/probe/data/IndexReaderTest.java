@@ -1,0 +1,24 @@
+package io.evenkeel.probe.data;
+
+import java.io.IOException;
+import io.evenkeel.probe.testing.FakeElasticsearch;
+import io.evenkeel.probe.http.Credentials;
+import org.junit.jupiter.api.Test;
+import io.evenkeel.probe.http.ProbeHttp;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The lab's Elasticsearch has no cross-cluster replication. Searches are tested against the real server. */
+class IndexReaderTest {
+
+    @Test
+    void followersAreFoundByTheirSettings() throws IOException {
+        try (var node = new FakeElasticsearch(); var http = new ProbeHttp(Credentials.NONE, 0)) {
+            node.indexSettings("""
+                    {"elastic": {"settings": {"index.xpack.ccr.following_index": "true"}},
+                     "open": {"settings": {"index.plugins.replication.follower.leader_index": "primary:open"}},
+                     "plain": {"settings": {"index.xpack.ccr.following_index": "false"}}}""");
+
+            assertThat(new IndexReader(http, node.url(), "at").findFollowers("*")).containsExactly("elastic", "open");
+        }
+    }
+}
