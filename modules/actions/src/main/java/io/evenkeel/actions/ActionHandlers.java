@@ -22,13 +22,15 @@ public final class ActionHandlers {
     private final Function<ClusterId, InstanceHealth> instances;
     private final Map<ServiceId, TrafficSwitch> traffic;
     private final PreflightCheck preflight;
+    private final ClusterTasks tasks;
 
     /**
      * @param instances by cluster, since each may be in another Region
      * @param traffic the switch of each service; a failover of any other service is refused
      */
     public ActionHandlers(Function<ClusterId, InstanceHealth> instances, Map<ServiceId, TrafficSwitch> traffic,
-            PreflightCheck preflight) {
+            PreflightCheck preflight, ClusterTasks tasks) {
+        this.tasks = tasks;
         this.instances = instances;
         this.traffic = Map.copyOf(traffic);
         this.preflight = preflight;
@@ -41,13 +43,15 @@ public final class ActionHandlers {
      */
     Next.End handle(ActionRequest request, Supplier<Optional<String>> gates, ActionTimes times, Stopwatch sinceClaim)
             throws InterruptedException {
-        var effect = effect(request.command());
+        var effect = effect(request);
         if (effect.isEmpty()) {
             return new Next.End(Status.REFUSED,
-                    "configuration: no dns strategy for service " + request.command().serialKey());
+                    request.command() instanceof Command.ClusterTask task
+                            ? "configuration: this process does not know " + task.cluster() + " or its policy"
+                            : "configuration: no dns strategy for service " + request.command().serialKey());
         }
-        return handle(request, effect.get(), new ActionAttempt(times, gates, ActionHandlers::random), times,
-                sinceClaim);
+        return handle(request, effect.get(), new ActionAttempt(request.command(), times, gates, ActionHandlers::random),
+                times, sinceClaim);
     }
 
     private Next.End handle(ActionRequest request, Effect effect, ActionAttempt attempt, ActionTimes times,
@@ -65,13 +69,14 @@ public final class ActionHandlers {
         return (Next.End) next;
     }
 
-    /** Empty for a service without a switch. */
-    private Optional<Effect> effect(Command command) {
-        return switch (command) {
+    /** Empty if the configuration of this process lacks what it needs. */
+    private Optional<Effect> effect(ActionRequest request) {
+        return switch (request.command()) {
             case ReplaceInstance replace ->
                 Optional.of(new ReplaceInstanceEffect(replace, instances.apply(replace.node().cluster())));
             case FailOver over ->
                 Optional.ofNullable(traffic.get(over.service())).map(port -> new FailOverEffect(over, port));
+            case Command.ClusterTask task -> tasks.effect(task, request.policyRevision());
         };
     }
 

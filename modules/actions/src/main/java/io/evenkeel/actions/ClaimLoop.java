@@ -245,7 +245,7 @@ final class ClaimLoop implements RestartingWorker.Task {
     }
 
     private long newestEpoch(ActionRequest request) {
-        return request.command() instanceof Command.FailOver over ? ledger.newestEpoch(over.service()) : 0;
+        return request.command().change() instanceof Command.FailOver over ? ledger.newestEpoch(over.service()) : 0;
     }
 
     private long nextOffset(OwnedPartition owned) {

@@ -13,12 +13,15 @@ import java.util.Map;
  *     missing
  * @param problems one line each
  * @param notChecked what only a change would prove, one line each
+ * @param wasRead false if the problem is that Route 53 could not be read
  */
 public record DnsRouting(String leadsTo, String name, Map<ClusterId, List<String>> targets, List<String> problems,
-        List<String> notChecked) {
+        List<String> notChecked, boolean wasRead) {
 
-    /** Begins the problem of a service whose records could not be read. */
-    public static final String UNREADABLE = "Route 53 cannot be read: ";
+    /** Of records that were read. */
+public DnsRouting(String leadsTo, String name, Map<ClusterId, List<String>> targets, List<String> problems, List<String> notChecked) {
+this(leadsTo, name, targets, problems, notChecked, true);
+}
 
     public DnsRouting {
         targets = Map.copyOf(targets);
@@ -28,6 +31,6 @@ public record DnsRouting(String leadsTo, String name, Map<ClusterId, List<String
 
     /** Route 53 could not be read. */
     public static DnsRouting unknown(String name, CallFailure failure) {
-        return new DnsRouting("", name, Map.of(), List.of(UNREADABLE + failure.detail()), List.of());
+        return new DnsRouting("", name, Map.of(), List.of("Route 53 cannot be read: " + failure.detail()), List.of(), false);
     }
 }

@@ -18,8 +18,11 @@ import java.util.Set;
 public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLookup names, PreflightProbe clusters,
         Duration timeout) {
 
-    /** @param turn called before each call to Route 53; may wait */
-    public TrafficCheck run(Runnable turn) throws InterruptedException {
+    /** @param readErrors those of its problems that only say that this process cannot read Route 53 */
+public record Result(TrafficCheck check, List<String> readErrors) {}
+
+/** @param turn called before each call to Route 53; may wait */
+    public Result run(Runnable turn) throws InterruptedException {
         long began = System.nanoTime();
         var route = traffic.route(turn);
         var problems = new ArrayList<>(route.problems());
@@ -36,8 +39,9 @@ public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLook
         if (!name.equals(service.standby().value())) {
             search(service.standby()).forEach(problem -> problems.add("the standby cannot take over: " + problem));
         }
-        return new TrafficCheck(service.id(), Duration.ofNanos(System.nanoTime() - began), route.leadsTo(), name,
+        var check = new TrafficCheck(service.id(), Duration.ofNanos(System.nanoTime() - began), route.leadsTo(), name,
                 searchable, problems, notChecked);
+return new Result(check, route.wasRead() ? List.of() : route.problems());
     }
 
     /** The cluster that the name leads to; empty when it is none of the two, or both. */

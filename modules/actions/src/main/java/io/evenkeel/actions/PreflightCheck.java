@@ -2,6 +2,7 @@ package io.evenkeel.actions;
 
 import io.evenkeel.core.action.ActionAttempt.Preflight;
 import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.Command.FailOver;
 import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.decision.event.GateAnswer;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
  */
 public final class PreflightCheck {
 
-    /** For a request whose policy is unknown. */
+    /** For a request whose policy is unknown, and for a replacement that a person has ordered. */
     private static final Facts STRICT = new Facts(Use.REQUIRED, Duration.ZERO);
 
     private final PreflightProbe probe;
@@ -34,26 +35,29 @@ public final class PreflightCheck {
     }
 
     Preflight run(ActionRequest request, Duration timeout) throws InterruptedException {
-        var policy = policies.apply(request.policyRevision()).orElse(STRICT);
+        boolean isOrderedReplacement = request.mandate() != null && request.command() instanceof ReplaceInstance;
+        var policy = isOrderedReplacement ? STRICT : policies.apply(request.policyRevision()).orElse(STRICT);
         if (policy.use() == Use.OFF) {
             return Preflight.PASSED;
         }
         return switch (request.command()) {
             case ReplaceInstance replace -> {
                 var seen = probe.node(replace, timeout);
-                yield result(Gates.preflight(replace, seen, policy), seen.trouble());
+                yield result(request, Gates.preflight(replace, seen, policy), seen.trouble());
             }
+            case Command.ClusterTask _ -> Preflight.PASSED;
             case FailOver over -> {
                 var half = timeout.dividedBy(2);
                 var active = probe.search(over.from(), half);
                 var standby = probe.search(over.to(), half);
-                yield result(Gates.preflight(active, standby, policy),
+                yield result(request, Gates.preflight(active, standby, policy),
                         active.trouble().isEmpty() ? standby.trouble() : active.trouble());
             }
         };
     }
 
-    private static Preflight result(List<GateAnswer> answers, String trouble) {
+    private static Preflight result(ActionRequest request, List<GateAnswer> all, String trouble) {
+        var answers = all.stream().filter(answer -> !request.waives(answer.gate())).toList();
         String because = trouble.isEmpty() ? "" : "; " + trouble;
         var blocking = answers.stream().filter(answer -> !answer.isYes()).findFirst();
         if (blocking.isPresent()) {

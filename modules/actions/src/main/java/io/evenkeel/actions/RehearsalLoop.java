@@ -103,7 +103,7 @@ public final class RehearsalLoop implements RestartingWorker.Task {
     private void check(FailoverRehearsal rehearsal) {
         try {
             var service = rehearsal.service().id();
-            var check = rehearsal.run(this::awaitTurn);
+            var check = rehearsal.run(this::awaitTurn).check();
             boolean first = !check.problems().isEmpty() && withProblems.add(service);
             if (check.problems().isEmpty()) {
                 withProblems.remove(service);

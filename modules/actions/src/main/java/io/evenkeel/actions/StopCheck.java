@@ -24,7 +24,10 @@ record StopCheck(BrakeFile brakeFile, Supplier<CompletableFuture<Void>> readOrde
      * @return the gate that blocks the call, and its numbers; empty when all pass
      */
     Optional<String> refusal(ActionRequest request, long newestEpoch) {
-        return brakeFile.refusal().or(this::unreadOrders).or(() -> signals.refusal(request, newestEpoch));
+        return brakeFile.refusal()
+                .filter(_ -> !request.command().cleansUp())
+                .or(this::unreadOrders)
+                .or(() -> signals.refusal(request, newestEpoch));
     }
 
     private Optional<String> unreadOrders() {

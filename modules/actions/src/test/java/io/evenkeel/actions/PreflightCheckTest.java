@@ -239,7 +239,8 @@ class PreflightCheckTest {
     }
 
     private ActionHandlers handlers(Function<String, Optional<Facts>> policies) {
-        return new ActionHandlers(_ -> instances, Map.of(SERVICE, traffic), new PreflightCheck(facts, policies));
+        return new ActionHandlers(_ -> instances, Map.of(SERVICE, traffic), new PreflightCheck(facts, policies),
+                ClusterTasks.NONE);
     }
 
     /** Answers with the queued refusals, and passes after them. */

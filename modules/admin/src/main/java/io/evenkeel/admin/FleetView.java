@@ -2,8 +2,10 @@ package io.evenkeel.admin;
 
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
+import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.admin.log.TopicTable;
 import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
@@ -158,13 +160,14 @@ public final class FleetView {
         return find(topics.clusterFacts(), cluster.value(), ClusterFacts.class);
     }
 
-    /** The newest action that took effect. */
+    /** The newest action that took effect on AWS. */
     public Optional<ActionOutcome> lastAction() {
         return tail(topics.actionOutcomes()).records()
                 .stream()
                 .sorted(Comparator.comparing(LogRecord::appendedAt).reversed())
                 .flatMap(record -> record.event(ActionOutcome.class).stream())
                 .filter(outcome -> outcome.status().isEffective())
+                .filter(outcome -> !(outcome.request().command() instanceof Command.ClusterTask))
                 .findFirst();
     }
 

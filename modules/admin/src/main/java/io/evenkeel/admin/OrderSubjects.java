@@ -2,6 +2,7 @@ package io.evenkeel.admin;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.notification.Silences;
@@ -17,6 +18,23 @@ record OrderSubjects(FleetView fleet) implements Subjects.Nodes {
     /** Accepts a cluster, a service, a node or everything. */
     String checkAny(String subject) {
         return check(() -> known().checkWithNodes(subject));
+    }
+
+    String checkService(String service) {
+        var names = fleet.config().services().stream().map(ServiceId::value).toList();
+        if (!names.contains(service)) {
+            throw new OrderRefusedException("there is no service '" + service + "' in the configuration. There are: "
+                    + String.join(", ", names));
+        }
+        return service;
+    }
+
+    NodeTarget findNode(String subject) {
+        String name = checkAny(subject);
+        return all().stream()
+                .filter(target -> target.node().toString().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new OrderRefusedException("'" + subject + "' is not a node. Write CLUSTER/NODE"));
     }
 
     String checkSilenced(String subject) {

@@ -4,10 +4,15 @@ import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.decision.OperationPlan;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.OperationOptions;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.core.whatif.DecisionSnapshot;
 import io.evenkeel.events.kafka.OperatorLog;
 import java.time.Duration;
 import java.time.Instant;
@@ -153,6 +158,64 @@ public final class Orders {
     public void resume(String subject, Author author) throws InterruptedException {
         log.give(OneTimeOrder.resumption(uniqueId(), subjects.checkResumed(subject), author.name(), author.reason(),
                 now()));
+    }
+
+    
+
+    /**
+     * @param to the id of a cluster of the service, or its role: {@code primary} or {@code standby}
+     * @param forced labels of gates
+     */
+    public OrderDraft draftSwitch(String service, String to, List<String> forced, Duration within, Author author) {
+        var snapshot = fleet.decision();
+        String target = snapshot.policies().decision().service(service).map(known -> resolveSide(known, to)).orElse(to);
+        var gates = forced.stream().map(Orders::forceable).toList();
+        return draft(snapshot, OneTimeOrder.Kind.SWITCH, subjects.checkService(service),
+                new OperationOptions(target, gates, within), author);
+    }
+
+    /** An id wins over a role, because a cluster with the id {@code standby} may have become the primary. */
+    private static String resolveSide(DecisionPolicy.Service service, String side) {
+        if (side.equals(service.primary().value()) || side.equals(service.standby().value())) {
+            return side;
+        }
+        return switch (side) {
+            case "primary" -> service.primary().value();
+            case "standby" -> service.standby().value();
+            default -> throw new OrderRefusedException(service.id() + " can switch to " + service.primary() + " or "
+                    + service.standby() + ", not to '" + side + "'");
+        };
+    }
+
+    private static GateName forceable(String label) {
+        return GateName.parse(label)
+                .filter(OperationOptions.FORCEABLE::contains)
+                .orElseThrow(() -> new OrderRefusedException(
+                        "'" + label + "' cannot be forced. These gates can: " + OperationOptions.FORCEABLE));
+    }
+
+    public OrderDraft draftUnblock(String service, Author author) {
+        return draft(fleet.decision(), OneTimeOrder.Kind.UNBLOCK, subjects.checkService(service), OperationOptions.NONE,
+                author);
+    }
+
+    /** @param node {@code cluster/node} or {@code cluster/instance} */
+    public OrderDraft draftReplacement(String node, Duration within, Author author) {
+        var target = subjects.findNode(node);
+        return draft(fleet.decision(), OneTimeOrder.Kind.REPLACE, target.node().toString(),
+                new OperationOptions(target.incarnation(), List.of(), within), author);
+    }
+
+    private OrderDraft draft(DecisionSnapshot snapshot, OneTimeOrder.Kind kind, String subject, OperationOptions options,
+            Author author) {
+        var order = OneTimeOrder.operation(uniqueId(), kind, subject, options, author.name(), author.reason(), now());
+        return new OrderDraft(order,
+                OperationPlan.of(snapshot.state(), snapshot.policies().decision(), order, snapshot.asOf()));
+    }
+
+    /** DECISION asks the gates again. Its answer and each step are decisions of the order's incident. */
+    public void start(OrderDraft draft) throws InterruptedException {
+        log.give(draft.order());
     }
 
     /** Returns one line about the incident. */

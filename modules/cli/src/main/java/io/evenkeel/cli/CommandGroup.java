@@ -16,9 +16,11 @@ import io.evenkeel.cli.orders.HoldCommand;
 import io.evenkeel.cli.orders.MaintenanceCommand;
 import io.evenkeel.cli.orders.OrdersCommand;
 import io.evenkeel.cli.orders.ReleaseCommand;
+import io.evenkeel.cli.orders.ReplaceCommand;
 import io.evenkeel.cli.orders.ResumeCommand;
 import io.evenkeel.cli.orders.RetireCommand;
 import io.evenkeel.cli.orders.SilenceCommand;
+import io.evenkeel.cli.orders.SwitchCommand;
 import io.evenkeel.cli.platform.CheckConfigCommand;
 import io.evenkeel.cli.platform.DoctorCommand;
 import io.evenkeel.cli.platform.RightsCommand;
@@ -37,7 +39,8 @@ import java.util.Set;
 /** The commands, as {@code evenkeel --help} groups them. */
 enum CommandGroup {
     LOOK("Look", "status", "alerts", "why", "can-failover", "what-if", "orders"),
-    DECIDE("Decide", "acknowledge", "approve", "resume", "accept", "silence", "arm", "disarm", "retire"),
+    DECIDE("Decide", "switch", "replace", "acknowledge", "approve", "resume", "accept", "silence", "arm", "disarm",
+            "retire"),
     STOP("Stop", "hold", "maintenance", "brake", "release"),
     RUN("Run", "run", "agent", "serve", "check-config", "publish-policy", "doctor", "rights", "topics"),
     TRY("Try out", "lab", "simulate", "replay", "bench");
@@ -82,6 +85,8 @@ enum CommandGroup {
             case "what-if" -> WhatIfCommand.class;
             case "orders" -> OrdersCommand.class;
             case "acknowledge" -> AcknowledgeCommand.class;
+            case "switch" -> SwitchCommand.class;
+            case "replace" -> ReplaceCommand.class;
             case "approve" -> ApproveCommand.class;
             case "accept" -> AcceptCommand.class;
             case "resume" -> ResumeCommand.class;

@@ -108,8 +108,8 @@ class PrintedCommandsTest {
                         subjects.checkWithNodes(subject);
                     }
                 }
-                case "hold" -> subjects.checkWithNodes(subject);
-                case "arm", "can-failover" -> subjects.check(subject);
+                case "hold", "replace" -> subjects.checkWithNodes(subject);
+                case "arm", "can-failover", "switch" -> subjects.check(subject);
                 case "silence" -> Silences.check(subject, clusters, nodes::values);
                 case "resume" -> assertThat(subject).matches("c\\d+|zone:zone-[abc]");
                 case "release" -> assertThat(parsed.hasMatchedOption("--id")

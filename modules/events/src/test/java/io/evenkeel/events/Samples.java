@@ -1,10 +1,9 @@
 package io.evenkeel.events;
 
-import io.evenkeel.core.facts.IndexData;
-import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.alert.RunProblems;
@@ -24,7 +23,9 @@ import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.FactGroup;
+import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -184,6 +185,9 @@ public final class Samples {
                 new ActionRequest("req-2", "inc-2",
                         new Command.FailOver(new ServiceId("search"), CLUSTER, new ClusterId("search-us"), 16), T0,
                         T0.plusSeconds(60), 14, "rev-1", "primary FAILED"),
+                new ActionRequest("req-3", "inc-3",
+                        new Command.ClusterTask(Command.ClusterTask.Kind.EXCLUDE_NODE, REPLACE.command(), "node-id"),
+                        T0, T0.plusSeconds(60), 0, "r1", "ordered", new Mandate("ann", T0, List.of(GateName.EVIDENCE))),
                 new ActionOutcome(REPLACE, ActionOutcome.Status.ALREADY_DONE, "host-7/4711", 2, T0.plusSeconds(30), T0,
                         "already terminating", "aws undo"),
                 alert(Alert.Severity.WARN), notification(),

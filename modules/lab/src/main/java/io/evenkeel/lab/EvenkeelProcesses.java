@@ -6,7 +6,9 @@ import io.evenkeel.lab.process.ChildProcess;
 import io.evenkeel.lab.process.FreePorts;
 import io.evenkeel.lab.process.LabException;
 import io.evenkeel.lab.process.LabProcesses;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Evenkeel's own processes: one {@code run}, an agent in each zone, and single commands. Not thread-safe. */
@@ -24,6 +27,10 @@ final class EvenkeelProcesses {
     /** Environment variable with the user name on a secured Kafka. */
     static final String USER = "EVENKEEL_KAFKA_USER";
 
+    /** A switch or a replacement waits for AWS, and for processes that the scenario kills. */
+    private static final Duration COMMAND_WITHIN = Duration.ofMinutes(8);
+
+    private final AtomicInteger commands = new AtomicInteger();
     private final List<String> evenkeel;
     private final LabProcesses processes;
     private final Path config;
@@ -101,14 +108,18 @@ final class EvenkeelProcesses {
         }
     }
 
-    /** Runs a command to its end and returns its exit code. */
-    int run(List<String> arguments) {
-        var child = start("command", Role.OPERATOR, List.of(), arguments);
-        if (!child.await(Duration.ofSeconds(30))) {
-            throw new LabException(
-                    "evenkeel " + String.join(" ", arguments) + " did not end within 30 s; see " + child.log());
+    /** Runs a command until it ends. */
+    CommandResult run(List<String> arguments) {
+        var child = start("command-" + commands.incrementAndGet(), Role.OPERATOR, List.of(), arguments);
+        if (!child.await(COMMAND_WITHIN)) {
+            throw new LabException("evenkeel " + String.join(" ", arguments) + " did not end within "
+                    + COMMAND_WITHIN.toMinutes() + " min; see " + child.log());
         }
-        return child.onExit().join();
+        try {
+            return new CommandResult(child.onExit().join(), Files.readString(child.log()));
+        } catch (IOException unreadable) {
+            throw new LabException("can't read " + child.log(), unreadable);
+        }
     }
 
     private ChildProcess start(String name, Role role, List<String> jvm, List<String> arguments) {

@@ -1,9 +1,7 @@
 package io.evenkeel.lab;
 
-import io.evenkeel.core.facts.DataComparison;
-import java.net.URI;
-import io.evenkeel.lab.dns.LabResolver;
 import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.TopicBootstrap;
@@ -14,6 +12,7 @@ import io.evenkeel.lab.aws.AutoScalingInstance;
 import io.evenkeel.lab.aws.AwsEndpoint;
 import io.evenkeel.lab.aws.AwsEndpointSettings;
 import io.evenkeel.lab.dns.DnsServer;
+import io.evenkeel.lab.dns.LabResolver;
 import io.evenkeel.lab.elasticsearch.ElasticsearchDistribution;
 import io.evenkeel.lab.elasticsearch.ElasticsearchHealth;
 import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
@@ -26,6 +25,7 @@ import io.evenkeel.lab.process.LabException;
 import io.evenkeel.lab.process.LabProcesses;
 import io.evenkeel.lab.registry.SchemaRegistry;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -261,14 +261,7 @@ public final class Lab implements AutoCloseable {
      * @throws LabException if that takes too long
      */
     public void restore() {
-        var dead = primary.all().stream().filter(node -> !node.isAlive()).toList();
-        dead.forEach(ElasticsearchNode::start);
-        own.startMissing();
-        balancer.restartIfClosed();
-        ElasticsearchHealth.awaitGreen(primary.all(), GREEN_WITHIN, _ -> {});
-        // Wait for the primary first: if the standby is healthy and the primary is not, traffic fails over.
-        await("the pipeline did not see the primary healthy", HEALTHY_WITHIN,
-                () -> view.clusterTroubles(LabPlan.PRIMARY));
+        restartPrimary();
         leadToPrimary();
         if (!standby.isAlive()) {
             standby.start();
@@ -277,6 +270,18 @@ public final class Lab implements AutoCloseable {
         copier.reconcile();
         copier.resume();
         awaitInOrder();
+    }
+
+    /** Restarts all killed processes but the standby, and waits until the primary is healthy. */
+    public void restartPrimary() {
+        var dead = primary.all().stream().filter(node -> !node.isAlive()).toList();
+        dead.forEach(ElasticsearchNode::start);
+        own.startMissing();
+        balancer.restartIfClosed();
+        ElasticsearchHealth.awaitGreen(primary.all(), GREEN_WITHIN, _ -> {});
+        // Wait for the primary first: if the standby is healthy and the primary is not, traffic fails over.
+        await("the pipeline did not see the primary healthy", HEALTHY_WITHIN,
+                () -> view.clusterTroubles(LabPlan.PRIMARY));
     }
 
     /** Does in Route 53 what a person does after a failover. */
@@ -388,8 +393,8 @@ public final class Lab implements AutoCloseable {
         own.startPipeline();
     }
 
-    /** Runs an {@code evenkeel} command and returns its exit code. */
-    public int command(List<String> arguments) {
+    /** Runs an {@code evenkeel} command until it ends. */
+    public CommandResult command(List<String> arguments) {
         return own.run(arguments);
     }
 

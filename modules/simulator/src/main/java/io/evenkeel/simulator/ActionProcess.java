@@ -80,7 +80,7 @@ final class ActionProcess {
     }
 
     long newestEpoch(ActionRequest request) {
-        return request.command() instanceof Command.FailOver over ? ledger.newestEpoch(over.service()) : 0;
+        return request.command().change() instanceof Command.FailOver over ? ledger.newestEpoch(over.service()) : 0;
     }
 
     void start() {

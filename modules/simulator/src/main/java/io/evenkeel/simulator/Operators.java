@@ -7,10 +7,12 @@ import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.OperationOptions;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.simulator.WorldMode.Arming;
 import io.evenkeel.simulator.world.Chance;
 import io.evenkeel.simulator.world.World;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +48,7 @@ final class Operators {
     }
 
     void plan() {
+        planOperations();
         var subjects = new ArrayList<String>();
         world.clusters().forEach(cluster -> subjects.add(cluster.id().value()));
         world.services().forEach(service -> subjects.add(service.id().value()));
@@ -70,6 +73,31 @@ final class Operators {
                     () -> give(StandingOrder.Kind.DISARM, chance.oneOf(armed), 60 * MINUTE));
         }
         world.recurring(0.1, () -> give(StandingOrder.Kind.DISARM, StandingOrder.EVERYTHING, 60 * MINUTE));
+    }
+
+    /** They order switches and replacements at random, whatever the state is. The gates must refuse the wrong ones. */
+    private void planOperations() {
+        for (var service : world.services()) {
+            String name = service.id().value();
+            var sides = List.of(service.primary().id().value(), service.standby().id().value());
+            world.recurring(0.6, () -> operate(OneTimeOrder.Kind.SWITCH, name, chance.oneOf(sides)));
+            world.recurring(0.5, () -> operate(OneTimeOrder.Kind.UNBLOCK, name, ""));
+        }
+        world.recurring(0.15 * world.clusters().size(), () -> {
+            var node = chance.oneOf(chance.oneOf(world.clusters()).nodes());
+            operate(OneTimeOrder.Kind.REPLACE, node.id().toString(), node.instance());
+        });
+    }
+
+    private void operate(OneTimeOrder.Kind kind, String subject, String target) {
+        var options = new OperationOptions(target, List.of(), Duration.ofMinutes(2));
+        var order = OneTimeOrder.operation("order-" + ++given, kind, subject, options, NAME, REASON, onAWrongClock())
+                .appendedAt(world.timeline().instant());
+        world.timeline().note(NAME + " orders " + kind + " of " + subject + " " + target);
+        orders.accept(order);
+        if (chance.happens(0.2)) {
+            world.timeline().in(chance.between(1_000, 2 * MINUTE), () -> orders.accept(order));
+        }
     }
 
     private void give(StandingOrder.Kind kind, String subject, long longest) {

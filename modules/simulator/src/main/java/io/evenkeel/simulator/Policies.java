@@ -1,11 +1,13 @@
 package io.evenkeel.simulator;
 
+import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.simulator.WorldMode.Arming;
 import io.evenkeel.simulator.world.World;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -14,13 +16,16 @@ final class Policies {
 
     private static final String REVISION = "simulated";
 
+    /** Every other service has it. */
+    static final CatchUp CATCH_UP = new CatchUp(List.of("orders"), "at", CatchUp.MAX_LAG);
+
     private Policies() {}
 
     static PolicySet of(World world, WorldMode mode) {
         var services = world.services()
                 .stream()
-                .map(service -> new DecisionPolicy.Service(service.id(), service.primary().id(),
-                        service.standby().id()))
+                .map(service -> new DecisionPolicy.Service(service.id(), service.primary().id(), service.standby().id(),
+                        world.services().indexOf(service) % 2 == 0 ? CATCH_UP : null))
                 .toList();
         var usual = SafetyPolicy.defaults();
         var safety = usual.with(new SafetyPolicy.Facts(mode.facts(), usual.facts().maxAge()))

@@ -8,8 +8,10 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.Command.ClusterTask;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.facts.SearchPreflight;
@@ -19,6 +21,7 @@ import io.evenkeel.simulator.world.Cloud.Fate;
 import io.evenkeel.simulator.world.Node;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Does the steps of an {@link ActionAttempt} in virtual time. Its process may die or pause between any two of them. */
@@ -37,7 +40,7 @@ final class SimulatedAttempt {
         this.claim = claim;
         this.boot = process.boot();
         this.began = actions.world.now();
-        this.attempt = new ActionAttempt(ActionTimes.DEFAULT,
+        this.attempt = new ActionAttempt(claim.request().command(), ActionTimes.DEFAULT,
                 () -> actions.parts.refusal(claim.request(), process.signals(), process.newestEpoch(claim.request())),
                 () -> actions.world.chance().below(1_000) / 1_000.0);
     }
@@ -81,13 +84,16 @@ final class SimulatedAttempt {
     private Preflight preflight() {
         Optional<String> refusal = switch (claim.request().command()) {
             case Command.ReplaceInstance replace ->
-                actions.world.node(replace.node()).serves() ? Optional.of("the node answers now") : Optional.empty();
+                actions.world.node(replace.node()).serves() && !claim.request().waives(GateName.EVIDENCE)
+                        ? Optional.of("the node answers now")
+                        : Optional.empty();
             case Command.FailOver over ->
                 Gates.preflight(search(over.from()), search(over.to()), SafetyPolicy.defaults().facts())
                         .stream()
-                        .filter(answer -> !answer.isYes())
+                        .filter(answer -> !answer.isYes() && !claim.request().waives(answer.gate()))
                         .map(GateAnswer::detail)
                         .findFirst();
+            case ClusterTask _ -> Optional.empty();
         };
         return new Preflight(refusal, "");
     }
@@ -98,8 +104,26 @@ final class SimulatedAttempt {
     }
 
     private void read(Function<CallResult, Next> after) {
-        var fate = actions.cloud.fate();
-        then(actions.cloud.latency(fate), () -> go(after.apply(found(fate, isDone()))));
+        var fate = fate();
+        then(actions.cloud.latency(fate),
+                () -> go(after.apply(isPending() ? new CallResult.Pending("not yet") : found(fate, isDone()))));
+    }
+
+    /** Elasticsearch fails as often as AWS, and always while the cluster has no master. */
+    private Fate fate() {
+        return claim.request().command() instanceof ClusterTask task
+                && !actions.world.cluster(task.cluster()).hasMaster() ? Fate.LOST_BEFORE : actions.cloud.fate();
+    }
+
+    /** Catching up and draining take about a minute. */
+    private boolean isPending() {
+        return claim.request().command() instanceof ClusterTask task
+                && (task.kind() == ClusterTask.Kind.AWAIT_CATCH_UP || task.kind() == ClusterTask.Kind.AWAIT_DRAINED)
+                && actions.world.chance().happens(0.97);
+    }
+
+    private Set<String> restrictions(ClusterTask task) {
+        return actions.world.cluster(task.cluster()).restrictions();
     }
 
     private boolean isDone() {
@@ -107,6 +131,11 @@ final class SimulatedAttempt {
             case Command.ReplaceInstance replace ->
                 actions.cloud.instance(replace.node(), replace.instanceId()) != Cloud.Instance.HEALTHY;
             case Command.FailOver over -> actions.cloud.active(over.service()).equals(over.to());
+            case ClusterTask task -> switch (task.kind()) {
+                case BLOCK_WRITES, EXCLUDE_NODE -> restrictions(task).contains(task.subject());
+                case UNBLOCK_WRITES, REMOVE_EXCLUSION -> !restrictions(task).contains(task.subject());
+                case AWAIT_CATCH_UP, AWAIT_DRAINED -> true;
+            };
         };
     }
 
@@ -121,7 +150,7 @@ final class SimulatedAttempt {
     private void call() {
         actions.world.timeline().note(process.owner() + " calls AWS for " + claim.request().id());
         actions.report(new PipelineEvent.Called(claim));
-        var fate = actions.cloud.fate();
+        var fate = fate();
         long latency = actions.cloud.latency(fate);
         if (fate.reachesAws()) {
             // A call that was sent takes effect even if its process dies.
@@ -134,6 +163,8 @@ final class SimulatedAttempt {
         boolean changed = switch (claim.request().command()) {
             case Command.ReplaceInstance replace -> actions.cloud.markUnhealthy(replace.node(), replace.instanceId());
             case Command.FailOver over -> actions.cloud.switchTo(over.service(), over.to());
+            case ClusterTask task ->
+                task.cleansUp() ? restrictions(task).remove(task.subject()) : restrictions(task).add(task.subject());
         };
         if (changed) {
             actions.world.timeline().note("AWS did " + claim.request().id());

@@ -2,15 +2,19 @@ package io.evenkeel.simulator;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.simulator.rule.PipelineEvent;
 import io.evenkeel.simulator.world.World;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * The traffic checks of {@code run}, and operators who change Route 53 by hand. They usually move traffic back to a
- * primary that works, and sometimes move it by mistake.
+ * The traffic checks of {@code run}, the comparisons of the agents, and operators who change Route 53 by hand. They
+ * usually move traffic back to a primary that works, and sometimes move it by mistake.
  */
 final class SimulatedTraffic {
 
@@ -43,7 +47,26 @@ final class SimulatedTraffic {
                 simulation.decision().append(new DecisionInput.TrafficChecked(check));
             }
         });
+        compare(service);
         world.timeline().in(CHECK_EVERY, () -> check(service, record));
+    }
+
+    /** A cluster that rejects writes is behind half of the time. */
+    private void compare(World.Service service) {
+        var sides = Stream.of(service.primary(), service.standby())
+                .filter(cluster -> !cluster.unusable().isNow())
+                .map(cluster -> {
+                    boolean behind =
+                            cluster.restrictions().contains(service.id().value()) && world.chance().happens(0.5);
+                    var documents = new IndexData.Documents(behind ? 1 : 2, Instant.EPOCH);
+                    var index = new IndexData(Policies.CATCH_UP.indices().getFirst(), true, documents, documents,
+                            Instant.EPOCH);
+                    return new DataComparison.Side(cluster.id(), List.of(index), List.of());
+                })
+                .toList();
+        var comparison = new DataComparison(service.id(), Duration.ZERO, sides, "");
+        simulation.decision()
+                .copy("comparisons", new DecisionInput.DataCompared(comparison, world.timeline().instant()));
     }
 
     private void moveByHand(World.Service service) {

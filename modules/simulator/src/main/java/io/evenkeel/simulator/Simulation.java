@@ -33,8 +33,8 @@ import java.util.function.ToIntFunction;
 
 /**
  * Runs one simulated world from one seed: agents probe, HEALTH, DECISION, ALERT and ACTIONS run their real rules, and
- * faults of many kinds are injected. After each event the ten safety rules are checked, and the first violation ends
- * the run. Single threaded: the same seed gives the same events.
+ * faults of many kinds are injected. After each event the safety rules are checked, and the first violation ends the
+ * run. Single threaded: the same seed gives the same events.
  */
 public final class Simulation {
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.ClaimLedger;
+import io.evenkeel.core.action.Command.ClusterTask;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertInput;
 import io.evenkeel.core.alert.AlertPolicy;
@@ -113,7 +114,10 @@ class BrokenPartsTest {
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "turns pages into warnings", pagesAsWarnings()),
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "misses that an alert is resolved", nothingIsResolved()),
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "never lets a silence expire", silencedForever()),
-                arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "sends each notification twice", notifiesTwice()));
+                arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "sends each notification twice", notifiesTwice()),
+                arguments(Set.of(11), Worlds.MUCH_HAPPENS, 0, "forgets its write blocks",
+                        decidesBy(state -> state.writeBlocks().removeIf(_ -> true))),
+                arguments(Set.of(11), Worlds.MUCH_HAPPENS, 0, "never removes an exclusion", keepsExclusions()));
     }
 
     @ParameterizedTest(name = "rule {0}: {3}")
@@ -452,5 +456,16 @@ class BrokenPartsTest {
     private static NodeProbed failed(NodeProbed real) {
         return new NodeProbed(real.node(), real.incarnation(), real.source(), ProbeResult.Purpose.CONFIRMATION,
                 new Outcome.Failure(FailureReason.CONNECT_REFUSED, ""), real.timing());
+    }
+
+    private static PartsUnderTest keepsExclusions() {
+        return new PartsUnderTest() {
+            @Override
+            public Optional<String> refusal(ActionRequest request, StopSignals signals, long newestEpoch) {
+                return request.command() instanceof ClusterTask task && task.kind() == ClusterTask.Kind.REMOVE_EXCLUSION
+                        ? Optional.of("broken on purpose")
+                        : signals.refusal(request, newestEpoch);
+            }
+        };
     }
 }

@@ -30,7 +30,9 @@ public record ActionRow(String incident, String title, List<String> subjects, In
 
     private static ActionRow of(Operation operation) {
         String step = (operation.progress().reportedOverdue() ? "OVERDUE: " : "") + operation.step().text();
-        return of(operation.cause().incident(), operation.command(), operation.progress().startedAt(), step);
+        String finding = operation.progress().finding();
+        return of(operation.cause().incident(), operation.command(), operation.progress().startedAt(),
+                finding.isEmpty() ? step : step + "; " + finding);
     }
 
     private static ActionRow of(String incident, Command command, Instant at, String step) {

@@ -1,6 +1,5 @@
 package io.evenkeel.cli.config;
 
-import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.cli.config.EvenkeelConfig.Actions;
 import io.evenkeel.cli.config.EvenkeelConfig.Agent;
 import io.evenkeel.cli.config.EvenkeelConfig.Cluster;
@@ -16,6 +15,7 @@ import io.evenkeel.core.cluster.AwsPlace;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.health.policy.HealthPolicy;
@@ -168,8 +168,8 @@ final class ConfigReader {
         var cluster = new Cluster(id, section.text("clusterName", ""), urls(section, "seeds"),
                 section.sections("nodes").stream().map(ConfigReader::staticNode).toList(), groups(section),
                 aws(section.section("aws")), section.text("canaryIndex", "evenkeel-canary"), pace, roles,
-                ClusterLogin.read(section), section.optionalText("caCertificate").map(Path::of),
-                section.optionalUrl("endpoint"));
+                ClusterLogin.read(section), ClusterLogin.read(section.section("admin")),
+                section.optionalText("caCertificate").map(Path::of), section.optionalUrl("endpoint"));
         if (cluster.seeds().isEmpty() && cluster.nodes().isEmpty()) {
             section.complain("seeds", "must list at least one address, unless 'nodes' is set");
         }

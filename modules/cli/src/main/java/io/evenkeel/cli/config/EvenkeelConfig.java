@@ -1,12 +1,12 @@
 package io.evenkeel.cli.config;
 
-import io.evenkeel.core.decision.policy.CatchUp;
-import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.cluster.AwsPlace;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.policy.NodeRole;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.probe.ProbePace;
@@ -67,11 +67,18 @@ public record EvenkeelConfig(String source, Kafka kafka, Registry registry, List
      * @param aws where its Auto Scaling groups are
      * @param pace of cluster probes
      * @param roles pace of node probes, by role
+     * @param admin the login that blocks writes and moves shards
      * @param endpoint the load balancer that its clients use
      */
     public record Cluster(ClusterId id, String clusterName, List<URI> seeds, List<StaticNode> nodes,
             List<String> autoScalingGroups, AwsPlace aws, String canaryIndex, ProbePace pace,
-            Map<NodeRole, ProbePace> roles, Login login, Optional<Path> caCertificate, Optional<URI> endpoint) {
+            Map<NodeRole, ProbePace> roles, Login login, Login admin, Optional<Path> caCertificate,
+            Optional<URI> endpoint) {
+
+        /** Where requests about the whole cluster go. */
+        public List<URI> urls() {
+            return seeds.isEmpty() ? nodes.stream().map(StaticNode::url).toList() : seeds;
+        }
 
         /** The longest interval of all its probes. */
         public Duration longestInterval() {

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
                 Evaluates past probe results with both policies and shows the state changes that differ. Results are kept for 7 days.""",
         footer = """
                 evenkeel replay --from 24h --policy new.yaml
-                evenkeel replay --from 48h --to 24h --policy new.yaml --cluster primary""")
+                evenkeel replay --from 48h --until 24h --policy new.yaml --cluster primary""")
 public final class ReplayCommand implements Callable<Integer> {
 
     private static final Duration PROGRESS_EVERY = Duration.ofSeconds(2);
@@ -48,7 +48,7 @@ public final class ReplayCommand implements Callable<Integer> {
     @Option(names = "--from", paramLabel = "TIME", required = true,
             description = "start: a time such as 2026-11-22T10:00:00Z, or how long ago, such as 24h")
     private String from = "";
-    @Option(names = "--to", paramLabel = "TIME", description = "end, in the same form; default: now")
+    @Option(names = "--until", paramLabel = "TIME", description = "end, in the same form; default: now")
     private @Nullable String to;
     @Option(names = "--policy", paramLabel = "FILE", required = true,
             description = "configuration file with the new health keys")
@@ -66,10 +66,10 @@ public final class ReplayCommand implements Callable<Integer> {
         var tried = ConfigFile.read(policy).policies();
         var now = Instant.now();
         var begin = time(from, now, "--from");
-        var end = to == null ? now : time(to, now, "--to");
+        var end = to == null ? now : time(to, now, "--until");
         if (!begin.isBefore(end)) {
             throw new ParameterException(spec.commandLine(),
-                    "--from must be before --to, was " + begin + " and " + end);
+                    "--from must be before --until, was " + begin + " and " + end);
         }
         var wanted = new HashSet<>(clusters);
 

@@ -1,13 +1,12 @@
 package io.evenkeel.cli.platform;
 
-import io.evenkeel.actions.DnsRouting;
+import io.evenkeel.actions.FailoverRehearsal;
 import io.evenkeel.actions.aws.AwsAdapters;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.cli.config.ChannelConfig;
 import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.cli.config.EvenkeelConfig.Cluster;
 import io.evenkeel.cli.run.OneTimeRehearsal;
-import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.ProbeHttp;
@@ -125,12 +124,13 @@ record ClusterChecks(EvenkeelConfig config) {
         }
     }
 
-    private static Stream<Finding> traffic(TrafficCheck check) {
+    private static Stream<Finding> traffic(FailoverRehearsal.Result result) {
+var check = result.check();
         return check.problems().isEmpty()
                 ? Stream.of(Finding.ok(check.service() + " is on " + check.record()))
                 : check.problems()
                         .stream()
-                        .map(problem -> problem.startsWith(DnsRouting.UNREADABLE)
+                        .map(problem -> result.readErrors().contains(problem)
                                 ? Finding.skipped(check.service() + ": " + problem)
                                 : Finding.failed(check.service() + ": " + problem,
                                         "correct it, then: evenkeel check-config --live"));

@@ -2,6 +2,7 @@ package io.evenkeel.cli.run;
 
 import io.evenkeel.actions.ActionConsumer;
 import io.evenkeel.actions.ActionHandlers;
+import io.evenkeel.actions.ClusterTasks;
 import io.evenkeel.actions.DnsStrategy;
 import io.evenkeel.actions.FailoverRehearsal;
 import io.evenkeel.actions.NameLookup;
@@ -9,6 +10,8 @@ import io.evenkeel.actions.PreflightCheck;
 import io.evenkeel.actions.RehearsalLoop;
 import io.evenkeel.actions.TrafficSwitch;
 import io.evenkeel.actions.aws.AwsAdapters;
+import io.evenkeel.actions.elasticsearch.AdminAccess;
+import io.evenkeel.actions.elasticsearch.ElasticsearchTasks;
 import io.evenkeel.channels.delivery.Deliverer;
 import io.evenkeel.cli.ShutdownSignal;
 import io.evenkeel.cli.alerts.ChannelAdapters;
@@ -26,6 +29,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.facts.PreflightProbe;
+import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
@@ -37,6 +41,8 @@ import io.evenkeel.events.rights.Rights;
 import io.evenkeel.events.rights.Role;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.probe.ElasticsearchPreflight;
+import io.evenkeel.probe.http.Credentials;
+import io.evenkeel.probe.http.TlsTrust;
 import io.evenkeel.topology.alert.AlertTopology;
 import io.evenkeel.topology.decision.DecisionTopology;
 import io.evenkeel.topology.health.HealthTopology;
@@ -231,8 +237,9 @@ final class Pipeline implements AutoCloseable {
                 revision -> policies.revision(revision).map(policy -> policy.decision().safety().facts()));
         var signals = new StopSignals(System::nanoTime, config.policies().decision().armed());
         var consumer = started(new ActionConsumer(kafka, topics, serdes,
-                new ActionHandlers(cluster -> aws.in(place(cluster)).instanceHealth(), traffic, preflight), times,
-                config.actions().home(), signals));
+                new ActionHandlers(cluster -> aws.in(place(cluster)).instanceHealth(), traffic, preflight,
+                        clusterTasks(policies)),
+                times, config.actions().home(), signals));
         consumer.start();
         readiness.check("actions",
                 () -> signals.nowForClaims().isPresent()
@@ -244,6 +251,16 @@ final class Pipeline implements AutoCloseable {
             started(new RestartingWorker("traffic-checks",
                     () -> new RehearsalLoop(kafka, topics, publisher, serdes.deserializer(), rehearsals))).start();
         }
+    }
+
+    private ClusterTasks clusterTasks(PolicyTable policies) {
+        var clusters = config.clusters().stream().map(cluster -> {
+            var credentials = new Credentials(cluster.admin(), cluster.caCertificate().orElse(null));
+            return new AdminAccess(cluster.id(), cluster.urls(), cluster.admin()::header,
+                    TlsTrust.context(credentials));
+        }).toList();
+        return new ElasticsearchTasks(clusters, revision -> policies.revision(revision).map(PolicySet::decision),
+                config.actions().times().callTimeout());
     }
 
     static FailoverRehearsal rehearsal(EvenkeelConfig.Service service, AwsAdapters aws, PreflightProbe probe,

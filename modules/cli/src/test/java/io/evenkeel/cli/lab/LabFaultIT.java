@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Starts labs with the launcher, one after the other, and checks that none leaves anything behind. */
 final class LabFaultIT {
 
-    private static final Duration LIMIT = Duration.ofMinutes(12);
+    private static final Duration LIMIT = Duration.ofMinutes(25);
     private static final Duration UP = Duration.ofMinutes(5);
     private static final Duration GONE = Duration.ofSeconds(15);
     /** Broker, pipeline, three agents, six Elasticsearch nodes, and the lab itself. */
@@ -30,13 +30,15 @@ final class LabFaultIT {
             new Lab("health-check",
                     List.of("red-index", "agent-dead", "hold", "two-nodes-at-once", "zone-out", "no-capacity",
                             "pipeline-killed")),
-            new Lab("record-set", List.of("kill-data-node", "kill-master", "kill-quorum", "standby-dead",
-                    "kill-primary", "dns-changed-back")),
-            new Lab("record-set", List.of("balancer-dead")));
+            new Lab("record-set",
+                    List.of("kill-data-node", "kill-master", "kill-quorum", "standby-dead", "kill-primary",
+                            "dns-changed-back")),
+            new Lab("record-set", List.of("balancer-dead", "planned-switch", "switch-killed", "replace-on-purpose",
+                    "replace-killed", "failback")));
 
     /** What every CI run plays: each kind of action, a hold, and a crash in the middle of a failover. */
     private static final List<Lab> ESSENTIAL =
-            List.of(new Lab("health-check", List.of("kill-data-node", "hold", "pipeline-killed")));
+            List.of(new Lab("health-check", List.of("kill-data-node", "hold", "planned-switch", "pipeline-killed")));
 
     static Stream<Lab> labs() {
         return (System.getenv("EVENKEEL_FULL_TESTS") == null ? ESSENTIAL : LABS).stream();

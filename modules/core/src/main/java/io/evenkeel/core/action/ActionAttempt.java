@@ -30,6 +30,7 @@ public final class ActionAttempt {
     /** Then the attempt ends as POSTPONED, so that an alert names the cause and DECISION asks its gates again. */
     private static final Duration TRY_FOR = Duration.ofSeconds(10);
 
+    private final String peer;
     private final ActionTimes times;
     private final Supplier<Optional<String>> gates;
     private final DoubleSupplier random;
@@ -80,7 +81,8 @@ public final class ActionAttempt {
      * @param gates asked right before each call: the gate that blocks, and its numbers; empty when all pass
      * @param random from 0 to 1, for the jitter of pauses
      */
-    public ActionAttempt(ActionTimes times, Supplier<Optional<String>> gates, DoubleSupplier random) {
+    public ActionAttempt(Command command, ActionTimes times, Supplier<Optional<String>> gates, DoubleSupplier random) {
+        this.peer = command instanceof Command.ClusterTask ? "Elasticsearch" : "AWS";
         this.times = times;
         this.gates = gates;
         this.random = random;
@@ -96,9 +98,11 @@ public final class ActionAttempt {
                 yield unlessRefused(Step.PREFLIGHT, sinceClaim);
             }
             case CallResult.Blocked(var detail) -> endWithoutEffect(Status.REFUSED, detail);
-            case CallResult.TryLater _,
+            case CallResult.Pending _,
+                    CallResult.TryLater _,
                     CallResult.Denied _,
-                    CallResult.NoAnswer _ -> readAgain(found, sinceClaim);
+                    CallResult.NoAnswer _ ->
+                readAgain(found, sinceClaim);
         };
     }
 
@@ -115,7 +119,8 @@ public final class ActionAttempt {
             case CallResult.Done(var detail, var undo) -> new Next.End(Status.SUCCEEDED, withSkipped(detail), undo);
             case CallResult.NotDone _,
                     CallResult.Blocked _ -> endWithoutEffect(Status.REFUSED, found.detail());
-            case CallResult.TryLater _,
+            case CallResult.Pending _,
+                    CallResult.TryLater _,
                     CallResult.Denied _ -> readAgain(found, sinceClaim);
             case CallResult.NoAnswer _ -> {
                 callMayHaveTakenEffect = true;
@@ -180,12 +185,13 @@ public final class ActionAttempt {
         return pause.plusMillis((long) (random.getAsDouble() * pause.toMillis() / 4));
     }
 
-    private static String describe(CallResult found) {
+    private String describe(CallResult found) {
         return switch (found) {
-            case CallResult.TryLater(var detail) -> "AWS refuses for now: " + detail;
-            case CallResult.Denied(var detail) -> "AWS refuses: " + detail;
-            case CallResult.NoAnswer(var detail) -> "no answer from AWS: " + detail;
+            case CallResult.TryLater(var detail) -> peer + " refuses for now: " + detail;
+            case CallResult.Denied(var detail) -> peer + " refuses: " + detail;
+            case CallResult.NoAnswer(var detail) -> "no answer from " + peer + ": " + detail;
             case CallResult.Done _,
+                    CallResult.Pending _,
                     CallResult.NotDone _,
                     CallResult.Blocked _ -> found.detail();
         };

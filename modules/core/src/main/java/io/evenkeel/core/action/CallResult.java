@@ -1,6 +1,6 @@
 package io.evenkeel.core.action;
 
-/** What a read of AWS or a call to it found. Details are one line for people. */
+/** What a read or a call found, of AWS or of Elasticsearch. Details are one line for people. */
 public sealed interface CallResult {
 
     String detail();
@@ -19,6 +19,9 @@ public sealed interface CallResult {
 
     /** The wanted state is not there, or not yet. */
     record NotDone(String detail) implements CallResult {}
+
+    /** The wanted state is on its way, and no call would speed it up. */
+    record Pending(String detail) implements CallResult {}
 
     /** A state in which no call may be made. */
     record Blocked(String detail) implements CallResult {}

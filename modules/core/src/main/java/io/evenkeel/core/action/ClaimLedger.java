@@ -50,7 +50,7 @@ public final class ClaimLedger {
     public void observe(ActionOutcome outcome) {
         var request = outcome.request();
         newest.merge(request.id(), outcome, ClaimLedger::newer);
-        if (request.command() instanceof FailOver over) {
+        if (request.command().change() instanceof FailOver over) {
             epochs.merge(over.service(), over.epoch(), Math::max);
         }
     }

@@ -25,6 +25,19 @@ public sealed interface Command {
     /** One line for people, such as {@code replace instance i-0123456789abcdef0 of primary/data-1}. */
     String describe();
 
+    /** Subjects of orders that arm it. */
+    List<String> armingNames();
+
+    /** The change on AWS that it makes or belongs to. */
+    default Command change() {
+        return this;
+    }
+
+    /** Whether it only removes what Evenkeel has set itself. No order stops that, not even the brake. */
+    default boolean cleansUp() {
+        return false;
+    }
+
     /**
      * Makes an Auto Scaling group replace an instance.
      *
@@ -62,6 +75,11 @@ public sealed interface Command {
         }
 
         @Override
+        public List<String> armingNames() {
+            return List.of(node.cluster().value());
+        }
+
+        @Override
         public String describe() {
             return "replace instance " + instanceId + " of " + node;
         }
@@ -94,8 +112,91 @@ public sealed interface Command {
         }
 
         @Override
+        public List<String> armingNames() {
+            return List.of(service.value(), from.value());
+        }
+
+        @Override
         public String describe() {
             return "fail " + service + " over from " + from + " to " + to;
+        }
+    }
+
+    /**
+     * A step in Elasticsearch that prepares a change, or cleans up after it.
+     *
+     * @param change the replacement or the move of traffic that it belongs to
+     * @param nodeId Elasticsearch's id of the node that is replaced; empty for a move
+     */
+    record ClusterTask(Kind kind, Command change, String nodeId) implements Command {
+
+        public enum Kind {
+            /** On the cluster that traffic leaves. */
+            BLOCK_WRITES,
+            /** Changes nothing. Done when both clusters have the same counts and newest times. */
+            AWAIT_CATCH_UP,
+            /** On the cluster that traffic moves to, or stays on. */
+            UNBLOCK_WRITES,
+            /** From shard allocation. */
+            EXCLUDE_NODE,
+            /** Changes nothing. Done when the node has no shard. */
+            AWAIT_DRAINED,
+            REMOVE_EXCLUSION
+        }
+
+        public ClusterTask(Kind kind, FailOver move) {
+            this(kind, move, "");
+        }
+
+        /** The cluster that it changes, or waits for. */
+        public ClusterId cluster() {
+            return switch (change) {
+                case ReplaceInstance replace -> replace.node().cluster();
+                case FailOver move -> kind == Kind.BLOCK_WRITES ? move.from() : move.to();
+                case ClusterTask task -> task.cluster();
+            };
+        }
+
+        @Override
+        public boolean cleansUp() {
+            return kind == Kind.UNBLOCK_WRITES || kind == Kind.REMOVE_EXCLUSION;
+        }
+
+        @Override
+        public String serialKey() {
+            return change.serialKey();
+        }
+
+        @Override
+        public Decision.Action action() {
+            return change.action();
+        }
+
+        @Override
+        public String subject() {
+            return change.subject();
+        }
+
+        @Override
+        public List<String> names() {
+            return change.names();
+        }
+
+        @Override
+        public List<String> armingNames() {
+            return change.armingNames();
+        }
+
+        @Override
+        public String describe() {
+            return switch (kind) {
+                case BLOCK_WRITES -> "block the writes of " + subject() + " on " + cluster();
+                case AWAIT_CATCH_UP -> "wait until " + cluster() + " has all writes of " + subject();
+                case UNBLOCK_WRITES -> "remove the write block of " + subject() + " from " + cluster();
+                case EXCLUDE_NODE -> "exclude " + subject() + " from shard allocation";
+                case AWAIT_DRAINED -> "wait until " + subject() + " has no shards";
+                case REMOVE_EXCLUSION -> "remove the allocation exclusion of " + subject();
+            };
         }
     }
 }

@@ -52,6 +52,10 @@ public enum AlertName {
     WRITES_SPLIT("WritesSplit"),
     /** The active cluster is a CCR follower. */
     WRITES_REJECTED("WritesRejected"),
+    /** A switch has left a write block on the cluster without traffic. */
+    WRITES_BLOCKED("WritesBlocked"),
+    /** Evenkeel cannot remove its write block or its allocation exclusion. */
+    CLEANUP_OVERDUE("CleanupOverdue"),
     /** A zone fails as a whole. */
     ZONE_IMPAIRED("ZoneImpaired"),
     /** All actions are stopped. */

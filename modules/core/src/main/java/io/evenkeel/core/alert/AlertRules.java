@@ -5,6 +5,7 @@ import io.evenkeel.core.action.Command;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.decision.event.OperationStep;
 import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
@@ -95,6 +96,11 @@ public final class AlertRules {
 
     private void onDecision(Decision decision) {
         new ObserverAlerts(step).requested(decision);
+        var operationStep = decision.step();
+        if (operationStep != null && decision.verdict() != Decision.Verdict.ACT) {
+            onProgress(decision, operationStep.stage());
+            return;
+        }
         switch (decision.action()) {
             case REPLACE_INSTANCE -> new NodeAlerts(step).on(decision);
             case FAIL_OVER -> {
@@ -120,11 +126,28 @@ public final class AlertRules {
                 labels, text, step.now()));
     }
 
+    /** An operation has no alert of its own before AWS has accepted its change. */
+    private void onProgress(Decision decision, OperationStep.Stage stage) {
+        if (stage == OperationStep.Stage.CLEAN_UP) {
+            new CleanupAlerts(step).on(decision);
+        } else if (stage == OperationStep.Stage.FOLLOW && decision.action() == Decision.Action.FAIL_OVER) {
+            new TrafficAlerts(step).on(decision);
+        } else if (stage == OperationStep.Stage.FOLLOW) {
+            new NodeAlerts(step).on(decision);
+        }
+    }
+
     private void onOutcome(ActionOutcome outcome) {
         new ObserverAlerts(step).on(outcome);
         switch (outcome.request().command()) {
             case Command.ReplaceInstance replace -> new NodeAlerts(step).on(outcome, replace);
             case Command.FailOver over -> new ClusterAlerts(step).on(outcome, over);
+            case Command.ClusterTask task -> {
+                new CleanupAlerts(step).on(outcome, task);
+                if (!outcome.status().isEffective() && task.change() instanceof Command.FailOver over) {
+                    new ClusterAlerts(step).on(outcome, over);
+                }
+            }
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.evenkeel.core.alert;
 
-import io.evenkeel.core.decision.state.Comparisons;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.state.Comparisons;
 import io.evenkeel.core.decision.state.HealthWatermarks;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
@@ -20,7 +20,7 @@ public final class AlertState {
     private final Table<KnownVantage> vantages = tables.table("vantage", KnownVantage.class);
     private final Table<ServiceStatus> services = tables.table("service", ServiceStatus.class);
     private final Table<KnownDecision> decisions = tables.table("decision", KnownDecision.class);
-    private final Table<String> undos = tables.table("undo", String.class);
+
     private final Table<KnownMove> moves = tables.table("move", KnownMove.class);
     private final Table<Instant> begun = tables.table("begun", Instant.class);
     private final Comparisons comparisons = new Comparisons(tables);
@@ -68,11 +68,6 @@ public final class AlertState {
     /** By {@code cluster/node}, or {@code service@cluster} for a failover away from this cluster. */
     Table<KnownDecision> decisions() {
         return decisions;
-    }
-
-    /** By service id: the command that moves traffic back. */
-    Table<String> undos() {
-        return undos;
     }
 
     /** By service id. */

@@ -1,7 +1,6 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.action.ActionOutcome;
-import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.StopCause;
@@ -154,10 +153,9 @@ final class AlertTexts {
     }
 
     static String ended(ActionOutcome outcome) {
-        String action = switch (outcome.request().command()) {
-            case Command.ReplaceInstance replace -> action(false, replace.node().toString());
-            case Command.FailOver over -> action(true, over.service().value());
-        };
+        var command = outcome.request().command();
+        String action = (command.action() == Decision.Action.FAIL_OVER ? "failover of " : "replacement of ")
+                + command.subject();
         return switch (outcome.status()) {
             case SUCCEEDED, STARTED -> "AWS has accepted the " + action + ": ";
             case ALREADY_DONE -> "No " + action + " was necessary: ";
@@ -167,10 +165,6 @@ final class AlertTexts {
             case UNKNOWN_EFFECT ->
                 "The " + action + " may have happened. Evenkeel reads this from AWS before it tries again: ";
         } + outcome.detail();
-    }
-
-    private static String action(boolean failover, String subject) {
-        return (failover ? "failover of " : "replacement of ") + subject;
     }
 
     static String why(String subjectOrIncident) {

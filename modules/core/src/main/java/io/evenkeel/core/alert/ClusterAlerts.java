@@ -1,6 +1,5 @@
 package io.evenkeel.core.alert;
 
-import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert.Severity;
@@ -11,13 +10,13 @@ import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -97,9 +96,7 @@ final class ClusterAlerts {
     }
 
     void on(ActionOutcome outcome, Command.FailOver over) {
-        if (outcome.status().isEffective() && !outcome.undo().isEmpty()) {
-            state.undos().put(over.service().value(), outcome.undo());
-        }
+
         var known = state.decisions().get(key(over.service(), over.from()));
         if (known != null && outcome.status().isEnd()) {
             state.decisions().put(key(over.service(), over.from()), known.attempted(AlertTexts.ended(outcome)));
@@ -227,9 +224,11 @@ final class ClusterAlerts {
         var other = service.other(cluster);
         var known = state.clusters().get(other.value());
         var move = state.moves().get(service.id().value());
+        var own = state.clusters().get(cluster.value());
+        boolean movedInOutage = move != null && own != null && move.at().isAfter(own.firstFailureAt());
         return new ServiceUse(service.id(), other, known == null ? ClusterState.UNKNOWN : known.state(),
-                active.equals(cluster), hasFailedOver(service, status), move != null && move.proved(),
-                decision(service, cluster), Objects.requireNonNullElse(state.undos().get(service.id().value()), ""));
+                active.equals(cluster), hasFailedOver(service, status) || movedInOutage, move != null && move.proved(),
+                decision(service, cluster));
     }
 
     /** Empty also if it is older than the failure: then it says that the cluster has not failed. */
@@ -245,7 +244,7 @@ final class ClusterAlerts {
         return status != null && status.active().equals(service.standby());
     }
 
-    /** After a failover nothing protects the service until a person has moved it back. */
+    /** Stays open until the service is back on its primary, and says when that is possible. */
     private void updateProtection(Service service) {
         String subject = "*/service/" + service.id();
         var status = state.services().get(service.id().value());

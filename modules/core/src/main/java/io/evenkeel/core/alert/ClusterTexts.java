@@ -1,14 +1,15 @@
 package io.evenkeel.core.alert;
 
-import io.evenkeel.core.decision.state.DataVerdict;
-import java.util.Optional;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.state.DataVerdict;
 import io.evenkeel.core.health.event.ClusterCause;
+import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.text.CommandLine;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -140,13 +141,14 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
             return AlertText.of(still + primary + " is not healthy yet", "");
         }
         String why = CommandLine.evenkeel("why", use.service().value());
-        String then = use.undo().isEmpty() ? "" : ". Then run: " + use.undo();
+        String back = OneTimeOrder.switchCommand(use.service(), primary);
         String copy = "First copy the new data from " + use.other() + " to " + primary;
         return switch (data) {
-            case DataVerdict.NotChecked _ ->
-                AlertText.of(still + primary + " works: move traffic back", why, copy + " (data not checked)" + then);
-            case DataVerdict.CaughtUp(var detail) -> AlertText.of(still + primary + " is ready for a failback", why,
-                    detail, use.undo().isEmpty() ? "" : "To move traffic back: " + use.undo());
+            case DataVerdict.NotChecked _ -> AlertText.of(still + primary + " works: move traffic back", why,
+                    copy + " (data not checked). Then run: " + back);
+            case DataVerdict.CaughtUp(var detail) ->
+                AlertText.of(use.service() + " runs on " + use.other() + ". " + primary + " is ready for a failback",
+                        back, detail);
             case DataVerdict.Behind _ -> AlertText.of(still + primary + " works, but has not caught up", why, copy);
             case DataVerdict.Unknown(var detail) ->
                 AlertText.of(still + primary + " works, but may lack data", why, detail);

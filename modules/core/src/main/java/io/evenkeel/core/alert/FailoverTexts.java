@@ -32,6 +32,10 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, Stri
             return new FailoverTexts(true, "Evenkeel moves its traffic to " + use.other() + " now", lines, "");
         }
         var lasting = decision.lasting();
+        if (lasting.stream()
+                .anyMatch(block -> block.gate() == GateName.LATCH && block.answer() == GateAnswer.Answer.WAIT)) {
+            return new FailoverTexts(true, "A switch to " + use.other() + " is in progress", lines, "");
+        }
         if (lasting.isEmpty()) {
             lines.add("To keep traffic on " + failed.cluster() + ": "
                     + CommandLine.evenkeel("hold", use.service().value()) + " " + CommandLine.REASON);
@@ -60,9 +64,7 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, Stri
                     .forEach(block -> lines.add("Also blocked by: " + phrase(block, use)
                             + (block.command().isEmpty() ? "" : ". To end that: " + block.command())));
         }
-        if (back && !use.undo().isEmpty()) {
-            return new FailoverTexts(false, sentence, lines, use.undo());
-        }
+
         String command = first.command().isEmpty() ? AlertTexts.why(decision.incident()) : first.command();
         return new FailoverTexts(false, sentence, lines, command);
     }

@@ -14,20 +14,22 @@ import java.time.Instant;
  * @param since when it came into this state
  * @param dead whether its process is gone or hangs, and not only answers with errors
  * @param watched whether agents probe it
+ * @param inGroup whether an Auto Scaling group can replace it
  */
 public record KnownNode(NodeId node, String zone, boolean masterEligible, NodeState state, Instant since, boolean dead,
-        Instant firstFailureAt, String incident, String reason, Voters voters, boolean watched) {
+        Instant firstFailureAt, String incident, String reason, Voters voters, boolean watched, boolean inGroup) {
 
     static KnownNode of(NodeTransition transition) {
         return new KnownNode(transition.node(), transition.target().zone(), transition.target().masterEligible(),
                 transition.to(), transition.at(),
                 transition.to() == NodeState.DOWN && transition.cause().mayFollow() == Consequence.REPLACE,
                 transition.firstFailureAt(), IncidentId.of(transition).toString(), transition.reason(),
-                transition.voters(), transition.target().isWatched());
+                transition.voters(), transition.target().isWatched(),
+                !transition.target().autoScalingGroup().isEmpty());
     }
 
     KnownNode with(Voters next) {
         return new KnownNode(node, zone, masterEligible, state, since, dead, firstFailureAt, incident, reason, next,
-                watched);
+                watched, inGroup);
     }
 }

@@ -35,11 +35,15 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
 
     private AlertText masterDown() {
         String writes = served.isEmpty() ? "writes fail" : "writes fail for " + served;
-        String consequence = !isLastVoter()
-                ? "Enough other masters are up"
-                : node.voters().up() < node.voters().needed()
-                        ? "Too few masters are up, so " + writes
-                        : "If one more master fails, " + writes;
+        boolean hasQuorum = node.voters().up() >= node.voters().needed();
+        String risk = hasQuorum ? "If one more master fails, " + writes : "Too few masters are up, so " + writes;
+        String consequence = isLastVoter() ? risk : "Enough other masters are up";
+        if (hasQuorum && node.dead() && node.inGroup()) {
+            return AlertText.of(node.node() + " is down. " + consequence,
+                    CommandLine.evenkeel("replace", node.node().toString()) + " " + CommandLine.REASON,
+                    "Evenkeel never replaces a master by itself. Start it again, or replace its instance",
+                    node.voters().toString(), node.reason());
+        }
         return AlertText.of(node.node() + " is down. " + consequence, why(),
                 "Evenkeel never replaces a master. Start it again, on its old disk", node.voters().toString(),
                 node.reason());

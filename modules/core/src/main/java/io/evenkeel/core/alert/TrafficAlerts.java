@@ -17,7 +17,7 @@ final class TrafficAlerts {
     /** @param decision about a failover that AWS has accepted */
     void on(Decision decision) {
         String subject = decision.subject() + "/progress";
-        if (decision.verdict() == Decision.Verdict.DONE) {
+        if (decision.verdict() == Decision.Verdict.DONE || decision.verdict() == Decision.Verdict.REFUSE) {
             step.resolve(subject, decision.reason());
         } else {
             step.report(new Problem(subject, new IncidentId(subject, step.now()).toString(),

@@ -47,6 +47,7 @@ public final class DecisionRules {
             if (!(input instanceof DecisionInput.HealthProgressed)) {
                 new Operations(step).advance();
                 new GateEvaluator(step).evaluate(input.about());
+                new Operations(step).publishRequests();
             }
         });
         return step.outputs();

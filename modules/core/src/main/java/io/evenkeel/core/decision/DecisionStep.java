@@ -1,12 +1,16 @@
 package io.evenkeel.core.decision;
 
+import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.health.event.Versions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,12 +61,37 @@ final class DecisionStep {
         return Versions.next(previous, now);
     }
 
+    /** Begins the next step of an operation. */
+    void begin(Operation operation, OperationStep next, Instant deadline) {
+        var begun = operation.with(operation.progress().at(next, deadline));
+        state.put(begun);
+        report(begun, Verdict.IN_PROGRESS, next.text());
+    }
+
+    /** Repeats the request of the step after a pause. Publishes what it found if that is new. */
+    void repeat(Operation operation, Duration pause, String finding) {
+        var progress = operation.progress();
+        state.put(operation.with(progress.retriedAt(now.plus(pause), finding)));
+        if (!finding.equals(progress.finding())) {
+            report(operation, progress.reportedOverdue() ? Verdict.OVERDUE : Verdict.IN_PROGRESS, finding);
+        }
+    }
+
+    /** By then, a request that is published now has ended: a process may claim it just before it expires. */
+    Instant outcomeDeadline() {
+        return now.plus(policy.actWithin()).plus(ActionRequest.LONGEST_LEASE);
+    }
+
     /** Publishes how far an operation has come. */
     void report(Operation operation, Verdict verdict, String reason) {
+        report(operation, verdict, reason, List.of());
+    }
+
+    void report(Operation operation, Verdict verdict, String reason, List<GateAnswer> gates) {
         var command = operation.command();
-        publish(new Decision(operation.cause().incident(), command.subject(), command.action(), verdict, reason,
-                List.of(), operation.id(), now, now, operation.cause().transitionVersion(), policy.revision(),
-                List.of(), operation.step(), null));
+        publish(new Decision(operation.cause().incident(), command.subject(), command.action(), verdict, reason, gates,
+                operation.id(), now, now, operation.cause().transitionVersion(), policy.revision(), List.of(),
+                operation.step(), null));
     }
 
     /** Makes all changes and outputs of this part, or none if it throws. */

@@ -1,6 +1,5 @@
 package io.evenkeel.core.decision;
 
-import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.FactAge;
@@ -157,7 +156,8 @@ final class GateEvaluator {
         var fault = context.fault();
         // An incident that closes and opens again keeps its id and restarts its count, so the id needs the version too.
         String id = fault.key() + "@" + fault.version() + "#" + (fault.requests().made() + 1);
-        var cause = new OperationCause.ByFault(fault.incident(), fault.key(), fault.version());
+        String reason = "all " + answers.size() + " gates passed";
+        var cause = new OperationCause.ByFault(fault.incident(), reason, fault.key(), fault.version());
         var state = step.state();
         state.put(fault.requested());
         // Earlier requests for this failure had no effect, or this one finds it.
@@ -167,13 +167,12 @@ final class GateEvaluator {
         state.order(OneTimeOrder.Kind.APPROVE, fault.incident(), fault.subject()).ifPresent(state::finish);
         Operation operation = switch (context) {
             case GateContext.Replacement node -> new ReplacementRules(step).start(id, cause, node);
-            case GateContext.Failover failover -> new SwitchRules(step).start(id, cause, failover.service());
+            case GateContext.Failover failover ->
+                new SwitchRules(step).start(id, cause, failover, false, step.policy().actWithin());
         };
-        String reason = "all " + answers.size() + " gates passed";
+
         publish(context, Verdict.ACT, reason, answers, operation, step.now());
-        step.publish(new DecisionOutput.Requested(new ActionRequest(id, fault.incident(), operation.command(),
-                step.now(), step.now().plus(step.policy().actWithin()), fault.version(), step.policy().revision(),
-                reason)));
+
     }
 
     private void publish(GateContext.Automatic context, Verdict verdict, String reason, List<GateAnswer> answers,

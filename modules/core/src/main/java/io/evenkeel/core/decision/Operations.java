@@ -1,10 +1,28 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.Mandate;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.OperationStep.Stage;
+import io.evenkeel.core.decision.gate.GateContext;
+import io.evenkeel.core.decision.gate.Gates;
+import io.evenkeel.core.decision.operation.Operation;
+import io.evenkeel.core.decision.operation.Operation.Cleanup;
 import io.evenkeel.core.decision.operation.Operation.Replacement;
 import io.evenkeel.core.decision.operation.Operation.Switch;
+import io.evenkeel.core.decision.operation.OperationCause;
+import io.evenkeel.core.order.OneTimeOrder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
-/** Passes outcomes, orders and time to the operations in progress. */
+/**
+ * Starts the operations that people order, passes outcomes and time to all operations, and publishes their requests.
+ */
 final class Operations {
 
     private final DecisionStep step;
@@ -13,24 +31,106 @@ final class Operations {
         this.step = step;
     }
 
-    void onOutcome(ActionOutcome outcome) {
-        var operation = step.state().operations().get(outcome.request().id());
-        if (operation == null || !outcome.status().isEnd()) {
+    /** An order is decided once, at once. It never waits for a gate. */
+    void start(OneTimeOrder order) {
+        var plan = OperationPlan.of(step.state(), step.policy(), order, step.now());
+        var context = plan.context();
+        if (context == null || plan.blocking().isPresent()) {
+            refuse(order, plan);
             return;
         }
-        switch (operation) {
-            case Replacement replacement -> new ReplacementRules(step).onOutcome(replacement, outcome);
-            case Switch move -> new SwitchRules(step).onOutcome(move, outcome);
+        var options = plan.options();
+        String forced = options.forced().isEmpty() ? "" : ", who forces " + options.forced();
+        String reason = "ordered by " + order.by() + forced + ": " + order.reason();
+        var cause = new OperationCause.ByOrder(order.incident(), reason,
+                new Mandate(order.by(), order.givenAt(), plan.waived()));
+        Operation operation = switch (context) {
+            case GateContext.OrderedSwitch move when order.kind() == OneTimeOrder.Kind.UNBLOCK ->
+                new CleanupRules(step).unblock(cause, move.service().id(), move.to());
+            case GateContext.OrderedSwitch move -> new SwitchRules(step).start(order.id(), cause, move,
+                    plan.steps().contains(OperationStep.BLOCKING_WRITES), options.within());
+            case GateContext.OrderedReplacement node when node.drains() ->
+                new ReplacementRules(step).startDraining(order.id(), cause, node, options.within());
+            case GateContext.OrderedReplacement node -> new ReplacementRules(step).start(order.id(), cause, node);
+        };
+        // The state may have changed since the person saw the plan.
+        String risk = operation instanceof Switch move && !move.blocksWrites() ? ". Writes may be lost" : "";
+        step.report(operation, Verdict.IN_PROGRESS, reason + risk + ". " + operation.step().text(), plan.gates());
+    }
+
+    private void refuse(OneTimeOrder order, OperationPlan plan) {
+        var gate = plan.blocking().orElseThrow();
+        var action = order.kind() == OneTimeOrder.Kind.REPLACE
+                ? Decision.Action.REPLACE_INSTANCE
+                : Decision.Action.FAIL_OVER;
+        String reason = "the order of " + order.by() + " is refused. " + gate.gate() + ": " + gate.detail();
+        step.publish(new Decision(order.incident(), order.subject(), action, Verdict.REFUSE, reason, plan.gates(), "",
+                step.now(), step.now(), 0, step.policy().revision(), List.of(), plan.steps().getFirst(), null));
+    }
+
+    void onOutcome(ActionOutcome outcome) {
+        for (var operation : step.state().operations().values()) {
+            if (outcome.status().isEnd() && operation.stepCommand().isPresent()
+                    && operation.requestId().equals(outcome.request().id())) {
+                switch (operation) {
+                    case Replacement replacement -> new ReplacementRules(step).onOutcome(replacement, outcome);
+                    case Switch move -> new SwitchRules(step).onOutcome(move, outcome);
+                    case Cleanup cleanup -> new CleanupRules(step).onOutcome(cleanup, outcome);
+                }
+            }
         }
     }
 
-    /** Ends the steps whose effect is seen, and those that are past their deadline. */
+    /** Ends the steps whose effect is seen, those that an order stops, and those that are past their deadline. */
     void advance() {
         for (var operation : step.state().operations().values()) {
             switch (operation) {
                 case Replacement replacement -> new ReplacementRules(step).advance(replacement);
                 case Switch move -> new SwitchRules(step).advance(move);
+                case Cleanup cleanup -> new CleanupRules(step).advance(cleanup);
             }
         }
+        new CleanupRules(step).unblockActiveClusters();
+    }
+
+    /**
+     * Why an operation must be given up: an order stops it, or its time is over. Empty from the call to AWS on, because
+     * only its outcome shows whether the change was made.
+     */
+    Optional<String> obstacle(Operation operation) {
+        var progress = operation.progress();
+        if (progress.step().stage() != Stage.PREPARE) {
+            return Optional.empty();
+        }
+        if (progress.isPastDeadline(step.now())) {
+            long seconds = Duration.between(progress.startedAt(), step.now()).toSeconds();
+            return Optional.of("timed out after " + seconds + " s: "
+                    + (progress.finding().isEmpty() ? progress.step().text() : progress.finding()));
+        }
+        return Gates
+                .onOrders(operation.command(), operation.cause().mandate(), step.state().standingOrders().values(),
+                        step.now())
+                .stream()
+                .filter(answer -> !answer.isYes())
+                .findFirst()
+                .map(answer -> answer.gate() + ": " + answer.detail());
+    }
+
+    void publishRequests() {
+        for (var operation : step.state().operations().values()) {
+            if (operation.progress().isRequestDue(step.now())) {
+                operation.stepCommand().ifPresent(command -> request(operation, command));
+            }
+        }
+    }
+
+    private void request(Operation operation, Command command) {
+        var requested =
+                operation.with(operation.progress().requested(command.cleansUp() ? step.outcomeDeadline() : null));
+        var cause = operation.cause();
+        step.state().put(requested);
+        step.publish(new DecisionOutput.Requested(new ActionRequest(requested.requestId(), cause.incident(), command,
+                step.now(), step.now().plus(step.policy().actWithin()), cause.transitionVersion(),
+                step.policy().revision(), cause.reason(), cause.mandate())));
     }
 }

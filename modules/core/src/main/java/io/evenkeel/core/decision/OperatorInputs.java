@@ -93,6 +93,11 @@ final class OperatorInputs {
                             && fault.subject().equals(order.subject()))
                     .forEach(fault -> step.state().put(fault.approved(step.now())));
             case RESUME -> new Freezes(step).resume(order);
+            case SWITCH, UNBLOCK, REPLACE -> {
+                step.state().finish(order);
+                new Operations(step).start(order);
+                return;
+            }
             case ACKNOWLEDGE -> {
                 // It only concerns notifications.
                 return;
@@ -119,7 +124,7 @@ final class OperatorInputs {
 
     private boolean isOver(OneTimeOrder order) {
         return switch (order.kind()) {
-            case APPROVE, ACKNOWLEDGE -> !order.activeAt(step.now());
+            case APPROVE, ACKNOWLEDGE, SWITCH, UNBLOCK, REPLACE -> !order.activeAt(step.now());
             case RESUME -> order.givenAt().plus(RESUMED_FOR).isBefore(step.now());
         };
     }

@@ -3,8 +3,10 @@ package io.evenkeel.core.decision;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.gate.GateContext;
+import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.operation.Operation.Replacement;
 import io.evenkeel.core.decision.operation.OperationCause;
 import io.evenkeel.core.decision.operation.Progress;
@@ -12,11 +14,16 @@ import io.evenkeel.core.decision.state.ClusterCapacity;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.order.StandingOrder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The steps of a replacement.
  *
  * <pre>
+ * EXCLUDING          only if a person replaces a living node -> DRAINING
+ * DRAINING           no shard is left, and the gates still pass -> MARKING_UNHEALTHY
  * MARKING_UNHEALTHY  AWS has accepted -> TERMINATING        no effect -> end; the gates decide again
  * TERMINATING        the old instance is gone -> LAUNCHING
  * LAUNCHING          a new instance runs -> JOINING
@@ -27,38 +34,110 @@ import io.evenkeel.core.order.StandingOrder;
  */
 final class ReplacementRules {
 
+    private static final Duration PAUSE = Duration.ofSeconds(10);
+
     private final DecisionStep step;
 
     ReplacementRules(DecisionStep step) {
         this.step = step;
     }
 
-    Replacement start(String id, OperationCause cause, GateContext.Replacement context) {
+    Replacement start(String id, OperationCause cause, GateContext.NodeAction context) {
+        return start(id, cause, context, Progress.start(OperationStep.MARKING_UNHEALTHY, step.now(), overdueAt()), "");
+    }
+
+    private Replacement start(String id, OperationCause cause, GateContext.NodeAction context, Progress progress,
+            String drainedNodeId) {
         var excused = context.excused();
-        var deadline = step.now().plus(step.policy().replaceWithin());
-        var progress = Progress.start(OperationStep.MARKING_UNHEALTHY, step.now(), deadline);
         var replacement = new Replacement(id, cause, context.command(), progress,
-                context.cluster().dataNodesExpected() - excused.size(), excused);
+                context.cluster().dataNodesExpected() - excused.size(), excused, drainedNodeId);
         step.state().put(replacement);
         return replacement;
     }
 
+    /** @param within time for the shards to leave the node */
+    Replacement startDraining(String id, OperationCause cause, GateContext.NodeAction context, Duration within) {
+        var progress = Progress.start(OperationStep.EXCLUDING, step.now(), step.now().plus(within));
+        return start(id, cause, context, progress, context.node().target().member().id());
+    }
+
+    private Instant overdueAt() {
+        return step.now().plus(step.policy().replaceWithin());
+    }
+
     void onOutcome(Replacement replacement, ActionOutcome outcome) {
-        if (outcome.status().isEffective()) {
-            follow(replacement);
-        } else if (!isAccepted(replacement)) {
+        var status = outcome.status();
+        if (status.isEffective()) {
+            proceed(replacement);
+        } else if (isOrdered(replacement)
+                && (status == Status.POSTPONED || replacement.progress().mayHaveTakenEffect(outcome))) {
+            step.repeat(replacement, PAUSE, outcome.detail());
+        } else {
             new Faults(step).retry(replacement, outcome);
             // If AWS may have done it, no other node is replaced until a next request has read that.
-            if (outcome.status() != Status.UNKNOWN_EFFECT) {
+            if (status != Status.UNKNOWN_EFFECT) {
                 end(replacement, outcome.detail());
             }
         }
     }
 
+    private void proceed(Replacement replacement) {
+        switch (replacement.step()) {
+            case EXCLUDING -> step.begin(replacement, OperationStep.DRAINING, replacement.progress().deadline());
+            case DRAINING ->
+                blockingAfterDrain(replacement).ifPresentOrElse(gate -> step.repeat(replacement, PAUSE, gate),
+                        () -> step.begin(replacement, OperationStep.MARKING_UNHEALTHY, overdueAt()));
+            case MARKING_UNHEALTHY -> follow(replacement);
+            default -> throw new IllegalStateException("a replacement requests nothing in " + replacement.step());
+        }
+    }
+
+    /** Draining may take hours, in which other nodes may have failed. */
+    private Optional<String> blockingAfterDrain(Replacement replacement) {
+        var node = step.state().cluster(replacement.cluster()).nodes().get(replacement.command().node().name());
+        if (node == null) {
+            return Optional.of("the node is no longer known");
+        }
+        var context =
+                new GateContext.OrderedReplacement(step.state(), step.policy(), node, replacement.id(), step.now());
+        return Gates.answers(context)
+                .stream()
+                .filter(answer -> !answer.isYes() && answer.gate() != GateName.DISK_HEADROOM)
+                .findFirst()
+                .map(answer -> answer.gate() + ": " + answer.detail());
+    }
+
+    private static boolean isOrdered(Replacement replacement) {
+        return replacement.cause() instanceof OperationCause.ByOrder;
+    }
+
     void advance(Replacement replacement) {
-        if (isAccepted(replacement) || (replacement.progress().isPastDeadline(step.now()) && isRestored(replacement))) {
+        var obstacle = new Operations(step).obstacle(replacement).or(() -> otherNodeDown(replacement));
+        // AWS may have accepted an ordered call without an outcome. No fault would request it again.
+        boolean presumed = replacement.progress().isPastDeadline(step.now())
+                && (isOrdered(replacement) || isRestored(replacement));
+        if (obstacle.isPresent()) {
+            end(replacement, obstacle.get());
+        } else if (isAccepted(replacement) || presumed) {
             follow(replacement);
         }
+    }
+
+    /** The repair of a dead node comes first. Otherwise each replacement would wait for the other one. */
+    private Optional<String> otherNodeDown(Replacement replacement) {
+        if (replacement.step().stage() != OperationStep.Stage.PREPARE) {
+            return Optional.empty();
+        }
+        return step.state()
+                .cluster(replacement.cluster())
+                .nodes()
+                .values()
+                .stream()
+                .filter(node -> node.state() == NodeState.DOWN && node.target().holdsData())
+                .map(node -> node.target().node())
+                .filter(node -> !node.equals(replacement.command().node()))
+                .findFirst()
+                .map(node -> node + " is DOWN");
     }
 
     /** A person has checked the subject: overdue replacements stop blocking, and the gates decide again. */
@@ -66,21 +145,30 @@ final class ReplacementRules {
         for (var replacement : step.state().operations(Replacement.class)) {
             boolean covered =
                     hold.covers(replacement.cluster().value()) || hold.covers(replacement.command().serialKey());
-            if (covered && replacement.progress().isPastDeadline(step.now())) {
+            if (covered && !mustStayExcluded(replacement) && replacement.progress().isPastDeadline(step.now())) {
                 end(replacement, "released by a person");
                 new Faults(step).retry(replacement);
             }
         }
     }
 
+    /** A lifecycle hook may keep a terminating instance alive. Shards must not return to it. */
+    private boolean mustStayExcluded(Replacement replacement) {
+        var instance = step.state().facts(replacement.cluster()).facts().instance(replacement.command().instanceId());
+        return !replacement.drainedNodeId().isEmpty() && instance.filter(old -> !old.stays()).isPresent();
+    }
+
     private static boolean isAccepted(Replacement replacement) {
-        return replacement.step() != OperationStep.MARKING_UNHEALTHY;
+        return replacement.step().stage() == OperationStep.Stage.FOLLOW;
     }
 
     /** Publishes each step once, and again when it is overdue or AWS cannot launch an instance. */
     private void follow(Replacement replacement) {
         if (isRestored(replacement)) {
-            end(replacement, "the cluster has its data nodes again");
+            end(replacement,
+                    isOrdered(replacement)
+                            ? "the old instance is gone, and the new node is UP"
+                            : "the cluster has its data nodes again");
             return;
         }
         var progress = replacement.progress().at(observedStep(replacement), replacement.progress().deadline());
@@ -131,19 +219,33 @@ final class ReplacementRules {
         return group == null ? "" : group.launchFailure();
     }
 
-    /** The cluster has as many data nodes as before, or all that its Auto Scaling groups want by now. */
+    /**
+     * The cluster has as many data nodes as before, or all that its Auto Scaling groups want by now. The count says
+     * nothing if a person replaces a living node or a master.
+     */
     private boolean isRestored(Replacement replacement) {
         var cluster = step.state().cluster(replacement.cluster());
+        if (cluster.state() == ClusterState.RETIRED) {
+            return true;
+        }
+        var command = replacement.command();
         var capacity = new ClusterCapacity(cluster, step.state().facts(replacement.cluster()));
-        return cluster.state() == ClusterState.RETIRED
-                || cluster.dataNodesUp(replacement.excused()) >= replacement.dataNodes()
-                || capacity.isWhole(replacement.progress().startedAt(), replacement.command().instanceId());
+        var startedAt = replacement.progress().startedAt();
+        return isOrdered(replacement)
+                ? capacity.isWhole(command.autoScalingGroup()::equals, startedAt, command.instanceId())
+                : cluster.dataNodesUp(replacement.excused()) >= replacement.dataNodes()
+                        || capacity.isWhole(_ -> true, startedAt, command.instanceId());
     }
 
     private void end(Replacement replacement, String reason) {
         step.state().operations().remove(replacement.id());
-        if (isAccepted(replacement)) {
+        if (isAccepted(replacement) || (isOrdered(replacement) && isRestored(replacement))) {
             step.report(replacement, Verdict.DONE, reason);
+        } else if (isOrdered(replacement)) {
+            step.report(replacement, Verdict.REFUSE, "given up. " + reason);
+        }
+        if (!replacement.drainedNodeId().isEmpty()) {
+            new CleanupRules(step).removeExclusion(replacement);
         }
     }
 }

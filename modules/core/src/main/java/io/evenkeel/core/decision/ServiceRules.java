@@ -50,8 +50,10 @@ final class ServiceRules {
     /** A service that has not left its primary follows the configuration to a new primary. */
     private static boolean fits(ServiceSituation known, Service service) {
         var active = known.status().active();
-        boolean atRest = active.equals(known.primary()) && !known.status().isSwitching();
-        return atRest ? active.equals(service.primary()) : service.uses(active);
+        if (known.status().phase() instanceof ServicePhase.Switching(var to)) {
+            return service.uses(active) && service.uses(to);
+        }
+        return active.equals(known.primary()) ? active.equals(service.primary()) : service.uses(active);
     }
 
     private void start(Service service, long previousVersion, String reason) {

@@ -1,29 +1,40 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.action.ActionOutcome;
-import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.operation.Operation.Switch;
 import io.evenkeel.core.decision.operation.OperationCause;
 import io.evenkeel.core.decision.operation.Progress;
-import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.state.WriteBlock;
+import io.evenkeel.core.health.event.ClusterState;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * The steps of a switch. A service has at most one.
- *
- * <pre>
- * MOVING_TRAFFIC    AWS has accepted -> AWAITING_CLIENTS     no effect, or no outcome in time -> given up
- * AWAITING_CLIENTS  the name leads there, and a search works -> end     after five minutes: overdue
+ * The steps of a switch. A service has at most one. <pre>
+ * UNBLOCKING_TARGET  only if an earlier switch has blocked the new side
+ * BLOCKING_WRITES    only in a planned switch
+ * CATCHING_UP        after BLOCKING_WRITES, until both sides have the same documents
+ * MOVING_TRAFFIC     the call to Route 53
+ * AWAITING_CLIENTS   until a search through the name works on the new side; overdue after five minutes
  * </pre>
+ *
+ * Until Route 53 has accepted the change, the switch is given up if a step fails or times out, or an order stops it.
+ * {@link CleanupRules} then remove its write block.
  */
 final class SwitchRules {
 
     /** Route 53 needs up to 60 s, and resolvers keep the old answer for its TTL. */
     private static final Duration REACHED_WITHIN = Duration.ofMinutes(5);
+    private static final Duration READ_WITHIN = Duration.ofMinutes(2);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final DecisionStep step;
 
@@ -31,40 +42,123 @@ final class SwitchRules {
         this.step = step;
     }
 
-    Switch start(String id, OperationCause cause, Service service) {
+    /** The steps of a switch that starts now. */
+    static List<OperationStep> steps(GateContext.Move move, boolean blocksWrites) {
+        var steps = new ArrayList<OperationStep>();
+        if (move.state().writeBlocks().contains(WriteBlock.key(move.service().id(), move.to()))) {
+            steps.add(OperationStep.UNBLOCKING_TARGET);
+        }
+        if (blocksWrites) {
+            steps.addAll(List.of(OperationStep.BLOCKING_WRITES, OperationStep.CATCHING_UP));
+        }
+        steps.addAll(List.of(OperationStep.MOVING_TRAFFIC, OperationStep.AWAITING_CLIENTS));
+        return steps;
+    }
+
+    /** @param within time for all steps before the call to Route 53 */
+    Switch start(String id, OperationCause cause, GateContext.Move context, boolean blocksWrites, Duration within) {
+        var service = context.service();
         forget(service.id(), "another switch has begun");
-        var command = new ServiceRules(step).beginSwitch(service, cause.incident(), "requested " + id);
-        // A process may claim the request just before it expires.
-        var deadline = step.now().plus(step.policy().actWithin()).plus(ActionRequest.LONGEST_LEASE);
-        var move = new Switch(id, cause, command, Progress.start(OperationStep.MOVING_TRAFFIC, step.now(), deadline));
+        new CleanupRules(step).yieldToSwitch(service.id());
+        var command = new ServiceRules(step).beginSwitch(service, cause.incident(), cause.reason());
+        var block = new WriteBlock(service.id(), command.from(), cause.incident());
+        if (blocksWrites && !step.state().writeBlocks().contains(block.key())) {
+            step.state().writeBlocks().put(block.key(), block);
+        }
+        var first = steps(context, blocksWrites).getFirst();
+        var deadline = first == OperationStep.MOVING_TRAFFIC ? step.outcomeDeadline() : step.now().plus(within);
+        var move = new Switch(id, cause, command, Progress.start(first, step.now(), deadline), blocksWrites);
         step.state().put(move);
         return move;
     }
 
     void onOutcome(Switch move, ActionOutcome outcome) {
-        if (move.step() != OperationStep.MOVING_TRAFFIC) {
-            return;
-        }
-        if (outcome.status().isEffective()) {
-            awaitClients(move, outcome.detail());
+        var status = outcome.status();
+        boolean ordered = move.cause() instanceof OperationCause.ByOrder;
+        boolean calling = move.step() == OperationStep.MOVING_TRAFFIC;
+        if (status.isEffective()) {
+            proceed(move, outcome.detail());
+        } else if (move.step() == OperationStep.UNBLOCKING_TARGET
+                && step.state().cluster(move.command().from()).state() == ClusterState.FAILED) {
+            // A cluster that only serves searches is better than a dead one. The clean-up keeps trying, and pages.
+            moveTraffic(move);
+        } else if (ordered && calling && move.progress().mayHaveTakenEffect(outcome)) {
+            readAgain(move, outcome.detail());
+        } else if (ordered && !calling && (status == Status.POSTPONED || status == Status.UNKNOWN_EFFECT)) {
+            step.repeat(move, PAUSE, outcome.detail());
         } else {
-            giveUp(move, outcome.status() + ": " + outcome.detail());
+            forgetBlockThatWasNeverSet(move, outcome);
+            giveUp(move, status + ": " + outcome.detail());
             new Faults(step).retry(move, outcome);
         }
     }
 
-    void advance(Switch move) {
-        if (!move.progress().isPastDeadline(step.now()) || move.progress().reportedOverdue()) {
-            return;
+    /** Writes stay blocked until a read shows where Route 53 leads, so this must not take long. */
+    private void readAgain(Switch move, String finding) {
+        var progress = move.progress();
+        step.repeat(
+                progress.finding().isEmpty() ? move.with(progress.at(move.step(), step.now().plus(READ_WITHIN))) : move,
+                PAUSE, finding);
+    }
+
+    /** Without a working login, the clean-up would fail too, and page about a block that does not exist. */
+    private void forgetBlockThatWasNeverSet(Switch move, ActionOutcome outcome) {
+        boolean firstAttempt = outcome.attempt() == 1 && move.progress().finding().isEmpty();
+        if (move.step() == OperationStep.BLOCKING_WRITES && outcome.status() == Status.REFUSED && firstAttempt) {
+            step.state().writeBlocks().removeIf(block -> block.incident().equals(move.cause().incident()));
         }
-        if (move.step() == OperationStep.MOVING_TRAFFIC) {
-            giveUp(move, "no process has carried it out");
+    }
+
+    private void proceed(Switch move, String result) {
+        switch (move.step()) {
+            case UNBLOCKING_TARGET -> {
+                step.state().writeBlocks().remove(WriteBlock.key(move.command().service(), move.command().to()));
+                if (move.blocksWrites()) {
+                    step.begin(move, OperationStep.BLOCKING_WRITES, move.progress().deadline());
+                } else {
+                    moveTraffic(move);
+                }
+            }
+            case BLOCKING_WRITES -> step.begin(move, OperationStep.CATCHING_UP, move.progress().deadline());
+            case CATCHING_UP -> moveTraffic(move);
+            case MOVING_TRAFFIC -> awaitClients(move, result);
+            default -> throw new IllegalStateException("a switch requests nothing in " + move.step());
+        }
+    }
+
+    private void moveTraffic(Switch move) {
+        step.begin(move, OperationStep.MOVING_TRAFFIC, step.outcomeDeadline());
+    }
+
+    void advance(Switch move) {
+        var obstacle = new Operations(step).obstacle(move).or(() -> changedCluster(move));
+        boolean late = move.progress().isPastDeadline(step.now()) && !move.progress().reportedOverdue();
+        if (obstacle.isPresent() || (late && move.step() == OperationStep.MOVING_TRAFFIC)) {
+            giveUp(move, obstacle
+                    .orElse("no process has confirmed the change of Route 53. If it was made, Evenkeel follows it"));
             new Faults(step).retry(move);
-        } else {
+        } else if (late) {
             step.state().put(move.with(move.progress().overdue()));
             step.report(move, Verdict.OVERDUE, "clients do not reach " + move.command().to() + " after "
                     + REACHED_WITHIN.toMinutes() + " min: " + whyLate(move));
         }
+    }
+
+    /** A switch that prepares must not outlive its reason, and must not keep a failover waiting. */
+    private Optional<String> changedCluster(Switch move) {
+        if (move.step().stage() != OperationStep.Stage.PREPARE) {
+            return Optional.empty();
+        }
+        var from = step.state().cluster(move.command().from());
+        var to = step.state().cluster(move.command().to());
+        var mandate = move.cause().mandate();
+        if (!to.servesSearches() && (mandate == null || !mandate.waived().contains(GateName.STANDBY))) {
+            return Optional.of(to.cluster() + " is " + to.state() + " now");
+        }
+        boolean changed = mandate == null
+                ? !from.acceptsNoWrites() && from.state() != ClusterState.OVERLOADED
+                : move.blocksWrites() && from.acceptsNoWrites();
+        return changed ? Optional.of(from.cluster() + " is " + from.state() + " now") : Optional.empty();
     }
 
     /** Route 53 leads to the other cluster now. */
@@ -91,6 +185,10 @@ final class SwitchRules {
     private void giveUp(Switch move, String reason) {
         step.state().operations().remove(move.id());
         new ServiceRules(step).giveUp(move, reason);
+        if (move.cause() instanceof OperationCause.ByOrder) {
+            step.report(move, Verdict.REFUSE,
+                    "given up, " + move.command().from() + " stays the active cluster. " + reason);
+        }
     }
 
     Optional<Switch> of(ServiceId service) {
@@ -101,11 +199,21 @@ final class SwitchRules {
                 .findFirst();
     }
 
-    /** Ends the switch of the service, if it has one. */
+    /** Clients have reached the active cluster. */
+    void complete(ServiceId service, String reason) {
+        end(service, Verdict.DONE, reason);
+    }
+
+    /** Ends the switch of the service, if it has one. The person who has ordered it must not take that for success. */
     void forget(ServiceId service, String reason) {
+        boolean ordered = of(service).filter(move -> move.cause() instanceof OperationCause.ByOrder).isPresent();
+        end(service, ordered ? Verdict.REFUSE : Verdict.DONE, reason);
+    }
+
+    private void end(ServiceId service, Verdict verdict, String reason) {
         of(service).ifPresent(move -> {
             step.state().operations().remove(move.id());
-            step.report(move, Verdict.DONE, reason);
+            step.report(move, verdict, reason);
         });
     }
 }

@@ -56,7 +56,7 @@ final class TrafficChecks {
 
     private void confirm(TrafficCheck check, ClusterId active) {
         if (check.name().equals(active.value()) && check.searchable()) {
-            switches.forget(check.service(), "clients reach " + active);
+            switches.complete(check.service(), "clients reach " + active);
         }
     }
 
@@ -82,7 +82,8 @@ final class TrafficChecks {
     }
 
     private Switch external(String incident, Command.FailOver command) {
-        return new Switch(command.service() + "#" + command.epoch(), new OperationCause.External(incident), command,
-                Progress.start(OperationStep.AWAITING_CLIENTS, step.now(), step.now()));
+        return new Switch(command.service() + "#" + command.epoch(),
+                new OperationCause.Observed(incident, "somebody has changed Route 53"), command,
+                Progress.start(OperationStep.AWAITING_CLIENTS, step.now(), step.now()), false);
     }
 }

@@ -8,6 +8,7 @@ import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.notification.Notification.Kind;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -44,6 +45,10 @@ final class EventNotifications {
                 labels.put("action", "failover");
                 labels.put(Labels.CLUSTER, over.from().value());
                 labels.put(Labels.SERVICE, over.service().value());
+            }
+            case Command.ClusterTask task -> {
+                labels.put("action", task.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+                labels.put(Labels.CLUSTER, task.cluster().value());
             }
         }
         labels.put("status", outcome.status().name());

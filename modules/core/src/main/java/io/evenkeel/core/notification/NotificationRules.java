@@ -1,6 +1,7 @@
 package io.evenkeel.core.notification;
 
 import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.AlertName;
@@ -82,7 +83,10 @@ public final class NotificationRules {
     }
 
     private void onOutcome(ActionOutcome outcome) {
-        if (outcome.status().isEnd() && !policy.eventChannels().isEmpty()) {
+        // A step that waits for Elasticsearch is postponed again and again.
+        boolean waits = outcome.request().command() instanceof Command.ClusterTask
+                && outcome.status() == ActionOutcome.Status.POSTPONED;
+        if (outcome.status().isEnd() && !waits && !policy.eventChannels().isEmpty()) {
             notifications.add(EventNotifications.of(outcome, policy.eventChannels(), now));
         }
     }

@@ -1,25 +1,31 @@
 package io.evenkeel.core.order;
 
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.text.CommandLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An order that is applied once: an operator approves an action, acknowledges an incident, or resumes replacements.
+ * An order that is applied once: an operator approves an action, acknowledges an incident, resumes replacements, or
+ * starts an operation.
  *
  * @param id unique
- * @param incident empty for RESUME
- * @param subject of APPROVE the node or the service that may be acted on, of RESUME a cluster or {@code zone:NAME};
- *     otherwise empty
+ * @param incident empty for RESUME. An order that starts an operation opens this incident
+ * @param subject of APPROVE and of operations the node or the service that may be acted on, of RESUME a cluster or
+ *     {@code zone:NAME}; otherwise empty
  * @param by name of the person; not blank
  * @param givenAt append time of its record; before that, the sender's clock
  * @param expiresAt ignored if it arrives later
  * @param version of APPROVE, the version of the transition that the person saw; 0 for any
+ * @param options of an order that starts an operation; otherwise null
  */
 public record OneTimeOrder(String id, Kind kind, String incident, String subject, String by, String reason,
-        Instant givenAt, Instant expiresAt, long version) {
+        Instant givenAt, Instant expiresAt, long version, @Nullable OperationOptions options) {
 
     public enum Kind {
         /** Allows one action on one subject, once. */
@@ -27,8 +33,17 @@ public record OneTimeOrder(String id, Kind kind, String incident, String subject
         /** Stops reminders. It starts no action and resolves nothing. */
         ACKNOWLEDGE,
         /** Lets replacements continue in spite of a storm, an impaired zone or a recent replacement. */
-        RESUME
+        RESUME,
+        /** Moves the traffic of a service. */
+        SWITCH,
+        /** Removes the write block that a switch has left on the cluster without traffic. */
+        UNBLOCK,
+        /** Replaces the instance of a node. */
+        REPLACE
     }
+
+    /** An order that starts an operation expires soon, so that a process that starts later surprises no one. */
+    public static final Duration STARTS_WITHIN = Duration.ofMinutes(1);
 
     /** Time until an order that has not arrived expires. */
     private static final Duration TAKEN_WITHIN = Duration.ofMinutes(10);
@@ -37,6 +52,29 @@ public record OneTimeOrder(String id, Kind kind, String incident, String subject
         if (by.isBlank()) {
             throw new IllegalArgumentException("order " + id + " must name the person who gave it");
         }
+    }
+
+    /** An order that starts no operation. */
+    public OneTimeOrder(String id, Kind kind, String incident, String subject, String by, String reason,
+            Instant givenAt, Instant expiresAt, long version) {
+        this(id, kind, incident, subject, by, reason, givenAt, expiresAt, version, null);
+    }
+
+    /** @param kind SWITCH, UNBLOCK or REPLACE */
+    public static OneTimeOrder operation(String id, Kind kind, String subject, OperationOptions options, String by,
+            String reason, Instant now) {
+        return new OneTimeOrder(id, kind, new IncidentId(subject, now).toString(), subject, by, reason, now,
+                now.plus(STARTS_WITHIN), 0, options);
+    }
+
+    /** The command that moves the traffic of a service. */
+    public static String switchCommand(ServiceId service, ClusterId to) {
+        return CommandLine.evenkeel("switch", service.value(), "--to", to.value()) + " " + CommandLine.REASON;
+    }
+
+    /** The command that removes the write block that a switch has left. */
+    public static String unblockCommand(String service) {
+        return CommandLine.evenkeel("switch", service, "--unblock") + " " + CommandLine.REASON;
     }
 
     public static OneTimeOrder acknowledgement(String id, String incident, String by, String reason, Instant now) {
@@ -64,7 +102,7 @@ public record OneTimeOrder(String id, Kind kind, String incident, String subject
     /** The same order, which lasts as long from the time at which Kafka has it. The sender's clock may be wrong. */
     public OneTimeOrder appendedAt(Instant time) {
         return new OneTimeOrder(id, kind, incident, subject, by, reason, time,
-                time.plus(Duration.between(givenAt, expiresAt)), version);
+                time.plus(Duration.between(givenAt, expiresAt)), version, options);
     }
 
     public boolean activeAt(Instant now) {

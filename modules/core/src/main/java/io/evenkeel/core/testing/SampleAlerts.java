@@ -1,9 +1,5 @@
 package io.evenkeel.core.testing;
 
-import io.evenkeel.core.facts.DataComparison.Side;
-import io.evenkeel.core.facts.IndexData;
-import io.evenkeel.core.facts.DataComparison;
-import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
@@ -25,10 +21,15 @@ import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.StopCause;
+import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.DataComparison.Side;
+import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.Cause;
 import io.evenkeel.core.health.event.ClusterCause;
@@ -197,7 +198,7 @@ public final class SampleAlerts {
                     "decision.armed is false in the file and true in force",
                     "evenkeel publish-policy --config evenkeel.yaml"));
             case RIGHTS_MISSING -> sample.report(RunProblems.rights("host-1",
-                    "kafka-acls.sh --add" + " --allow-principal User:run --operation Write --transactional-id evenkeel."
+                    "kafka-acls.sh --add --allow-principal User:run --operation Write --transactional-id evenkeel."
                             + " --resource-pattern-type prefixed"));
             case STANDBY_BEHIND -> sample.cluster(ClusterState.HEALTHY, 3, "", "")
                     .healthyStandby()
@@ -205,6 +206,10 @@ public final class SampleAlerts {
                     .compared(Instant.EPOCH, List.of());
             case WRITES_SPLIT -> sample.onStandby().compared(T0.plusSeconds(1), List.of());
             case WRITES_REJECTED -> sample.onStandby().compared(Instant.EPOCH, List.of("orders"));
+            case WRITES_BLOCKED -> sample.blocked();
+            case CLEANUP_OVERDUE -> sample.on(new AlertInput.Decided(new Decision(INCIDENT, "search",
+                    Decision.Action.FAIL_OVER, Decision.Verdict.OVERDUE, "Elasticsearch refuses: primary answers 401",
+                    List.of(), "", T0, T0, 0, "r1", List.of(), OperationStep.UNBLOCKING, null)));
             case HEALTH_STALLED -> sample.stalled();
             case SERVICE_UNPROTECTED -> sample.cluster(ClusterState.HEALTHY, 3, "", "").onStandby();
             case BLIND -> sample.vantage(VantageState.SILENT, "no results for 94 s")
@@ -230,6 +235,15 @@ public final class SampleAlerts {
 
     private SampleAlerts report(ProblemReported problem) {
         return on(new AlertInput.Reported(problem));
+    }
+
+    private SampleAlerts blocked() {
+        var move = new Command.FailOver(new ServiceId("search"), PRIMARY, new ClusterId("standby"), 2);
+        var request = new ActionRequest("request-1", INCIDENT,
+                new Command.ClusterTask(Command.ClusterTask.Kind.BLOCK_WRITES, move), T0, T0, 0, "r1",
+                "ordered by ann");
+        return on(new DecisionInput.OutcomeReported(new ActionOutcome(request, ActionOutcome.Status.SUCCEEDED, "run-1",
+                1, T0, T0, "primary rejects writes to orders")));
     }
 
     private SampleAlerts stalled() {

@@ -66,6 +66,7 @@ class DecisionHistoryTest {
         var primary = world.state.cluster(PRIMARY);
         assertThat(world.state.standingOrders().values()).noneMatch(order -> order.activeAt(world.now));
         switch (request.command()) {
+            case Command.ClusterTask task -> throw new AssertionError("no person has ordered " + task);
             case Command.ReplaceInstance replace -> {
                 var node = java.util.Objects.requireNonNull(primary.nodes().get(replace.node().name()));
                 assertThat(node.state()).isEqualTo(NodeState.DOWN);

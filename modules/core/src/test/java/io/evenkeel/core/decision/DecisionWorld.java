@@ -1,5 +1,7 @@
 package io.evenkeel.core.decision;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.cluster.ClusterId;
@@ -8,6 +10,8 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
@@ -23,6 +27,7 @@ import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.OperationOptions;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.FailureReason;
 import java.time.Duration;
@@ -206,5 +211,32 @@ public final class DecisionWorld {
 
     Decision last() {
         return decisions.getLast();
+    }
+
+    /** Orders an operation that may take two minutes to prepare. */
+    OneTimeOrder operate(OneTimeOrder.Kind kind, String subject, String target, GateName... forced) {
+        later(1);
+        var options = new OperationOptions(target, List.of(forced), Duration.ofMinutes(2));
+        var order = OneTimeOrder.operation("order-" + version++, kind, subject, options, "alex", "planned", now);
+        apply(new DecisionInput.OneTimeOrderGiven(order));
+        return order;
+    }
+
+    /** Ends the newest request. */
+    DecisionWorld answer(ActionOutcome.Status status) {
+        return outcome(requests.getLast(), status);
+    }
+
+    /** Lets requests succeed until the only operation is at this step. */
+    DecisionWorld proceedTo(OperationStep step) {
+        for (int i = 0; i < OperationStep.values().length && last().step() != step; i++) {
+            answer(ActionOutcome.Status.SUCCEEDED);
+        }
+        assertThat(last().step()).isEqualTo(step);
+        return this;
+    }
+
+    List<String> requested() {
+        return requests.stream().map(request -> request.command().describe()).toList();
     }
 }

@@ -57,7 +57,6 @@ final class NightWorld {
     private static final List<String> VANTAGES = List.of("va", "vb", "vc");
     private static final Instant MIDNIGHT = Instant.parse("2026-12-18T00:00:00Z");
     private static final String ORDER = "3f9a1c2b";
-    private static final String UNDO = "aws route53 update-health-check --health-check-id 1111 --no-inverted";
 
     private final DecisionPolicy policy;
     private final NotificationPolicy notificationPolicy;
@@ -199,8 +198,7 @@ final class NightWorld {
     }
 
     private void report(ActionRequest request, ActionOutcome.Status status, String detail) {
-        read(new DecisionInput.OutcomeReported(
-                new ActionOutcome(request, status, "run-1", 1, now, now, detail, status.isEffective() ? UNDO : "")));
+        read(new DecisionInput.OutcomeReported(new ActionOutcome(request, status, "run-1", 1, now, now, detail)));
     }
 
     /** The name of the service leads there, and a search works. */

@@ -3,10 +3,12 @@ package io.evenkeel.events.codec;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.events.avro.ClusterTask;
 import io.evenkeel.events.avro.CommandKind;
 import io.evenkeel.events.avro.FailOver;
 import io.evenkeel.events.avro.OutcomeStatus;
@@ -29,21 +31,33 @@ final class ActionCodec {
                 .setTransitionVersion(request.transitionVersion())
                 .setPolicyRevision(request.policyRevision())
                 .setReason(request.reason());
-        switch (request.command()) {
+        var mandate = request.mandate();
+        if (mandate != null) {
+            avro.setMandate(new io.evenkeel.events.avro.Mandate(mandate.by(), AvroValues.micros(mandate.givenAt()),
+                    mandate.waived().stream().map(GateName::label).toList()));
+        }
+        return withCommand(avro, request.command()).build();
+    }
+
+    private static io.evenkeel.events.avro.ActionRequest.Builder withCommand(
+            io.evenkeel.events.avro.ActionRequest.Builder avro, Command command) {
+        return switch (command) {
             case Command.ReplaceInstance(var node, var group, var instance, var overridden) ->
                 avro.setCommand(CommandKind.REPLACE_INSTANCE)
                         .setReplaceInstance(new ReplaceInstance(node.cluster().value(), node.name(), group, instance,
                                 overridden == null ? "" : overridden.label()));
             case Command.FailOver(var service, var from, var to, var epoch) -> avro.setCommand(CommandKind.FAIL_OVER)
                     .setFailOver(new FailOver(service.value(), from.value(), to.value(), epoch));
-        }
-        return avro.build();
+            case Command.ClusterTask(var kind, var change, var nodeId) ->
+                withCommand(avro, change).setCommand(CommandKind.CLUSTER_TASK)
+                        .setTask(new ClusterTask(kind.name(), nodeId));
+        };
     }
 
     static ActionRequest decode(io.evenkeel.events.avro.ActionRequest avro) {
         return new ActionRequest(avro.getId(), avro.getIncident(), command(avro),
                 AvroValues.instant(avro.getIssuedAtMicros()), AvroValues.instant(avro.getExpiresAtMicros()),
-                avro.getTransitionVersion(), avro.getPolicyRevision(), avro.getReason());
+                avro.getTransitionVersion(), avro.getPolicyRevision(), avro.getReason(), mandate(avro.getMandate()));
     }
 
     static io.evenkeel.events.avro.ActionOutcome encode(ActionOutcome outcome) {
@@ -70,7 +84,9 @@ final class ActionCodec {
         return switch (avro.getCommand()) {
             case REPLACE_INSTANCE -> replaceInstance(avro.getReplaceInstance());
             case FAIL_OVER -> failOver(avro.getFailOver());
-            case UNKNOWN -> throw new IllegalArgumentException("command must be REPLACE_INSTANCE or FAIL_OVER");
+            case CLUSTER_TASK -> task(avro);
+            case UNKNOWN ->
+                throw new IllegalArgumentException("command must be REPLACE_INSTANCE, FAIL_OVER or CLUSTER_TASK");
         };
     }
 
@@ -88,5 +104,23 @@ final class ActionCodec {
         }
         return new Command.FailOver(new ServiceId(avro.getService()), new ClusterId(avro.getFromCluster()),
                 new ClusterId(avro.getToCluster()), avro.getEpoch());
+    }
+
+    private static Command task(io.evenkeel.events.avro.ActionRequest avro) {
+        var task = avro.getTask();
+        if (task == null) {
+            throw new IllegalArgumentException("CLUSTER_TASK must have task");
+        }
+        var change =
+                avro.getFailOver() == null ? replaceInstance(avro.getReplaceInstance()) : failOver(avro.getFailOver());
+        return new Command.ClusterTask(Command.ClusterTask.Kind.valueOf(task.getKind()), change, task.getNodeId());
+    }
+
+    private static @Nullable Mandate mandate(io.evenkeel.events.avro.@Nullable Mandate avro) {
+        if (avro == null) {
+            return null;
+        }
+        var waived = avro.getWaived().stream().flatMap(gate -> GateName.parse(gate).stream()).toList();
+        return new Mandate(avro.getBy(), AvroValues.instant(avro.getGivenAtMicros()), waived);
     }
 }

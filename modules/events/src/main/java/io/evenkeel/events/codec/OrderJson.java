@@ -2,7 +2,9 @@ package io.evenkeel.events.codec;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.OperationOptions;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.UndecodableEventException;
 import io.evenkeel.events.UndecodableEventException.Reason;
@@ -74,6 +76,12 @@ public final class OrderJson {
         fields.put("sentAt", order.givenAt().toString());
         fields.put(LASTS, Duration.between(order.givenAt(), order.expiresAt()).toString());
         fields.put("version", order.version());
+        var options = order.options();
+        if (options != null) {
+            fields.put("target", options.target());
+            fields.put("forced", options.forced().stream().map(GateName::label).toList());
+            fields.put("within", options.within().toString());
+        }
         return fields;
     }
 
@@ -100,7 +108,16 @@ public final class OrderJson {
         var sent = Instant.parse(text(json, "sentAt"));
         return new OneTimeOrder(text(json, "id"), OneTimeOrder.Kind.valueOf(text(json, "order")),
                 text(json, "incident"), text(json, "subject"), text(json, "by"), text(json, "reason"), sent,
-                sent.plus(Duration.parse(text(json, LASTS))), json.path("version").asLong());
+                sent.plus(Duration.parse(text(json, LASTS))), json.path("version").asLong(),
+                json.has("target") ? options(json) : null);
+    }
+
+    private static OperationOptions options(JsonNode json) {
+        var forced = json.path("forced")
+                .valueStream()
+                .map(gate -> GateName.parse(gate.asText()).orElse(GateName.UNKNOWN))
+                .toList();
+        return new OperationOptions(text(json, "target"), forced, Duration.parse(text(json, "within")));
     }
 
     private static String text(JsonNode json, String field) {

@@ -1,14 +1,10 @@
 package io.evenkeel.lab.scenario;
 
-import java.util.UUID;
-import io.evenkeel.core.alert.AlertName;
-import io.evenkeel.core.alert.Labels;
-import java.time.Instant;
-import io.evenkeel.core.health.event.NodeTransition;
-import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Verdict;
@@ -16,12 +12,16 @@ import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.lab.Indices;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.lab.aws.HeldCalls;
 import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 
 /** Scenarios in which a cluster fails or seems to fail. */
 final class ClusterScenarios {
@@ -60,7 +60,7 @@ final class ClusterScenarios {
         stage.reach("a client of that name got an answer", NamedClient.search(lab));
     }
 
-    private static void failOver(Stage stage) throws InterruptedException {
+    static void failOver(Stage stage) throws InterruptedException {
         stage.fault("kill -9 every primary node",
                 () -> stage.lab().primaryNodes().parallelStream().forEach(ElasticsearchNode::kill9));
         awaitFailover(stage);

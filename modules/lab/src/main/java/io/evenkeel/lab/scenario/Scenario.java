@@ -21,6 +21,11 @@ public enum Scenario {
             "the load balancer of the primary dies, its nodes work: traffic moves to the standby"),
     DNS_CHANGED_BACK("dns-changed-back", "a person moves traffic back to the dead primary: a page, no second failover"),
     AGENT_DEAD("agent-dead", "kill -9 an agent: an alert; then a data node: replaced"),
+    FAILBACK("failback", "the primary dies and returns: traffic goes back once it has caught up, and fails over again"),
+    PLANNED_SWITCH("planned-switch", "a person switches while clients write: no acknowledged write is lost"),
+    SWITCH_KILLED("switch-killed", "kill -9 run at each step of a switch: no block stays on the active cluster"),
+    REPLACE_ON_PURPOSE("replace-on-purpose", "a person replaces a living node: its shards move away first"),
+    REPLACE_KILLED("replace-killed", "kill -9 run at each step of a replacement: no exclusion stays"),
     PIPELINE_KILLED("pipeline-killed", "kill -9 run in the middle of a failover: another one completes it, once");
 
     private final String title;
@@ -67,6 +72,11 @@ public enum Scenario {
             case STANDBY_DEAD -> ClusterScenarios.standbyDead(stage);
             case BALANCER_DEAD -> ClusterScenarios.balancerDead(stage);
             case AGENT_DEAD -> NodeScenarios.agentDead(stage);
+            case FAILBACK -> new OrderScenarios(stage).failback();
+            case PLANNED_SWITCH -> new OrderScenarios(stage).plannedSwitch();
+            case SWITCH_KILLED -> new OrderScenarios(stage).switchKilled();
+            case REPLACE_ON_PURPOSE -> new OrderScenarios(stage).replaceOnPurpose();
+            case REPLACE_KILLED -> new OrderScenarios(stage).replaceKilled();
             case PIPELINE_KILLED -> ClusterScenarios.pipelineKilled(stage);
         }
     }

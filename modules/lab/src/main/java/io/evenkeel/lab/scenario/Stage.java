@@ -41,10 +41,12 @@ public final class Stage {
         return lab;
     }
 
-    /** Causes the fault. All times count from here. */
+    /** Causes a fault. Only later events count. If it is the first stage, all times count from here. */
     void fault(String name, Runnable fault) {
         this.fault = Instant.now();
-        faultNanos = System.nanoTime();
+        if (reached.isEmpty()) {
+            faultNanos = System.nanoTime();
+        }
         subjectsBefore = lab.receiver().subjects().size();
         eventsBefore = lab.aws().events().size();
         paged = lab.receiver().pager().pages().size();
@@ -162,7 +164,7 @@ public final class Stage {
 
     /** Runs an {@code evenkeel} command. */
     void command(String... words) {
-        int code = lab.command(List.of(words));
+        int code = lab.command(List.of(words)).exitCode();
         if (code != 0) {
             throw new ScenarioFailure("evenkeel " + String.join(" ", words) + " ended with " + code);
         }

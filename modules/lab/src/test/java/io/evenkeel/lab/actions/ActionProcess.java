@@ -2,6 +2,7 @@ package io.evenkeel.lab.actions;
 
 import io.evenkeel.actions.ActionConsumer;
 import io.evenkeel.actions.ActionHandlers;
+import io.evenkeel.actions.ClusterTasks;
 import io.evenkeel.actions.DnsStrategy;
 import io.evenkeel.actions.PreflightCheck;
 import io.evenkeel.actions.TrafficSwitch;
@@ -59,7 +60,8 @@ final class ActionProcess {
         // There are no clusters here to be looked at.
         var preflight = new PreflightCheck(new InMemoryPreflight(),
                 _ -> Optional.of(new SafetyPolicy.Facts(SafetyPolicy.Facts.Use.OFF, Duration.ZERO)));
-        var handlers = new ActionHandlers(_ -> aws.instanceHealth(), traffic(aws, settings), preflight);
+        var handlers =
+                new ActionHandlers(_ -> aws.instanceHealth(), traffic(aws, settings), preflight, ClusterTasks.NONE);
         // The SDK's first call loads classes for longer than a lease, on a busy machine.
         aws.instanceHealth().read("i-none");
         var home = Path.of(settings.getProperty("home"));

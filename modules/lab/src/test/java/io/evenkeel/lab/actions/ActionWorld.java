@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.actions.ActionConsumer;
 import io.evenkeel.actions.ActionHandlers;
+import io.evenkeel.actions.ClusterTasks;
 import io.evenkeel.actions.InstanceHealth.PreState;
 import io.evenkeel.actions.PreflightCheck;
 import io.evenkeel.actions.testing.InMemoryInstanceHealth;
@@ -71,7 +72,7 @@ final class ActionWorld implements AutoCloseable {
     ActionConsumer consumer() {
         var preflight = new PreflightCheck(liveFacts, _ -> Optional.of(SafetyPolicy.defaults().facts()));
         return new ActionConsumer(parts.kafka(), topics, parts.serdes(),
-                new ActionHandlers(_ -> instances, Map.of(), preflight), TIMES, home,
+                new ActionHandlers(_ -> instances, Map.of(), preflight, ClusterTasks.NONE), TIMES, home,
                 new StopSignals(System::nanoTime));
     }
 

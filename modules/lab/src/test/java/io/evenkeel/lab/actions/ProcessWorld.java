@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.Command.FailOver;
 import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.cluster.ClusterId;
@@ -104,6 +105,7 @@ final class ProcessWorld implements AutoCloseable {
     /** What the request changes on AWS, as its calls name it. */
     private String thing(ActionRequest request) {
         return switch (request.command()) {
+            case Command.ClusterTask task -> throw new IllegalArgumentException("no call to AWS: " + task);
             case ReplaceInstance replace -> replace.instanceId();
             case FailOver over -> healthChecks.getOrDefault(over.service().value(), "no health check");
         };
@@ -122,6 +124,7 @@ final class ProcessWorld implements AutoCloseable {
     /** How often AWS changed something for the request: an instance terminated, a health check in a new version. */
     long effects(ActionRequest request) {
         return switch (request.command()) {
+            case Command.ClusterTask task -> throw new IllegalArgumentException("no call to AWS: " + task);
             case ReplaceInstance replace -> launcher.terminated().stream().filter(replace.instanceId()::equals).count();
             case FailOver _ ->
                 route53.getHealthCheck(ask -> ask.healthCheckId(thing(request))).healthCheck().healthCheckVersion() - 1;

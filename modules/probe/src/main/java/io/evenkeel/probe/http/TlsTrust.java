@@ -14,7 +14,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.apache.hc.core5.ssl.SSLContexts;
 
 /** The certificates that {@link Credentials} trust. */
-final class TlsTrust {
+public final class TlsTrust {
 
     private TlsTrust() {}
 
@@ -23,7 +23,7 @@ final class TlsTrust {
      *
      * @throws IllegalArgumentException when the CA file can't be read or has no certificate
      */
-    static Supplier<SSLContext> context(Credentials credentials) {
+    public static Supplier<SSLContext> context(Credentials credentials) {
         var caFile = credentials.caFile();
         if (caFile == null) {
             var jdk = SSLContexts.createSystemDefault();

@@ -2,9 +2,7 @@ package io.evenkeel.simulator.rule;
 
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.ActionRequest;
-import io.evenkeel.core.action.Command;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.order.OneTimeOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,7 +41,7 @@ final class ApprovalRule extends Rule {
                     .status() == Status.POSTPONED || outcome.status() == Status.UNKNOWN_EFFECT ->
                 delayed.add(outcome.request().incident());
             case PipelineEvent.Requested(var request) -> {
-                if (context.policy().decision().safety().approval().contains(action(request.command()))) {
+                if (context.policy().decision().safety().approval().contains(request.command().action())) {
                     approved(request);
                 }
             }
@@ -53,23 +51,9 @@ final class ApprovalRule extends Rule {
         }
     }
 
-    static Action action(Command command) {
-        return switch (command) {
-            case Command.ReplaceInstance _ -> Action.REPLACE_INSTANCE;
-            case Command.FailOver _ -> Action.FAIL_OVER;
-        };
-    }
-
-    private static String subject(Command command) {
-        return switch (command) {
-            case Command.ReplaceInstance replace -> replace.node().toString();
-            case Command.FailOver over -> over.service().value();
-        };
-    }
-
     /** A request uses up all approvals of its incident. */
     private void approved(ActionRequest request) {
-        var orders = unused.remove(request.incident() + " " + subject(request.command()));
+        var orders = unused.remove(request.incident() + " " + request.command().subject());
         require(delayed.contains(request.incident()) || (orders != null && orders.stream()
                 .anyMatch(order -> request.issuedAt().isBefore(order.expiresAt())
                         && (order.version() == 0 || order.version() == request.transitionVersion()))),

@@ -75,6 +75,7 @@ final class EvidenceRule extends Rule {
                         && known.target().incarnation().equals(replace.instanceId()) && isQuorum(known.votes()),
                         request.id() + " was requested on " + known);
             }
+            case Command.ClusterTask _ -> violated(request.id() + " is no action on AWS");
             case Command.FailOver over -> {
                 var known = clusters.get(over.from());
                 require(known != null && known.to() == ClusterState.FAILED && isQuorum(known.votes()),

@@ -1,6 +1,8 @@
 package io.evenkeel.simulator.rule;
 
+import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.Command.ClusterTask.Kind;
 import io.evenkeel.core.order.StandingOrder;
 import java.util.EnumSet;
 import java.util.List;
@@ -15,7 +17,13 @@ final class OrderCoverage {
 
     private OrderCoverage() {}
 
-    static boolean stops(StandingOrder order, Command command) {
+    /** Maintenance does not stop what a person has ordered. */
+    static boolean stops(StandingOrder order, ActionRequest request) {
+        return (request.mandate() == null || order.kind() != StandingOrder.Kind.MAINTENANCE)
+                && stops(order, request.command());
+    }
+
+    private static boolean stops(StandingOrder order, Command command) {
         if (!STOPPING.contains(order.kind())) {
             return false;
         }
@@ -24,6 +32,8 @@ final class OrderCoverage {
                 order.covers(replace.node().cluster().value()) || order.covers(replace.node().toString());
             case Command.FailOver over -> order.covers(over.service().value()) || order.covers(over.from().value())
                     || order.covers(over.to().value());
+            case Command.ClusterTask task -> task.kind() != Kind.UNBLOCK_WRITES && task.kind() != Kind.REMOVE_EXCLUSION
+                    && stops(order, task.change());
         };
     }
 
@@ -32,6 +42,7 @@ final class OrderCoverage {
         var names = switch (command) {
             case Command.ReplaceInstance replace -> List.of(replace.node().cluster().value());
             case Command.FailOver over -> List.of(over.service().value(), over.from().value());
+            case Command.ClusterTask _ -> List.<String>of();
         };
         return order.kind() == StandingOrder.Kind.ARM && isAbout(order, command, names);
     }
@@ -42,7 +53,7 @@ final class OrderCoverage {
     }
 
     private static boolean isAbout(StandingOrder order, Command command, List<String> names) {
-        String action = "/" + ApprovalRule.action(command).label();
+        String action = "/" + command.action().label();
         return Stream.concat(names.stream(), Stream.of(StandingOrder.EVERYTHING))
                 .anyMatch(name -> order.subject().equals(name) || order.subject().equals(name + action));
     }

@@ -31,15 +31,15 @@ final class OrderRule extends Rule {
             case PipelineEvent.InputRead(DecisionInput.StandingOrderReleased(var key)) -> known.remove(key);
             case PipelineEvent.Requested(var request) -> known.values()
                     .stream()
-                    .filter(order -> OrderCoverage.stops(order, request.command())
+                    .filter(order -> OrderCoverage.stops(order, request)
                             && request.issuedAt().isBefore(order.expiresAt()))
                     .findFirst()
                     .ifPresent(order -> violated(
                             request.id() + " was requested although DECISION had read " + order.key()));
             case PipelineEvent.Called(var claim) -> given.values()
                     .stream()
-                    .filter(order -> OrderCoverage.stops(order.order(), claim.request().command())
-                            && now - order.at() > WITHIN && now < order.order().expiresAt().toEpochMilli() - WITHIN)
+                    .filter(order -> OrderCoverage.stops(order.order(), claim.request()) && now - order.at() > WITHIN
+                            && now < order.order().expiresAt().toEpochMilli() - WITHIN)
                     .findFirst()
                     .ifPresent(order -> violated("AWS was called for " + claim.request().id() + " " + (now - order.at())
                             + " ms after " + order.order().key()));

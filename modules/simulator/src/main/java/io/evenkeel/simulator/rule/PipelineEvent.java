@@ -2,6 +2,7 @@ package io.evenkeel.simulator.rule;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
@@ -75,4 +76,18 @@ public sealed interface PipelineEvent {
      * @param at broker time
      */
     record AlertsUpdated(Optional<DecisionInput> input, Instant at) implements PipelineEvent {}
+
+    /**
+     * Whether it is about a request that a person has ordered, or about a step in Elasticsearch. Neither answers a
+     * fault.
+     */
+    default boolean isOfOrderOrTask() {
+        var request = switch (this) {
+            case Requested(var requested) -> requested;
+            case Called(var claim) -> claim.request();
+            case TookEffect(var done) -> done;
+            default -> null;
+        };
+        return request != null && (request.mandate() != null || request.command() instanceof Command.ClusterTask);
+    }
 }

@@ -3,8 +3,8 @@ package io.evenkeel.simulator.rule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the ten safety rules as an invariant. It receives all events and keeps its own records. It never uses the
- * state of the code under test.
+ * One of the safety rules as an invariant. It receives all events and keeps its own records. It never uses the state of
+ * the code under test.
  */
 abstract class Rule {
 

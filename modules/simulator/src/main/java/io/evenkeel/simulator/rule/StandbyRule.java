@@ -11,16 +11,20 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
- * Rule 5: traffic only moves to a cluster that has been healthy for long enough, and after a cool-down. It never
- * returns by itself. The active cluster only changes to one that Route 53 was led to.
+ * Rule 5: traffic only moves to a cluster that has been healthy for long enough, and after a cool-down. Without
+ * catchUp, it never returns by itself. The active cluster only changes to one that Route 53 was led to.
  */
 final class StandbyRule extends Rule {
 
     private final RuleContext context;
+    /** Incidents of switches that a person has ordered. They neither need nor start a cool-down. */
+    private final Set<String> ordered = new HashSet<>();
     private final Map<ClusterId, ClusterTransition> clusters = new HashMap<>();
     private final Map<ServiceId, FailoverTransition> services = new HashMap<>();
     private final Map<ServiceId, Long> failedOverAt = new HashMap<>();
@@ -51,6 +55,10 @@ final class StandbyRule extends Rule {
     }
 
     private void requested(ActionRequest request, FailOver over) {
+        if (request.mandate() != null) {
+            ordered.add(request.incident());
+            return;
+        }
         long at = request.issuedAt().toEpochMilli();
         var standby = clusters.get(over.to());
         require(standby != null && standby.to() == ClusterState.HEALTHY
@@ -61,7 +69,8 @@ final class StandbyRule extends Rule {
                 && service.phase().equals(new ServicePhase.Switching(over.to()))
                 && service.active().equals(over.from()),
                 request.id() + " was requested while the service is " + service);
-        require(context.policy().decision().service(over.subject()).orElseThrow().standby().equals(over.to()),
+        var configured = context.policy().decision().service(over.subject()).orElseThrow();
+        require(configured.standby().equals(over.to()) || configured.catchUp() != null,
                 request.id() + " moves traffic back without a person");
         long last = failedOverAt.getOrDefault(over.service(), Long.MIN_VALUE / 2);
         require(at - last >= context.policy().decision().coolDown().toMillis(),
@@ -83,7 +92,7 @@ final class StandbyRule extends Rule {
         var led = records(next.service());
         require(!next.isSwitching() && led.contains(next.active()), "Route 53 does not lead to the cluster of " + next);
         led.subList(0, led.indexOf(next.active()) + 1).clear();
-        if (known.isSwitching()) {
+        if (known.isSwitching() && !ordered.contains(next.incident())) {
             failedOverAt.put(next.service(), next.at().toEpochMilli());
         }
     }

@@ -68,11 +68,9 @@ public final class Statistics {
                 faileds += transition.to() == ClusterState.FAILED ? 1 : 0;
                 falseFaileds += truth.isFalse(transition) ? 1 : 0;
             }
-            case PipelineEvent.TookEffect(var request) -> {
-                switch (request.command()) {
-                    case Command.ReplaceInstance _ -> replacements++;
-                    case Command.FailOver _ -> failovers++;
-                }
+            case PipelineEvent.TookEffect(var request) when !event.isOfOrderOrTask() -> {
+                replacements += request.command() instanceof Command.ReplaceInstance ? 1 : 0;
+                failovers += request.command() instanceof Command.FailOver ? 1 : 0;
                 wrongActions += truth.isWrong(request) ? 1 : 0;
                 overtakenActions += truth.isOvertaken(request) ? 1 : 0;
             }

@@ -62,6 +62,7 @@ public final class Truth {
         long at = request.issuedAt().toEpochMilli();
         return switch (request.command()) {
             case Command.ReplaceInstance replace -> !world.node(replace.node()).gone().within(at - EVIDENCE, at);
+            case Command.ClusterTask _ -> false;
             case Command.FailOver over -> !world.cluster(over.from()).unusable().within(at - CLUSTER_EVIDENCE, at);
         };
     }
@@ -70,6 +71,7 @@ public final class Truth {
     public boolean isOvertaken(ActionRequest request) {
         boolean isBroken = switch (request.command()) {
             case Command.ReplaceInstance replace -> world.node(replace.node()).gone().isNow();
+            case Command.ClusterTask _ -> false;
             case Command.FailOver over -> world.cluster(over.from()).unusable().isNow();
         };
         return !isWrong(request) && !isBroken;

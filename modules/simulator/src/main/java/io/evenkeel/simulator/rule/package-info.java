@@ -1,4 +1,4 @@
-/** The ten safety rules as invariants that are checked after each event of a simulation. */
+/** The safety rules as invariants that are checked after each event of a simulation. */
 @NullMarked
 package io.evenkeel.simulator.rule;
 

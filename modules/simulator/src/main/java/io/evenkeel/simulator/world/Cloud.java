@@ -132,8 +132,8 @@ public final class Cloud {
         if (phase == Phase.RETIRING && !known.incarnation().equals(node.instance())) {
             return;
         }
-        var target = new NodeTarget(known.node(), node.instance(), known.url(), known.zone(), known.roles(),
-                known.autoScalingGroup(), known.vantages(), phase);
+        var target = new NodeTarget(known.node(), known.member(), node.instance(), known.url(), known.zone(),
+                known.roles(), known.autoScalingGroup(), known.vantages(), phase);
         node.discovered(target);
         discovery.accept(target);
     }

@@ -26,6 +26,7 @@ public final class Cluster {
     private static final long HANGING_LISTED = 33_000;
 
     private final ClusterId id;
+    private final Set<String> restrictions = new TreeSet<>();
     private final List<Vantage> vantages;
     private final List<Node> nodes;
     private final Periods unusable = new Periods();
@@ -223,5 +224,10 @@ public final class Cluster {
     @Override
     public String toString() {
         return id.toString();
+    }
+
+    /** Services whose writes Evenkeel has blocked here, and nodes that it has excluded from allocation. */
+    public Set<String> restrictions() {
+        return restrictions;
     }
 }

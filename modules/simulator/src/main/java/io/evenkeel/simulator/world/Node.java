@@ -1,5 +1,6 @@
 package io.evenkeel.simulator.world;
 
+import io.evenkeel.core.cluster.Member;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
@@ -37,8 +38,8 @@ public final class Node {
         this.id = id;
         this.zone = zone;
         this.group = group;
-        this.target = new NodeTarget(id, instance(), "http://" + id.name() + ":9200", Zones.name(zone), roles, group,
-                vantages, NodeTarget.Phase.EXPECTED);
+        this.target = new NodeTarget(id, new Member("id-" + id.name(), id.name(), ""), instance(),
+                "http://" + id.name() + ":9200", Zones.name(zone), roles, group, vantages, NodeTarget.Phase.EXPECTED);
     }
 
     public NodeId id() {

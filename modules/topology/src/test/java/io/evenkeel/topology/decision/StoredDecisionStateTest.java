@@ -1,11 +1,10 @@
 package io.evenkeel.topology.decision;
 
-import io.evenkeel.core.facts.DataComparison;
-import io.evenkeel.core.decision.state.Comparisons;
-import io.evenkeel.core.facts.IndexData;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
@@ -19,6 +18,7 @@ import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.operation.OperationCause;
 import io.evenkeel.core.decision.operation.Progress;
 import io.evenkeel.core.decision.state.ClusterSituation;
+import io.evenkeel.core.decision.state.Comparisons;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.DryRuns;
 import io.evenkeel.core.decision.state.EndedStop;
@@ -30,8 +30,11 @@ import io.evenkeel.core.decision.state.MissingFacts;
 import io.evenkeel.core.decision.state.NodeCount;
 import io.evenkeel.core.decision.state.RecentAction;
 import io.evenkeel.core.decision.state.ServiceSituation;
+import io.evenkeel.core.decision.state.WriteBlock;
 import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.FactGroup;
+import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.KnownFacts;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -45,6 +48,9 @@ import io.evenkeel.core.state.Table;
 import io.evenkeel.topology.state.StateJson;
 import io.evenkeel.topology.state.StoredRows;
 import io.evenkeel.topology.state.StoredTables;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -62,12 +68,16 @@ class StoredDecisionStateTest {
     private static final Command.FailOver MOVE =
             new Command.FailOver(new ServiceId("search"), CLUSTER, new ClusterId("standby"), 7);
     private static final List<Operation> OPERATIONS = List.of(
-            new Operation.Replacement("req-1", new OperationCause.ByFault("inc-1", "fault-1", 3),
+            new Operation.Replacement("req-1", new OperationCause.ByFault("inc-1", "all gates passed", "fault-1", 3),
                     new Command.ReplaceInstance(new NodeId(CLUSTER, "d1"), "group", "i-1", GateName.CAPACITY),
                     Progress.start(OperationStep.JOINING, T0, T0.plusSeconds(900)).overdue(), 2,
-                    new TreeSet<>(List.of("d2"))),
-            new Operation.Switch("req-2", new OperationCause.External("inc-2"), MOVE,
-                    Progress.start(OperationStep.AWAITING_CLIENTS, T0, T0.plusSeconds(300))));
+                    new TreeSet<>(List.of("d2")), "node-id"),
+            new Operation.Switch("req-2",
+                    new OperationCause.ByOrder("inc-2", "ordered", new Mandate("ann", T0, List.of(GateName.HOLD))),
+                    MOVE, Progress.start(OperationStep.AWAITING_CLIENTS, T0, T0.plusSeconds(300)), true),
+            new Operation.Cleanup("req-3", new OperationCause.Observed("inc-2", "blocked"),
+                    new Command.ClusterTask(Command.ClusterTask.Kind.UNBLOCK_WRITES, MOVE),
+                    Progress.start(OperationStep.UNBLOCKING, T0, T0).requested(null).retriedAt(T0, "no answer")));
 
     /** A value for every table that is stored. */
     private static Map<String, Object> values() {
@@ -115,6 +125,7 @@ class StoredDecisionStateTest {
                                 T0.plusSeconds(60), 7)),
                 Map.entry("comparison", reading), Map.entry("complete-comparison", reading),
                 Map.entry("compared-side", reading), Map.entry("away", T0),
+                Map.entry("write-block", new WriteBlock(MOVE.service(), CLUSTER, "inc-2")),
                 Map.entry("ended-stop", new EndedStop("primary", T0)),
                 Map.entry("missing-facts", new MissingFacts(CLUSTER, T0, "AccessDenied", true)),
                 Map.entry("dry-run", new DryRuns(3, T0, "inc-1")),
@@ -145,4 +156,25 @@ class StoredDecisionStateTest {
             assertThat(StateJson.read(Operation.class, StateJson.write(operation))).isEqualTo(operation);
         }
     }
+
+/** Add a line for a new table or operation. Never change a line: it stands for state that an installation has. */
+@Test
+void stateThatAnEarlierVersionHasWrittenIsStillRead() throws IOException {
+var expected = new TreeMap<String, Object>();
+values().forEach((table, value) -> expected.put(table + "/key", value));
+OPERATIONS.forEach(operation -> expected.put("operation/" + operation.id(), operation));
+Files.write(Path.of("target/decision-state.txt"), expected.entrySet().stream().map(row -> row.getKey() + " " + new String(StateJson.write(row.getValue()), UTF_8)).toList());
+
+var stored = new TreeMap<String, byte[]>();
+for (String line : Files.readAllLines(Path.of("src/test/resources/decision-state.txt"))) {
+String[] row = line.split(" ", 2);
+stored.put(row[0], row[1].getBytes(UTF_8));
+}
+var state = new DecisionState(_ -> 0);
+StoredTables.load(state.tables(), StoredRows.in(stored));
+
+var read = new TreeMap<String, Object>();
+state.tables().all().forEach(table -> table.rows().forEach((key, value) -> read.put(table.name() + "/" + key, value)));
+assertThat(read).isEqualTo(expected);
+}
 }

@@ -30,7 +30,7 @@ final class BlastRadiusGates {
 
     private BlastRadiusGates() {}
 
-    static GateAnswer zone(GateContext.Replacement context) {
+    static GateAnswer zone(GateContext.NodeAction context) {
         String zone = context.node().target().zone();
         var impaired = context.state().freeze(Freeze.Kind.ZONE, zone).filter(freeze -> !freeze.resumed());
         return impaired
@@ -40,9 +40,9 @@ final class BlastRadiusGates {
                 .orElseGet(() -> yes(GateName.ZONE, zone.isEmpty() ? "unknown" : zone + " is not impaired"));
     }
 
-    static GateAnswer storm(GateContext.Replacement context) {
+    static GateAnswer storm(GateContext.NodeAction context) {
         var storm = context.state()
-                .freeze(Freeze.Kind.STORM, context.fault().cluster().value())
+                .freeze(Freeze.Kind.STORM, context.clusterId().value())
                 .filter(freeze -> !freeze.resumed());
         return storm
                 .map(freeze -> waitUntil(freeze.overAt(context.safety().storm().coolDown()), GateName.STORM,
@@ -52,14 +52,14 @@ final class BlastRadiusGates {
                 .orElseGet(() -> yes(GateName.STORM, "none"));
     }
 
-    static GateAnswer clusterState(GateContext.Replacement context) {
+    static GateAnswer clusterState(GateContext.NodeAction context) {
         var state = context.cluster().state();
         return state == ClusterState.HEALTHY || state == ClusterState.DEGRADED
                 ? yes(GateName.CLUSTER_STATE, state.name())
                 : notYet(GateName.CLUSTER_STATE, "the cluster is " + state);
     }
 
-    static GateAnswer otherDataNodes(GateContext.Replacement context) {
+    static GateAnswer otherDataNodes(GateContext.NodeAction context) {
         var excused = context.excused();
         var others = context.otherDataNodes()
                 .stream()
@@ -73,14 +73,14 @@ final class BlastRadiusGates {
                 : notYet(GateName.OTHER_DATA_NODES, numbers);
     }
 
-    static GateAnswer floor(GateContext.Replacement context) {
+    static GateAnswer floor(GateContext.NodeAction context) {
         int floor = context.safety().limits().floor();
         long up = up(context, context.otherDataNodes());
         String numbers = up + " other data nodes UP, " + floor + " needed";
         return up >= floor ? yes(GateName.FLOOR, numbers) : notYet(GateName.FLOOR, numbers);
     }
 
-    private static long up(GateContext.Replacement context, List<NodeSituation> nodes) {
+    private static long up(GateContext.NodeAction context, List<NodeSituation> nodes) {
         return nodes.stream()
                 .filter(node -> node.state() == NodeState.UP)
                 .filter(node -> replacements(context)
@@ -88,14 +88,14 @@ final class BlastRadiusGates {
                 .count();
     }
 
-    static GateAnswer inFlight(GateContext.Replacement context) {
-        return replacements(context).filter(other -> other.cluster().equals(context.fault().cluster()))
+    static GateAnswer inFlight(GateContext.NodeAction context) {
+        return replacements(context).filter(other -> other.cluster().equals(context.clusterId()))
                 .findFirst()
                 .map(other -> blockedBy(other, context))
                 .orElseGet(() -> yes(GateName.IN_FLIGHT, "none"));
     }
 
-    private static GateAnswer blockedBy(Operation.Replacement other, GateContext.Replacement context) {
+    private static GateAnswer blockedBy(Operation.Replacement other, GateContext.NodeAction context) {
         String cluster = other.cluster().value();
         String numbers = other.command().describe() + ", " + context.cluster().dataNodesUp(other.excused()) + " of "
                 + other.dataNodes() + " data nodes UP";
@@ -108,14 +108,14 @@ final class BlastRadiusGates {
                         + CommandLine.evenkeel("release", cluster));
     }
 
-    static GateAnswer atOnce(GateContext.Replacement context) {
+    static GateAnswer atOnce(GateContext.NodeAction context) {
         int limit = context.safety().limits().atOnce();
         long inProgress = replacements(context).count();
         return answer(GateName.AT_ONCE, inProgress < limit,
                 inProgress + " replacements in progress in all clusters, at most " + limit);
     }
 
-    static GateAnswer perZone(GateContext.Replacement context) {
+    static GateAnswer perZone(GateContext.NodeAction context) {
         int limit = context.safety().limits().perZone();
         String zone = context.node().target().zone();
         long inProgress = replacements(context).filter(other -> zoneOf(context, other).equals(zone)).count();
@@ -123,19 +123,19 @@ final class BlastRadiusGates {
                 inProgress + " replacements in progress in zone " + zone + ", at most " + limit);
     }
 
-    private static String zoneOf(GateContext.Replacement context, Operation.Replacement other) {
+    private static String zoneOf(GateContext.NodeAction context, Operation.Replacement other) {
         return Optional.ofNullable(context.state().cluster(other.cluster()).nodes().get(other.command().node().name()))
                 .map(node -> node.target().zone())
                 .orElse("");
     }
 
-    static GateAnswer perHour(GateContext.Replacement context) {
+    static GateAnswer perHour(GateContext.NodeAction context) {
         int limit = context.safety().limits().perHour();
         var recent = context.state()
                 .recentActions()
                 .values()
                 .stream()
-                .filter(action -> action.isReplacementIn(context.fault().cluster()))
+                .filter(action -> action.isReplacementIn(context.clusterId()))
                 .map(RecentAction::at)
                 .filter(at -> at.plus(HOUR).isAfter(context.now()))
                 .sorted(Comparator.naturalOrder())
@@ -155,11 +155,10 @@ final class BlastRadiusGates {
         return allowed ? yes(gate, numbers) : notYet(gate, numbers);
     }
 
-    /** Without an earlier request for the same node whose effect is unknown: the next one reads it from AWS. */
-    private static Stream<Operation.Replacement> replacements(GateContext.Replacement context) {
+    private static Stream<Operation.Replacement> replacements(GateContext.NodeAction context) {
         return context.state()
                 .operations(Operation.Replacement.class)
                 .stream()
-                .filter(other -> !other.answers(context.fault().key()));
+                .filter(other -> !context.continues(other));
     }
 }

@@ -70,7 +70,7 @@ final class EvidenceGates {
                 : no(GateName.FAILURE_CLASS, seen + " does not prove that the node is dead");
     }
 
-    static GateAnswer nodeVotes(GateContext.Replacement context) {
+    static GateAnswer nodeVotes(GateContext.NodeAction context) {
         return votes(context.node().votes(), context.cluster().vantages());
     }
 

@@ -36,6 +36,11 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
      */
     private static final Set<String> HANDS_OFF = Set.of("Launch", "Terminate", "HealthCheck", "ReplaceUnhealthy");
 
+    static FactGates of(GateContext.NodeAction context) {
+        return new FactGates(context.state().facts(context.clusterId()), context.factPolicy(), context.command(),
+                context.now());
+    }
+
     /** For facts read right before the call: they are never too old. */
     static FactGates justRead(ClusterFacts read, SafetyPolicy.Facts policy, ReplaceInstance command) {
         var readAt = new TreeMap<FactGroup, Instant>();

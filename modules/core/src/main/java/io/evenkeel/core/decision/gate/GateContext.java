@@ -3,6 +3,7 @@ package io.evenkeel.core.decision.gate;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
@@ -13,9 +14,12 @@ import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.decision.state.NodeSituation;
 import io.evenkeel.core.facts.ScalingInstance;
+import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.health.policy.Consequence;
 import io.evenkeel.core.order.OrdersInForce;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -34,6 +38,9 @@ public sealed interface GateContext {
 
     /** Names that an order may give to stop the action. */
     List<String> subjects();
+
+    /** Names that an order may give to arm the action. */
+    List<String> armingNames();
 
     /** Clusters whose state the answer depends on. */
     List<ClusterId> clusters();
@@ -77,6 +84,11 @@ public sealed interface GateContext {
 
         ClusterId from();
 
+        @Override
+        default List<String> armingNames() {
+            return List.of(service().id().value(), from().value());
+        }
+
         default ClusterId to() {
             return service().other(from());
         }
@@ -92,51 +104,98 @@ public sealed interface GateContext {
         }
     }
 
-    /**
-     * May this node's instance be replaced?
-     *
-     * @param voters of its cluster
-     */
-    record Replacement(DecisionState state, DecisionPolicy policy, Fault fault, NodeSituation node, Voters voters,
-            Instant now) implements Automatic {
+    /** An action that ends the instance of a node. */
+    sealed interface NodeAction extends GateContext {
+
+        NodeSituation node();
+
+        ClusterSituation cluster();
+
+        /** Of its cluster. */
+        Voters voters();
+
+        Command.ReplaceInstance command();
+
+        SafetyPolicy.Facts factPolicy();
+
+        /** Names of other data nodes that are not UP and yet do not block. */
+        SortedSet<String> excused();
+
+        /** Whether this action continues that operation, which then does not block it. */
+        boolean continues(Operation operation);
 
         @Override
-        public List<String> subjects() {
-            return List.of(fault.cluster().value(), node.target().node().toString());
+        default List<String> armingNames() {
+            return List.of(clusterId().value());
+        }
+
+        default ClusterId clusterId() {
+            return node().target().node().cluster();
         }
 
         @Override
-        public List<ClusterId> clusters() {
-            return List.of(fault.cluster());
+        default List<String> subjects() {
+            return List.of(clusterId().value(), node().target().node().toString());
+        }
+
+        @Override
+        default List<ClusterId> clusters() {
+            return List.of(clusterId());
         }
 
         /** The cluster's nodes on other machines that should hold data, and whose instances stay. */
-        List<NodeSituation> otherDataNodes() {
+        default List<NodeSituation> otherDataNodes() {
             return cluster().nodes()
                     .values()
                     .stream()
                     .filter(other -> other.expected() && other.target().holdsData())
-                    .filter(other -> !other.target().node().equals(node.target().node()))
-                    .filter(other -> !other.target().incarnation().equals(node.target().incarnation()))
+                    .filter(other -> !other.target().node().equals(node().target().node()))
+                    .filter(other -> !other.target().incarnation().equals(node().target().incarnation()))
                     .filter(other -> instance(other.target().incarnation()).map(ScalingInstance::stays).orElse(true))
                     .toList();
         }
 
         /** Nodes of any cluster that run on the same machine. */
-        List<NodeSituation> neighbours() {
-            return state.clusters()
+        default List<NodeSituation> neighbours() {
+            return state().clusters()
                     .values()
                     .stream()
                     .flatMap(cluster -> cluster.nodes().values().stream())
-                    .filter(other -> other.expected() && !other.target().node().equals(node.target().node()))
-                    .filter(other -> other.target().incarnation().equals(node.target().incarnation()))
+                    .filter(other -> other.expected() && !other.target().node().equals(node().target().node()))
+                    .filter(other -> other.target().incarnation().equals(node().target().incarnation()))
                     .toList();
         }
 
-        /**
-         * Names of other data nodes that are not UP and yet do not block: they and this node belong to one storm that a
-         * person has resumed.
-         */
+        /** EC2's and Auto Scaling's word on an instance; empty while it is not known or too old. */
+        default Optional<ScalingInstance> instance(String id) {
+            return factPolicy().use() == Use.OFF
+                    ? Optional.empty()
+                    : state().facts(clusterId()).instance(id, now(), factPolicy().maxAge());
+        }
+    }
+
+    /** May the instance of this node that is DOWN be replaced? */
+    record Replacement(DecisionState state, DecisionPolicy policy, Fault fault, NodeSituation node, Voters voters,
+            Instant now) implements Automatic, NodeAction {
+
+        @Override
+        public ClusterSituation cluster() {
+            return state.cluster(fault.cluster());
+        }
+
+        @Override
+        public SafetyPolicy.Facts factPolicy() {
+            return safety().facts();
+        }
+
+        /** An earlier request whose effect is unknown: the next one reads it from AWS. */
+        @Override
+        public boolean continues(Operation operation) {
+            return operation.answers(fault.key());
+        }
+
+        /** They and this node belong to one storm that a person has resumed. */
+        @Override
         public SortedSet<String> excused() {
             var excused = new TreeSet<String>();
             state.freeze(Freeze.Kind.STORM, fault.cluster().value())
@@ -150,20 +209,10 @@ public sealed interface GateContext {
             return excused;
         }
 
-        FactGates facts() {
-            return new FactGates(state.facts(fault.cluster()), safety().facts(), command(), now);
-        }
-
+        @Override
         public Command.ReplaceInstance command() {
             return new Command.ReplaceInstance(node.target().node(), node.target().autoScalingGroup(),
                     node.target().incarnation(), fault.judgement().overridden());
-        }
-
-        /** EC2's and Auto Scaling's word on an instance; empty while it is not known or too old. */
-        Optional<ScalingInstance> instance(String id) {
-            return safety().facts().use() == Use.OFF
-                    ? Optional.empty()
-                    : state.facts(fault.cluster()).instance(id, now, safety().facts().maxAge());
         }
     }
 
@@ -174,6 +223,71 @@ public sealed interface GateContext {
         @Override
         public ClusterId from() {
             return fault.cluster();
+        }
+    }
+
+    /** An action that a person has ordered. */
+    sealed interface Ordered extends GateContext {}
+
+    /** May a person move this service's traffic? */
+    record OrderedSwitch(DecisionState state, DecisionPolicy policy, Service service, ClusterId from, Instant now)
+            implements Ordered, Move {
+
+        @Override
+        public Decision.Action action() {
+            return Decision.Action.FAIL_OVER;
+        }
+    }
+
+    /** May a person replace this node's instance? */
+    record OrderedReplacement(DecisionState state, DecisionPolicy policy, NodeSituation node, String orderId,
+            Instant now) implements Ordered, NodeAction {
+
+        /** Any other node may be alive. */
+        public boolean isDead() {
+            return node.state() == NodeState.DOWN && node.cause().mayFollow() == Consequence.REPLACE;
+        }
+
+        /** Whether its shards are moved away first. */
+        public boolean drains() {
+            return !isDead() && node.target().holdsData();
+        }
+
+        @Override
+        public Decision.Action action() {
+            return Decision.Action.REPLACE_INSTANCE;
+        }
+
+        @Override
+        public ClusterSituation cluster() {
+            return state.cluster(clusterId());
+        }
+
+        @Override
+        public Voters voters() {
+            return cluster().voters();
+        }
+
+        @Override
+        public Command.ReplaceInstance command() {
+            var target = node.target();
+            return new Command.ReplaceInstance(target.node(), target.autoScalingGroup(), target.incarnation());
+        }
+
+        /** A living node or a master is never ended without facts, whatever the policy allows for dead data nodes. */
+        @Override
+        public SafetyPolicy.Facts factPolicy() {
+            return new SafetyPolicy.Facts(Use.REQUIRED, safety().facts().maxAge());
+        }
+
+        @Override
+        public SortedSet<String> excused() {
+            return Collections.emptySortedSet();
+        }
+
+        @Override
+        public boolean continues(Operation operation) {
+            return operation.id().equals(orderId);
         }
     }
 }

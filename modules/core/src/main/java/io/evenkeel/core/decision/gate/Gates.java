@@ -1,7 +1,9 @@
 package io.evenkeel.core.decision.gate;
 
 import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.Command.ReplaceInstance;
+import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
@@ -12,10 +14,12 @@ import io.evenkeel.core.order.OrdersInForce;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The gates of each action, in fixed order (docs/understand/gates.md). The first that does not pass decides; the
@@ -30,9 +34,9 @@ public final class Gates {
             NodeGates::group, NodeGates::masterQuorum, BlastRadiusGates::zone, BlastRadiusGates::storm,
             BlastRadiusGates::clusterState, BlastRadiusGates::otherDataNodes, BlastRadiusGates::floor,
             BlastRadiusGates::inFlight, BlastRadiusGates::atOnce, BlastRadiusGates::perZone, BlastRadiusGates::perHour,
-            node -> node.facts().foreignOperation(), node -> node.facts().membership(),
-            node -> node.facts().votingConfiguration(), NodeGates::machine, node -> node.facts().capacity(),
-            NodeGates::lastCopy, node -> node.facts().allocation(), node -> node.facts().diskHeadroom(),
+            node -> FactGates.of(node).foreignOperation(), node -> FactGates.of(node).membership(),
+            node -> FactGates.of(node).votingConfiguration(), NodeGates::machine, node -> FactGates.of(node).capacity(),
+            NodeGates::lastCopy, node -> FactGates.of(node).allocation(), node -> FactGates.of(node).diskHeadroom(),
             PaceGates::attempts, PaceGates::actAfter, PaceGates::blockPeriod, ModeGates::approval,
             OrderGates.on(Kind.DISARM), ModeGates::armed);
 
@@ -42,7 +46,34 @@ public final class Gates {
             DataGates::catchUp, DataGates::follower, PaceGates::attempts, PaceGates::failOverAfter, PaceGates::coolDown,
             ModeGates::approval, OrderGates.on(Kind.DISARM), ModeGates::armed);
 
+    private static final List<Gate<GateContext.OrderedSwitch>> SWITCH =
+            List.of(EvidenceGates::ruleError, OrderGates.on(Kind.BRAKE), OrderGates.on(Kind.HOLD),
+                    EvidenceGates::inputLag, ServiceGates::latch, ServiceGates::standby, DataGates::catchUp,
+                    DataGates::follower, OrderGates.on(Kind.DISARM), ModeGates::armedForOrder);
+
+    private static final List<Gate<GateContext.OrderedReplacement>> ORDERED_REPLACEMENT = List.of(
+            EvidenceGates::ruleError, OrderGates.on(Kind.BRAKE), OrderGates.on(Kind.HOLD), EvidenceGates::inputLag,
+            NodeGates::orderedRole, NodeGates::group, NodeGates::masterQuorum, BlastRadiusGates::clusterState,
+            BlastRadiusGates::otherDataNodes, BlastRadiusGates::floor, NodeGates::noneInFlight,
+            node -> FactGates.of(node).foreignOperation(), NodeGates::machine, node -> FactGates.of(node).capacity(),
+            node -> FactGates.of(node).diskHeadroom(), OrderGates.on(Kind.DISARM), ModeGates::armedForOrder);
+
+    /** The shards of a dead node cannot be moved, so it must really be dead, and have no last copy. */
+    private static final List<Gate<GateContext.OrderedReplacement>> IF_DEAD =
+            List.of(EvidenceGates::nodeVotes, node -> FactGates.of(node).membership(), NodeGates::lastCopy);
+
     private Gates() {}
+
+    /** For an order of a person. */
+    public static List<GateAnswer> answers(GateContext.Ordered context) {
+        return switch (context) {
+            case GateContext.OrderedSwitch move -> SWITCH.stream().map(gate -> gate.ask(move)).toList();
+            case GateContext.OrderedReplacement node ->
+                Stream.concat(ORDERED_REPLACEMENT.stream(), IF_DEAD.stream().filter(_ -> node.isDead()))
+                        .map(gate -> gate.ask(node))
+                        .toList();
+        };
+    }
 
     /** After a rule error no other gate is asked: what they look at can't be trusted. */
     public static List<GateAnswer> answers(GateContext.Automatic context) {
@@ -72,12 +103,22 @@ public final class Gates {
      */
     public static List<GateAnswer> beforeTheCall(ActionRequest request, Collection<StandingOrder> standingOrders,
             Instant now) {
-        var orders = new OrdersInForce(standingOrders, now);
-        var action = request.command().action();
-        return Stream.concat(
-                Stream.of(Kind.BRAKE, Kind.HOLD, Kind.MAINTENANCE, Kind.DISARM)
-                        .map(kind -> OrderGates.check(kind, orders, action, request.command().names())),
-                Stream.of(deadline(request, now))).toList();
+        var answers = new ArrayList<>(onOrders(request.command(), request.mandate(), standingOrders, now));
+        answers.add(deadline(request, now));
+        return answers;
+    }
+
+    /** The gates on standing orders, for an operation that has begun. A clean-up has none. */
+    public static List<GateAnswer> onOrders(Command command, @Nullable Mandate mandate,
+            Collection<StandingOrder> standingOrders, Instant now) {
+        if (command.cleansUp()) {
+            return List.of();
+        }
+        var binding = standingOrders.stream().filter(order -> mandate == null || !mandate.overrides(order)).toList();
+        var orders = new OrdersInForce(binding, now);
+        return Stream.of(Kind.BRAKE, Kind.HOLD, Kind.MAINTENANCE, Kind.DISARM)
+                .map(kind -> OrderGates.check(kind, orders, command.action(), command.names()))
+                .toList();
     }
 
     /**

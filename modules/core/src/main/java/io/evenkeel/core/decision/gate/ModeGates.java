@@ -10,7 +10,6 @@ import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.text.CommandLine;
-import java.util.List;
 import java.util.Optional;
 
 /** Is Evenkeel armed here, and must a person approve first? */
@@ -54,21 +53,27 @@ final class ModeGates {
             var fault = context.fault();
             var runs = context.state().dryRuns(fault).including(fault, context.now());
             return no(GateName.ARMED, "dry run: would have acted " + runs.times() + " times here since " + runs.since())
-                    .endedBy(CommandLine.evenkeel("arm", fault.dryRunSubject(), fault.action().label()) + " "
-                            + CommandLine.REASON);
+                    .endedBy(armCommand(context));
         });
     }
 
-    private static Optional<String> armedBy(GateContext.Automatic context) {
-        var fault = context.fault();
+    /** An order in dry run does not count among the actions that Evenkeel would have taken. */
+    static GateAnswer armedForOrder(GateContext context) {
+        return armedBy(context).map(by -> yes(GateName.ARMED, by))
+                .orElseGet(() -> no(GateName.ARMED, "Evenkeel is in dry run").endedBy(armCommand(context)));
+    }
 
+    private static String armCommand(GateContext context) {
+        return CommandLine.evenkeel("arm", context.armingNames().getFirst(), context.action().label()) + " "
+                + CommandLine.REASON;
+    }
+
+    private static Optional<String> armedBy(GateContext context) {
         if (context.policy().armed()) {
             return Optional.of("by configuration");
         }
-        var names = switch (fault.action()) {
-            case FAIL_OVER -> List.of(fault.name(), fault.cluster().value());
-            case REPLACE_INSTANCE, ZONAL_SHIFT, FREEZE -> List.of(fault.cluster().value());
-        };
-        return context.orders().arming(fault.action(), names).map(order -> "by " + order.by() + ": " + order.reason());
+        return context.orders()
+                .arming(context.action(), context.armingNames())
+                .map(order -> "by " + order.by() + ": " + order.reason());
     }
 }

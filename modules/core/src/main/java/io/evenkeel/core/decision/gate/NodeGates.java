@@ -7,6 +7,7 @@ import static io.evenkeel.core.decision.event.GateAnswer.yes;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.health.event.NodeState;
 
 /** May a node like this be replaced at all? */
@@ -14,7 +15,7 @@ final class NodeGates {
 
     private NodeGates() {}
 
-    static GateAnswer role(GateContext.Replacement context) {
+    static GateAnswer role(GateContext.NodeAction context) {
         var target = context.node().target();
         if (target.masterEligible()) {
             return no(GateName.ROLE, "master-eligible nodes are never replaced automatically; " + context.voters());
@@ -27,7 +28,33 @@ final class NodeGates {
                 : no(GateName.ROLE, "neither a data nor an ingest node: " + String.join(",", target.roles()));
     }
 
-    static GateAnswer group(GateContext.Replacement context) {
+    /** A person may also replace a master-eligible node, but only a dead one. */
+    static GateAnswer orderedRole(GateContext.OrderedReplacement context) {
+        var target = context.node().target();
+        if (target.isVoter()) {
+            return context.isDead()
+                    ? yes(GateName.ROLE, "master-eligible, and dead")
+                    : no(GateName.ROLE, "a master-eligible node is only replaced when it is dead, and this one is "
+                            + context.node().state());
+        }
+        if (context.drains() && target.member().id().isEmpty()) {
+            return no(GateName.ROLE, "the node has never joined the cluster, so its shards cannot be moved");
+        }
+        return role(context);
+    }
+
+    /** A clean-up that is still trying would remove the exclusion of the new replacement. */
+    static GateAnswer noneInFlight(GateContext.OrderedReplacement context) {
+        boolean cleansUp = context.state()
+                .operations(Operation.Cleanup.class)
+                .stream()
+                .anyMatch(cleanup -> cleanup.command().subject().equals(context.command().subject()));
+        return cleansUp
+                ? notYet(GateName.IN_FLIGHT, "Evenkeel still removes an earlier exclusion of this node")
+                : BlastRadiusGates.inFlight(context);
+    }
+
+    static GateAnswer group(GateContext.NodeAction context) {
         String group = context.node().target().autoScalingGroup();
         return group.isEmpty()
                 ? no(GateName.GROUP, "the node is in no Auto Scaling group that could replace it")
@@ -35,25 +62,25 @@ final class NodeGates {
     }
 
     /** Without a quorum of masters every other node must stay. */
-    static GateAnswer masterQuorum(GateContext.Replacement context) {
+    static GateAnswer masterQuorum(GateContext.NodeAction context) {
         var voters = context.voters();
         return voters.expected() == 0 || voters.up() >= voters.needed()
                 ? yes(GateName.MASTER_QUORUM, voters.toString())
                 : notYet(GateName.MASTER_QUORUM, voters.toString());
     }
 
-    static GateAnswer lastCopy(GateContext.Replacement context) {
-        return context.facts()
+    static GateAnswer lastCopy(GateContext.NodeAction context) {
+        return FactGates.of(context)
                 .lastCopy(context.neighbours()
                         .stream()
                         .map(node -> node.target().node())
-                        .filter(node -> node.cluster().equals(context.fault().cluster()))
+                        .filter(node -> node.cluster().equals(context.clusterId()))
                         .map(NodeId::name)
                         .toList());
     }
 
     /** AWS ends the whole machine, so every node on it must be lost already, whatever cluster it belongs to. */
-    static GateAnswer machine(GateContext.Replacement context) {
+    static GateAnswer machine(GateContext.NodeAction context) {
         String instance = context.node().target().incarnation();
         for (var other : context.neighbours()) {
             if (other.target().masterEligible()) {
@@ -65,6 +92,6 @@ final class NodeGates {
                         + other.state() + ", not DOWN");
             }
         }
-        return context.facts().machine();
+        return FactGates.of(context).machine();
     }
 }

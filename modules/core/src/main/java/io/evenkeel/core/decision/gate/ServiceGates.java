@@ -7,6 +7,7 @@ import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.order.OneTimeOrder;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -15,7 +16,7 @@ final class ServiceGates {
 
     private ServiceGates() {}
 
-    static GateAnswer latch(GateContext.Failover context) {
+    static GateAnswer latch(GateContext.Move context) {
         var situation = context.state().services().get(context.service().id().value());
         if (situation == null) {
             return notYet(GateName.LATCH, "the state of the service is not known yet");
@@ -27,10 +28,16 @@ final class ServiceGates {
         if (status.isSwitching()) {
             return notYet(GateName.LATCH, "a switch has been in progress since " + status.since());
         }
-        return status.active().equals(context.service().primary())
-                ? yes(GateName.LATCH, "active on its primary")
-                : no(GateName.LATCH,
-                        "already failed over at " + status.since() + "; a person must move traffic by hand");
+        if (status.active().equals(context.service().primary())) {
+            return yes(GateName.LATCH, "active on its primary");
+        }
+        // The primary has missed writes. Only the gate catch-up can show that it has them by now.
+        if (context instanceof GateContext.Ordered || context.service().catchUp() != null) {
+            return yes(GateName.LATCH, "active on its standby");
+        }
+        return no(GateName.LATCH,
+                "already failed over at " + status.since() + "; without catchUp, only a person moves traffic back")
+                .endedBy(OneTimeOrder.switchCommand(context.service().id(), context.to()));
     }
 
     static GateAnswer standby(GateContext.Move context) {

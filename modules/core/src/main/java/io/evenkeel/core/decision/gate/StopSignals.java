@@ -3,12 +3,10 @@ package io.evenkeel.core.decision.gate;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.action.Command.FailOver;
-import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.order.OrdersInForce;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -115,18 +113,15 @@ public final class StopSignals {
 
     /** The policy that armed the request may be newer than the configuration file of this process. */
     private Optional<String> notArmed(ActionRequest request, Instant now) {
-        var names = switch (request.command()) {
-            case ReplaceInstance replace -> List.of(replace.node().cluster().value());
-            case FailOver over -> List.of(over.service().value(), over.from().value());
-        };
-        return armed
-                || new OrdersInForce(standingOrders.values(), now).arming(request.command().action(), names).isPresent()
-                        ? Optional.empty()
-                        : Optional.of("armed: the configuration file of this process says armed: false");
+        var command = request.command();
+        var arming = new OrdersInForce(standingOrders.values(), now).arming(command.action(), command.armingNames());
+        return armed || command.cleansUp() || arming.isPresent()
+                ? Optional.empty()
+                : Optional.of("armed: the configuration file of this process says armed: false");
     }
 
     private static Optional<String> staleEpoch(ActionRequest request, long newestEpoch) {
-        return request.command() instanceof FailOver over && over.epoch() < newestEpoch
+        return request.command().change() instanceof FailOver over && over.epoch() < newestEpoch
                 ? Optional.of("epoch: " + over.epoch() + " is older than " + newestEpoch)
                 : Optional.empty();
     }

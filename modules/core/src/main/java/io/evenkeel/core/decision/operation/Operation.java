@@ -1,15 +1,18 @@
 package io.evenkeel.core.decision.operation;
 
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.Command.ClusterTask;
+import io.evenkeel.core.action.Command.ClusterTask.Kind;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.OperationStep;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedSet;
 
 /** Something that Evenkeel does in several steps. DECISION stores it, so it survives the death of a process. */
 public sealed interface Operation {
 
-    /** Unique. Its request has the same id. */
+    /** Unique. Its first request has the same id. */
     String id();
 
     OperationCause cause();
@@ -18,6 +21,16 @@ public sealed interface Operation {
     Command command();
 
     Progress progress();
+
+    Operation with(Progress next);
+
+    /** What its step requests; empty for a step that only watches. */
+    Optional<Command> stepCommand();
+
+    /** Of its newest request. Outcomes of earlier ones say nothing about the step. */
+    default String requestId() {
+        return progress().requests() <= 1 ? id() : id() + "." + progress().requests();
+    }
 
     default OperationStep step() {
         return progress().step();
@@ -32,9 +45,10 @@ public sealed interface Operation {
      *
      * @param dataNodes that must be UP before another node is replaced
      * @param excused names of data nodes that are not counted: they were missing already, and a person has resumed
+     * @param drainedNodeId Elasticsearch's id of the node, if its shards are moved away first; otherwise empty
      */
     record Replacement(String id, OperationCause cause, Command.ReplaceInstance command, Progress progress,
-            int dataNodes, SortedSet<String> excused) implements Operation {
+            int dataNodes, SortedSet<String> excused, String drainedNodeId) implements Operation {
 
         public Replacement {
             excused = Collections.unmodifiableSortedSet(excused);
@@ -44,16 +58,58 @@ public sealed interface Operation {
             return command.node().cluster();
         }
 
+        @Override
         public Replacement with(Progress next) {
-            return new Replacement(id, cause, command, next, dataNodes, excused);
+            return new Replacement(id, cause, command, next, dataNodes, excused, drainedNodeId);
+        }
+
+        @Override
+        public Optional<Command> stepCommand() {
+            return switch (step()) {
+                case EXCLUDING -> Optional.of(new ClusterTask(Kind.EXCLUDE_NODE, command, drainedNodeId));
+                case DRAINING -> Optional.of(new ClusterTask(Kind.AWAIT_DRAINED, command, drainedNodeId));
+                case MARKING_UNHEALTHY -> Optional.of(command);
+                default -> Optional.empty();
+            };
         }
     }
 
-    /** Moves the traffic of a service, in either direction. It ends when clients reach the other cluster. */
-    record Switch(String id, OperationCause cause, Command.FailOver command, Progress progress) implements Operation {
+    /**
+     * Moves the traffic of a service, in either direction. It ends when clients reach the other cluster.
+     *
+     * @param blocksWrites whether it blocks writes on the old side, and waits until the new side has them all
+     */
+    record Switch(String id, OperationCause cause, Command.FailOver command, Progress progress, boolean blocksWrites)
+            implements Operation {
 
+        @Override
         public Switch with(Progress next) {
-            return new Switch(id, cause, command, next);
+            return new Switch(id, cause, command, next, blocksWrites);
+        }
+
+        @Override
+        public Optional<Command> stepCommand() {
+            return switch (step()) {
+                case UNBLOCKING_TARGET -> Optional.of(new ClusterTask(Kind.UNBLOCK_WRITES, command));
+                case BLOCKING_WRITES -> Optional.of(new ClusterTask(Kind.BLOCK_WRITES, command));
+                case CATCHING_UP -> Optional.of(new ClusterTask(Kind.AWAIT_CATCH_UP, command));
+                case MOVING_TRAFFIC -> Optional.of(command);
+                default -> Optional.empty();
+            };
+        }
+    }
+
+    /** Removes a write block or an allocation exclusion that Evenkeel has set. It tries until it works. */
+    record Cleanup(String id, OperationCause cause, ClusterTask command, Progress progress) implements Operation {
+
+        @Override
+        public Cleanup with(Progress next) {
+            return new Cleanup(id, cause, command, next);
+        }
+
+        @Override
+        public Optional<Command> stepCommand() {
+            return Optional.of(command);
         }
     }
 }

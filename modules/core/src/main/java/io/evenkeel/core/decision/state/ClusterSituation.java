@@ -116,4 +116,9 @@ public record ClusterSituation(ClusterId cluster, ClusterState state, ClusterCau
     public Voters voters() {
         return Voters.count(nodes.values().stream().filter(node -> node.target().isVoter()).map(NodeSituation::state));
     }
+
+    /** It is dead or has no master, so it can neither be blocked nor get new writes. */
+    public boolean acceptsNoWrites() {
+        return state == ClusterState.FAILED || state == ClusterState.QUORUM_LOST;
+    }
 }

@@ -26,6 +26,7 @@ public final class DecisionState {
     private final Table<StandingOrder> standingOrders = tables.table("standing-order", StandingOrder.class);
     private final Table<Fault> faults = tables.table("fault", Fault.class);
     private final Table<Operation> operations = tables.table("operation", Operation.class);
+    private final Table<WriteBlock> writeBlocks = tables.table("write-block", WriteBlock.class);
     private final Table<KnownFacts> facts = tables.table("facts", KnownFacts.class);
     private final Table<RecentAction> recentActions = tables.table("asked", RecentAction.class);
     private final Table<Freeze> freezes = tables.table("freeze", Freeze.class);
@@ -143,6 +144,11 @@ public final class DecisionState {
         operations.put(operation.id(), operation);
     }
 
+    /** By {@link WriteBlock#key()}. */
+    public Table<WriteBlock> writeBlocks() {
+        return writeBlocks;
+    }
+
     public KnownFacts facts(ClusterId cluster) {
         var known = facts.get(cluster.value());
         return known == null ? KnownFacts.none(cluster) : known;
@@ -190,10 +196,10 @@ public final class DecisionState {
         oneTimeOrders.put(order.key(), order);
     }
 
-    /** Remembers an approval until it expires: a record may arrive twice, and must not approve two actions. */
+    /** Remembers an order until it expires: a record may arrive twice, and must not allow two actions. */
     public void finish(OneTimeOrder order) {
         oneTimeOrders.remove(order.key());
-        if (order.kind() == OneTimeOrder.Kind.APPROVE) {
+        if (order.kind() != OneTimeOrder.Kind.RESUME) {
             oneTimeOrders.put(DONE + order.id(), order);
         }
     }

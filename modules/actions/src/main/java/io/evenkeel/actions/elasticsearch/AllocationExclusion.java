@@ -1,0 +1,127 @@
+package io.evenkeel.actions.elasticsearch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.evenkeel.core.action.CallResult;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps shards away from one node. It names the node by its id, because the new node may get the same name and address.
+ * The same request notes in a cluster setting that Evenkeel has added this id.
+ */
+record AllocationExclusion(ClusterSession session, String nodeId) {
+
+    private static final String EXCLUDED = "cluster.routing.allocation.exclude._id";
+    /** Each index costs a request. If a later one cannot move, the draining times out and is undone. */
+    private static final int EXPLAINED_INDICES = 100;
+    private static final String PERSISTENT = "persistent";
+    private static final String TRANSIENT = "transient";
+
+    CallResult readExclusion() throws CallFailedException {
+        var settings = session.settings();
+        if (excluded(settings, scopeInForce(settings)).contains(nodeId)) {
+            return new CallResult.Done("the node is excluded");
+        }
+        var expanding =
+                session.get("/_all/_settings/index.auto_expand_replicas?expand_wildcards=all&flat_settings=true");
+        var seen = new HashSet<String>();
+        for (var shard : shards()) {
+            String index = shard.path("index").asText();
+            // Such an index drops the copy instead of moving it. The shards of one index follow the same rules.
+            boolean shrinks = !expanding.path(index)
+                    .path("settings")
+                    .path("index.auto_expand_replicas")
+                    .asText("false")
+                    .equals("false");
+            var obstacle = !shrinks && shard.path("state").asText().equals("STARTED") && seen.size() < EXPLAINED_INDICES
+                    && seen.add(index) ? obstacle(shard) : Optional.<String>empty();
+            if (obstacle.isPresent()) {
+                return new CallResult.Blocked("the shards of " + index
+                        + " have nowhere to go, so nothing was changed. Add a node first. Elasticsearch says: "
+                        + obstacle.get());
+            }
+        }
+        return new CallResult.NotDone("other nodes can take its shards");
+    }
+
+    /** Why no other node accepts this shard. */
+    private Optional<String> obstacle(JsonNode shard) throws CallFailedException {
+
+        var question = Map.of("index", shard.path("index"), "shard", shard.path("shard"), "primary",
+                shard.path("primary"), "current_node", nodeId);
+        var nodes = session.send("POST", "/_cluster/allocation/explain", question).path("node_allocation_decisions");
+        if (nodes.valueStream().anyMatch(node -> !node.path("node_decision").asText().equals("no"))) {
+            return Optional.empty();
+        }
+        return Optional.of(nodes.at("/0/deciders/0/explanation").asText("there is no other data node"));
+    }
+
+    CallResult exclude() throws CallFailedException {
+        var settings = session.settings();
+        String scope = scopeInForce(settings);
+        var ids = excluded(settings, scope);
+        if (ids.add(nodeId)) {
+            update(scope, ids, scope);
+        }
+        return new CallResult.Done("excluded the node from shard allocation");
+    }
+
+    CallResult readDrained() throws CallFailedException {
+        var settings = session.settings();
+        if (!excluded(settings, scopeInForce(settings)).contains(nodeId)) {
+            return new CallResult.Blocked("somebody has removed the allocation exclusion");
+        }
+        int left = shards().size();
+        return left == 0 ? new CallResult.Done("no shard is left") : new CallResult.Pending("shards left: " + left);
+    }
+
+    CallResult readRemoval() throws CallFailedException {
+        return session.settings().path(PERSISTENT).has(noteKey())
+                ? new CallResult.NotDone("the node is excluded")
+                : new CallResult.Done(session.cluster() + " has no exclusion of Evenkeel for this node");
+    }
+
+    CallResult remove() throws CallFailedException {
+        var settings = session.settings();
+        String scope = settings.path(PERSISTENT).path(noteKey()).asText(PERSISTENT);
+        var ids = excluded(settings, scope);
+        ids.remove(nodeId);
+        update(scope, ids, null);
+        return new CallResult.Done("removed the allocation exclusion");
+    }
+
+    /** A node that has left has no shards either, but they may be lost with it. */
+    private JsonNode shards() throws CallFailedException {
+        var state = session
+                .get("/_cluster/state/nodes,routing_nodes?filter_path=nodes.*.name,routing_nodes.nodes." + nodeId);
+        if (!state.path("nodes").has(nodeId)) {
+            throw new CallFailedException(new CallResult.Blocked("the node is not a member of " + session.cluster()));
+        }
+        return state.path("routing_nodes").path("nodes").path(nodeId);
+    }
+
+    /** A transient setting hides the persistent one. */
+    private static String scopeInForce(JsonNode settings) {
+        return settings.path(TRANSIENT).has(EXCLUDED) ? TRANSIENT : PERSISTENT;
+    }
+
+    private static SortedSet<String> excluded(JsonNode settings, String scope) {
+        return ClusterSession.values(settings.path(scope).path(EXCLUDED));
+    }
+
+    private void update(String scope, Set<String> ids, @Nullable String note) throws CallFailedException {
+        var change = JsonNodeFactory.instance.objectNode();
+        change.withObjectProperty(scope).put(EXCLUDED, ids.isEmpty() ? null : String.join(",", ids));
+        change.withObjectProperty(PERSISTENT).put(noteKey(), note);
+        session.put("/_cluster/settings", change);
+    }
+
+    private String noteKey() {
+        return "cluster.metadata.evenkeel.excluded." + nodeId;
+    }
+}

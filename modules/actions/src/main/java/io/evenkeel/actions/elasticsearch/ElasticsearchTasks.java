@@ -1,0 +1,99 @@
+package io.evenkeel.actions.elasticsearch;
+
+import io.evenkeel.actions.ClusterTasks;
+import io.evenkeel.actions.Effect;
+import io.evenkeel.core.action.CallResult;
+import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.Command.ClusterTask;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Carries out the steps of switches and replacements in Elasticsearch. Thread-safe. */
+public final class ElasticsearchTasks implements ClusterTasks {
+
+    /** The read of a task that only waits never asks for a call. */
+    private static final Requests NO_CALL = _ -> new CallResult.Blocked("this step changes nothing");
+
+    private final Map<ClusterId, AdminAccess> clusters;
+    private final Function<String, Optional<DecisionPolicy>> policies;
+    private final Duration timeout;
+
+    /**
+     * @param policies by revision; empty for an unknown one
+     * @param timeout for each read and each call
+     */
+    public ElasticsearchTasks(List<AdminAccess> clusters, Function<String, Optional<DecisionPolicy>> policies,
+            Duration timeout) {
+        this.clusters = clusters.stream().collect(Collectors.toUnmodifiableMap(AdminAccess::cluster, access -> access));
+        this.policies = policies;
+        this.timeout = timeout;
+    }
+
+    @FunctionalInterface
+    private interface Requests {
+        CallResult send(ClusterSession session) throws CallFailedException;
+    }
+
+    @Override
+    public Optional<Effect> effect(ClusterTask task, String policyRevision) {
+        var catchUp = policies.apply(policyRevision)
+                .flatMap(policy -> policy.service(task.subject()))
+                .map(DecisionPolicy.Service::catchUp);
+        return switch (task.kind()) {
+            case BLOCK_WRITES -> catchUp.map(CatchUp::indices)
+                    .flatMap(indices -> effect(task, on -> blocks(on, task).readBlock(indices),
+                            on -> blocks(on, task).block(indices)));
+            case AWAIT_CATCH_UP -> catchUp.flatMap(wanted -> effect(task, on -> compare(on, task, wanted), NO_CALL));
+            case UNBLOCK_WRITES -> effect(task, on -> blocks(on, task).readUnblock(), on -> blocks(on, task).unblock());
+            case EXCLUDE_NODE -> effect(task, on -> node(on, task).readExclusion(), on -> node(on, task).exclude());
+            case AWAIT_DRAINED -> effect(task, on -> node(on, task).readDrained(), NO_CALL);
+            case REMOVE_EXCLUSION -> effect(task, on -> node(on, task).readRemoval(), on -> node(on, task).remove());
+        };
+    }
+
+    private Optional<Effect> effect(ClusterTask task, Requests read, Requests call) {
+        return Optional.ofNullable(clusters.get(task.cluster())).map(access -> new Effect() {
+            @Override
+            public CallResult read() {
+                return send(access, read);
+            }
+
+            @Override
+            public CallResult call() {
+                return send(access, call);
+            }
+        });
+    }
+
+    private static WriteBlocks blocks(ClusterSession session, ClusterTask task) {
+        return new WriteBlocks(session, new ServiceId(task.subject()));
+    }
+
+    private static AllocationExclusion node(ClusterSession session, ClusterTask task) {
+        return new AllocationExclusion(session, task.nodeId());
+    }
+
+    private CallResult compare(ClusterSession to, ClusterTask task, CatchUp catchUp) {
+        var move = (Command.FailOver) task.change();
+        var access = clusters.get(move.from());
+        return access == null
+                ? new CallResult.Blocked("this process does not know " + move.from())
+                : send(access, from -> new CatchUpCheck(from, to, move.service(), catchUp).read());
+    }
+
+    private CallResult send(AdminAccess access, Requests requests) {
+        try (var session = new ClusterSession(access, timeout)) {
+            return requests.send(session);
+        } catch (CallFailedException failed) {
+            return failed.result();
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.evenkeel.actions.elasticsearch;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.evenkeel.core.action.CallResult;
+import io.evenkeel.core.cluster.ServiceId;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.stream.Gatherers;
+
+/**
+ * The write blocks of one service on one cluster. A cluster setting lists the indices that Evenkeel blocks. It is
+ * written before the block and removed after it, so an index that somebody else has blocked is never on it.
+ */
+record WriteBlocks(ClusterSession session, ServiceId service) {
+
+    private static final String BLOCK = "index.blocks.write";
+    /** Elasticsearch accepts 4 KB in the first line of a request. */
+    private static final int PATH_LENGTH = 3_500;
+
+    /**
+     * Never Done: the setting appears before the shards have finished their writes in flight. Only the answer to
+     * {@link #block} shows that they have.
+     */
+    CallResult readBlock(List<String> patterns) {
+        try {
+            for (String pattern : patterns) {
+                if (blocks(List.of(pattern)).isEmpty()) {
+                    return new CallResult.Blocked(
+                            "the admin login sees no index " + pattern + " on " + session.cluster());
+                }
+            }
+            return new CallResult.NotDone("Evenkeel has blocked " + own().size() + " indices so far");
+        } catch (CallFailedException failed) {
+            // Unlike a call that is denied half-way, a denied read proves that nothing was changed.
+            return failed.result() instanceof CallResult.Denied(var why)
+                    ? new CallResult.Blocked(why)
+                    : failed.result();
+        }
+    }
+
+    CallResult block(List<String> patterns) throws CallFailedException {
+        var blocks = blocks(patterns);
+        var own = own();
+        blocks.forEach((index, blocked) -> {
+            if (!blocked) {
+                own.add(index);
+            }
+        });
+        note(own);
+        for (var indices : batches(own.stream().filter(blocks::containsKey).toList())) {
+            session.put(ClusterSession.path(indices) + "/_block/write", null);
+        }
+        return new CallResult.Done(session.cluster() + " rejects writes to " + String.join(", ", patterns));
+    }
+
+    CallResult readUnblock() throws CallFailedException {
+        return own().isEmpty()
+                ? new CallResult.Done(session.cluster() + " has no write block of Evenkeel")
+                : new CallResult.NotDone("writes are blocked");
+    }
+
+    CallResult unblock() throws CallFailedException {
+        var blocked = blocks(own()).entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey).toList();
+        for (var indices : batches(blocked)) {
+            session.put(ClusterSession.path(indices) + "/_settings",
+                    JsonNodeFactory.instance.objectNode().putNull(BLOCK));
+        }
+        note(List.of());
+        return new CallResult.Done("removed the write block from " + session.cluster());
+    }
+
+    /** Indices that accept writes, such as a new one after a rollover. */
+    List<String> writable(List<String> patterns) throws CallFailedException {
+        return blocks(patterns).entrySet().stream().filter(index -> !index.getValue()).map(Map.Entry::getKey).toList();
+    }
+
+    /** Whether each index is blocked. Indices that do not exist are left out. */
+    private Map<String, Boolean> blocks(Collection<String> patterns) throws CallFailedException {
+        var blocks = new TreeMap<String, Boolean>();
+        for (var batch : batches(patterns)) {
+            // Elasticsearch leaves out an index that has none of the settings, and each has a UUID.
+            var found = session.get(ClusterSession.path(batch) + "/_settings/index.uuid," + BLOCK
+                    + "?flat_settings=true&ignore_unavailable=true&expand_wildcards=open");
+            found.forEachEntry((index, entry) -> blocks.put(index, entry.path("settings").path(BLOCK).asBoolean()));
+        }
+        return blocks;
+    }
+
+    private SortedSet<String> own() throws CallFailedException {
+        return ClusterSession.values(session.settings().path("persistent").path(noteKey()));
+    }
+
+    private void note(Collection<String> indices) throws CallFailedException {
+        var change = JsonNodeFactory.instance.objectNode();
+        change.putObject("persistent").put(noteKey(), indices.isEmpty() ? null : String.join(",", indices));
+        session.put("/_cluster/settings", change);
+    }
+
+    private String noteKey() {
+        return "cluster.metadata.evenkeel.blocked." + service;
+    }
+
+    private static List<List<String>> batches(Collection<String> names) {
+        int longest = names.stream().mapToInt(name -> ClusterSession.path(List.of(name)).length()).max().orElse(1);
+        return names.stream().gather(Gatherers.windowFixed(PATH_LENGTH / longest)).toList();
+    }
+}

@@ -1,0 +1,132 @@
+package io.evenkeel.cli.orders;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.admin.AdminSession;
+import io.evenkeel.admin.History;
+import io.evenkeel.admin.OperationState;
+import io.evenkeel.admin.OrderDraft;
+import io.evenkeel.cli.OutputOption;
+import io.evenkeel.cli.explain.GateTable;
+import io.evenkeel.core.decision.OperationPlan;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.text.CommandLine;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** What {@code switch} and {@code replace} share: show the plan, give the order, and show each step until the end. */
+final class OperationRun {
+
+    private static final Duration POLL = Duration.ofMillis(500);
+    private static final Duration REMIND_AFTER = Duration.ofSeconds(30);
+    
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Mixin
+    private OutputOption output = new OutputOption();
+
+    @Option(names = "--dry-run", description = "only show the gates and the steps")
+    private boolean dryRun;
+
+    /** @param incident empty if no order was given */
+    private record Report(String incident, OperationState state, List<GateAnswer> gates, List<OperationStep> steps,
+            List<String> warnings, List<Decision> decisions) {}
+
+    /** Returns 0 if the operation has worked, or with {@code --dry-run} would start. Otherwise 1. */
+    int run(AdminSession session, OrderDraft draft) throws InterruptedException, JsonProcessingException {
+        var plan = draft.plan();
+        print(plan);
+        var blocking = plan.blocking();
+        if (blocking.isPresent() || dryRun) {
+            text().println("Nothing was changed"
+                    + blocking.map(gate -> explain(gate, draft)).orElse(", because of --dry-run."));
+            report("", blocking.isPresent() ? OperationState.REFUSED : OperationState.NOT_STARTED, plan, List.of());
+            return blocking.isPresent() ? 1 : 0;
+        }
+        
+        session.orders().start(draft);
+        text().println("This continues if you press Ctrl-C. To see it again: "
+                + CommandLine.evenkeel("why", draft.incident()));
+        draft.stopCommand().ifPresent(stop -> text().println("To stop it before the call to AWS: " + stop));
+        var decisions = follow(session.history(), draft.incident());
+        var state = OperationState.of(decisions);
+        text().println(summary(state));
+        report(draft.incident(), state, plan, decisions);
+        return state == OperationState.DONE ? 0 : 1;
+    }
+
+    private void print(OperationPlan plan) {
+        var out = text();
+        new GateTable(plan.gates()).print(out, Instant.now());
+        out.printf("%nSTEPS%n");
+        for (int i = 0; i < plan.steps().size(); i++) {
+            out.printf("  %d. %s%n", i + 1, plan.steps().get(i).text());
+        }
+        out.println();
+        plan.warnings().forEach(out::println);
+    }
+
+    private static String explain(GateAnswer gate, OrderDraft draft) {
+        return ": " + gate.detail() + "."
+                + (draft.canForce(gate.gate()) ? " To override this gate once, add: --force " + gate.gate() : "");
+    }
+
+    private List<Decision> follow(History history, String incident) throws InterruptedException {
+        long began = System.nanoTime();
+        var printedAt = Duration.ZERO;
+        int printed = 0;
+        while (true) {
+            var decisions = history.decisions(incident);
+            var elapsed = Duration.ofNanos(System.nanoTime() - began);
+            for (; printed < decisions.size(); printed++) {
+                printStep(elapsed, decisions.get(printed).reason());
+                printedAt = elapsed;
+            }
+            var state = OperationState.of(decisions);
+            boolean mayStart = state == OperationState.NOT_STARTED && elapsed.compareTo(OrderDraft.ANSWERED_WITHIN) < 0;
+            if (!mayStart && state != OperationState.RUNNING) {
+                return decisions;
+            }
+            if (elapsed.minus(printedAt).compareTo(REMIND_AFTER) >= 0) {
+                printStep(elapsed, mayStart ? "no run process has answered yet" : "still in this step");
+                printedAt = elapsed;
+            }
+            Thread.sleep(POLL);
+        }
+    }
+
+    private void printStep(Duration elapsed, String line) {
+        text().printf("%5d s  %s%n", elapsed.toSeconds(), line);
+    }
+
+    private static String summary(OperationState state) {
+        return switch (state) {
+            case NOT_STARTED ->
+                "No run process has answered, and the order has expired. Check them: " + CommandLine.evenkeel("doctor");
+            case RUNNING, OVERDUE -> "This takes too long. Evenkeel continues, and has raised an alert.";
+            case REFUSED -> "Not done. The lines above say why.";
+            case DONE -> "Done.";
+        };
+    }
+
+    private void report(String incident, OperationState state, OperationPlan plan, List<Decision> decisions)
+            throws JsonProcessingException {
+        if (output.isJson()) {
+            output.printJson(new Report(incident, state, plan.gates(), plan.steps(), plan.warnings(), decisions));
+        }
+    }
+
+    /** With JSON, the progress goes to standard error. */
+    private PrintWriter text() {
+        return output.isJson() ? spec.commandLine().getErr() : spec.commandLine().getOut();
+    }
+}

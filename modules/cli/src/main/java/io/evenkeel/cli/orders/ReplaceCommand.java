@@ -1,0 +1,42 @@
+package io.evenkeel.cli.orders;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.cli.AdminSessions;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "replace", header = "Replace the instance of a node", description = """
+        Moves the shards away, and lets the Auto Scaling group replace the instance. A master-eligible node must be \
+        dead. The exit code is 1 if the replacement was refused or given up.""", footer = """
+        evenkeel replace primary/i-0abc --reason "bad disk"
+        evenkeel replace primary/data-1 --reason "bad disk" --dry-run""")
+public final class ReplaceCommand implements Callable<Integer> {
+
+    @Mixin
+    private OrderOptions options = new OrderOptions();
+
+    @Mixin
+    private ReasonOption reason = new ReasonOption();
+
+    @Mixin
+    private OperationRun operation = new OperationRun();
+
+    @Parameters(paramLabel = "CLUSTER/NODE", description = "the node, by its name or its instance id")
+    private String node = "";
+
+    @Option(names = "--within", paramLabel = "DURATION", defaultValue = "4h", converter = OrderDuration.class,
+            description = "how long the shards may take to move; default: ${DEFAULT-VALUE}")
+    private Duration within = Duration.ZERO;
+
+    @Override
+    public Integer call() throws InterruptedException, JsonProcessingException {
+        var author = options.author(reason.text());
+        try (var session = AdminSessions.open(options.read())) {
+            return operation.run(session, session.orders().draftReplacement(node, within, author));
+        }
+    }
+}

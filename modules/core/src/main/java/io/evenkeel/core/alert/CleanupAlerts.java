@@ -1,0 +1,64 @@
+package io.evenkeel.core.alert;
+
+import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.Command.ClusterTask;
+import io.evenkeel.core.alert.Alert.Severity;
+import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.order.OneTimeOrder;
+import java.util.SortedMap;
+
+/** The alerts about write blocks and allocation exclusions that Evenkeel has set. */
+final class CleanupAlerts {
+
+    private final AlertStep step;
+
+    CleanupAlerts(AlertStep step) {
+        this.step = step;
+    }
+
+    void on(ActionOutcome outcome, ClusterTask task) {
+        if (!outcome.status().isEffective()) {
+            return;
+        }
+        String subject = task.subject() + "/write-block/" + task.cluster();
+        if (task.kind() == ClusterTask.Kind.UNBLOCK_WRITES) {
+            step.resolve(subject, outcome.detail());
+        } else if (task.kind() == ClusterTask.Kind.BLOCK_WRITES) {
+            var text = AlertText.of(
+                    "A switch of " + task.subject() + " has blocked writes on " + task.cluster()
+                            + ". This also stops replication into it",
+                    OneTimeOrder.unblockCommand(task.subject()),
+                    "The block rejects clients that keep old connections. Remove it when all clients have moved",
+                    "Until then, " + task.cluster() + " falls behind and cannot take over", outcome.detail());
+            report(subject, Severity.WARN, Labels.of(AlertName.WRITES_BLOCKED, Labels.SERVICE, task.subject()), text);
+        }
+    }
+
+    /** @param decision about a clean-up */
+    void on(Decision decision) {
+        String subject = decision.subject() + "/clean-up";
+        if (decision.verdict() == Verdict.OVERDUE) {
+            boolean blocksWrites = decision.step() == OperationStep.UNBLOCKING;
+            var labels = blocksWrites
+                    ? Labels.of(AlertName.CLEANUP_OVERDUE, Labels.SERVICE, decision.subject())
+                    : Labels.of(AlertName.CLEANUP_OVERDUE, Labels.CLUSTER,
+                            NodeId.parse(decision.subject()).cluster().value());
+            String title = blocksWrites
+                    ? "Writes of " + decision.subject() + " may fail: Evenkeel cannot remove its write block"
+                    : "Evenkeel cannot remove its allocation exclusion of " + decision.subject();
+            report(subject, blocksWrites ? Severity.PAGE : Severity.WARN, labels, AlertText.of(title,
+                    AlertTexts.why(decision.incident()), "Evenkeel keeps trying", decision.reason()));
+        } else if (decision.verdict() != Verdict.IN_PROGRESS) {
+            step.resolve(subject, decision.reason());
+        }
+    }
+
+    private void report(String subject, Severity severity, SortedMap<String, String> labels, AlertText text) {
+        step.report(new Problem(subject, new IncidentId(subject, step.now()).toString(), severity, labels, text,
+                step.now()));
+    }
+}

@@ -1,0 +1,125 @@
+package io.evenkeel.core.decision;
+
+import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.Command.ClusterTask;
+import io.evenkeel.core.action.Command.ClusterTask.Kind;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.operation.Operation.Cleanup;
+import io.evenkeel.core.decision.operation.Operation.Replacement;
+import io.evenkeel.core.decision.operation.OperationCause;
+import io.evenkeel.core.decision.operation.Progress;
+import io.evenkeel.core.decision.state.WriteBlock;
+import io.evenkeel.core.health.event.ClusterState;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Removes what operations have set in Elasticsearch. No order stops a clean-up, and it is never given up: after two
+ * minutes it pages, and continues.
+ */
+final class CleanupRules {
+
+    private static final Duration OVERDUE_AFTER = Duration.ofMinutes(2);
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+    private static final Duration PAUSE_WHEN_OVERDUE = Duration.ofMinutes(1);
+
+    private final DecisionStep step;
+
+    CleanupRules(DecisionStep step) {
+        this.step = step;
+    }
+
+    /**
+     * A write block may only stay on a cluster without traffic. This one rule covers a switch that was given up,
+     * traffic that somebody has moved back by hand, and a changed configuration.
+     */
+    void unblockActiveClusters() {
+        for (var block : step.state().writeBlocks().values()) {
+            var status = status(block.service());
+            boolean configured = step.policy()
+                    .service(block.service().value())
+                    .filter(service -> service.uses(block.cluster()))
+                    .isPresent();
+            boolean misplaced = !status.isSwitching() && (status.active().equals(block.cluster()) || !configured);
+            if (misplaced && unblocking(block.service())
+                    .noneMatch(cleanup -> cleanup.command().cluster().equals(block.cluster()))) {
+                var cause = new OperationCause.Observed(block.incident(), block.cluster() + " must accept writes");
+                var cleanup = unblock(cause, block.service(), block.cluster());
+                step.report(cleanup, Verdict.IN_PROGRESS, cleanup.step().text() + " from " + block.cluster());
+            }
+        }
+    }
+
+    Cleanup unblock(OperationCause cause, ServiceId service, ClusterId cluster) {
+        var status = status(service);
+        var task = new ClusterTask(Kind.UNBLOCK_WRITES,
+                new Command.FailOver(service, status.active(), cluster, status.version()));
+        return start(cause.incident() + "/unblock/" + cluster + "#" + status.version(), cause, task,
+                OperationStep.UNBLOCKING);
+    }
+
+    void removeExclusion(Replacement ended) {
+        var task = new ClusterTask(Kind.REMOVE_EXCLUSION, ended.command(), ended.drainedNodeId());
+        var cleanup = start(ended.id() + "/clean-up", ended.cause(), task, OperationStep.REMOVING_EXCLUSION);
+        step.report(cleanup, Verdict.IN_PROGRESS, cleanup.step().text());
+    }
+
+    private Cleanup start(String id, OperationCause cause, ClusterTask task, OperationStep only) {
+        var cleanup = new Cleanup(id, cause, task, Progress.start(only, step.now(), step.now().plus(OVERDUE_AFTER)));
+        step.state().put(cleanup);
+        return cleanup;
+    }
+
+    /** A new switch owns the write blocks of its service. They stay recorded, so none is forgotten. */
+    void yieldToSwitch(ServiceId service) {
+        unblocking(service).forEach(cleanup -> {
+            step.state().operations().remove(cleanup.id());
+            step.report(cleanup, Verdict.REFUSE, "a switch of " + service + " has begun");
+        });
+    }
+
+    void onOutcome(Cleanup cleanup, ActionOutcome outcome) {
+        if (outcome.status().isEffective()) {
+            end(cleanup, outcome.detail());
+        } else {
+            step.repeat(cleanup, cleanup.progress().reportedOverdue() ? PAUSE_WHEN_OVERDUE : PAUSE, outcome.detail());
+        }
+    }
+
+    void advance(Cleanup cleanup) {
+        var progress = cleanup.progress();
+        var cluster = cleanup.command().cluster();
+        if (step.state().cluster(cluster).state() == ClusterState.RETIRED) {
+            end(cleanup, cluster + " is retired");
+        } else if (progress.isPastDeadline(step.now()) && !progress.reportedOverdue()) {
+            step.state().put(cleanup.with(progress.overdue()));
+            step.report(cleanup, Verdict.OVERDUE,
+                    progress.finding().isEmpty() ? "no process has carried it out" : progress.finding());
+        }
+    }
+
+    private void end(Cleanup cleanup, String reason) {
+        step.state().operations().remove(cleanup.id());
+        if (cleanup.command().change() instanceof Command.FailOver move) {
+            step.state().writeBlocks().remove(WriteBlock.key(move.service(), move.to()));
+        }
+        step.report(cleanup, Verdict.DONE, reason);
+    }
+
+    private Stream<Cleanup> unblocking(ServiceId service) {
+        return step.state()
+                .operations(Cleanup.class)
+                .stream()
+                .filter(cleanup -> cleanup.command().subject().equals(service.value()));
+    }
+
+    private ServiceStatus status(ServiceId service) {
+        return Objects.requireNonNull(step.state().services().get(service.value())).status();
+    }
+}

@@ -1,0 +1,275 @@
+package io.evenkeel.core.decision;
+
+import static io.evenkeel.core.decision.DecisionWorld.POLICY;
+import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
+import static io.evenkeel.core.decision.DecisionWorld.SERVICE;
+import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.evenkeel.core.action.ActionOutcome.Status;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.gate.Gates;
+import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A person moves a service, and no write block stays on the cluster that has the traffic. */
+class OrderedSwitchTest {
+
+    private static final String UNBLOCK_PRIMARY = "remove the write block of search from primary";
+
+    private DecisionWorld world = new DecisionWorld(DecisionPolicy
+            .defaults("r1",
+                    List.of(new DecisionPolicy.Service(SERVICE, PRIMARY, STANDBY,
+                            new CatchUp(List.of("orders"), "at", CatchUp.MAX_LAG))))
+            .withArmed(true)
+            .with(POLICY.failover()));
+
+    private void compare(long onPrimary, long onStandby) {
+        var sides = List.of(side(PRIMARY, onPrimary), side(STANDBY, onStandby));
+        world.apply(new DecisionInput.DataCompared(new DataComparison(SERVICE, Duration.ZERO, sides, ""), world.now));
+    }
+
+    private static DataComparison.Side side(ClusterId cluster, long count) {
+        var documents = new IndexData.Documents(count, DecisionWorld.T0);
+        return new DataComparison.Side(cluster,
+                List.of(new IndexData("orders", true, documents, documents, Instant.EPOCH)), List.of());
+    }
+
+    private OneTimeOrder switchTo(ClusterId to, GateName... forced) {
+        compare(5, 5);
+        return world.operate(OneTimeOrder.Kind.SWITCH, "search", to.value(), forced);
+    }
+
+    private void clientsReach(ClusterId cluster) {
+        world.later(5)
+                .apply(new DecisionInput.TrafficChecked(new TrafficCheck(SERVICE, Duration.ZERO, cluster.value(),
+                        cluster.value(), true, List.of(), List.of())));
+    }
+
+    private void moveToStandby() {
+        switchTo(STANDBY);
+        world.proceedTo(OperationStep.AWAITING_CLIENTS);
+        clientsReach(STANDBY);
+    }
+
+    private void assertStaysUnblockedOnPrimary() {
+        assertThat(world.moves.getLast().isStableOn(PRIMARY)).isTrue();
+        assertThat(world.requested()).endsWith(UNBLOCK_PRIMARY);
+        assertThat(Gates.beforeTheCall(world.requests.getLast(), world.state.standingOrders().values(), world.now))
+                .allMatch(GateAnswer::isYes);
+        world.answer(Status.SUCCEEDED);
+        assertThat(world.state.writeBlocks().values()).isEmpty();
+        assertThat(world.state.operations().values()).isEmpty();
+    }
+
+    @Test
+    void aPlannedSwitchBlocksWaitsAndMovesAndTheBlockStays() {
+        moveToStandby();
+        assertThat(world.later(600).requested()).containsExactly("block the writes of search on primary",
+                "wait until standby has all writes of search", "fail search over from primary to standby");
+        assertThat(world.last().verdict()).isEqualTo(Verdict.DONE);
+        assertThat(world.moves.getLast().isStableOn(STANDBY)).isTrue();
+    }
+
+    @Test
+    void theBlockIsRemovedBeforeTrafficReturns() {
+        moveToStandby();
+        switchTo(PRIMARY);
+        assertThat(world.proceedTo(OperationStep.AWAITING_CLIENTS).requested()).endsWith(UNBLOCK_PRIMARY,
+                "block the writes of search on standby", "wait until primary has all writes of search",
+                "fail search over from standby to primary");
+    }
+
+    @Test
+    void anAutomaticFailbackRemovesTheBlockFirstAndDoesNotBounce() {
+        moveToStandby();
+        world.cluster(STANDBY, ClusterState.FAILED).proceedTo(OperationStep.AWAITING_CLIENTS);
+        assertThat(world.requested()).endsWith(UNBLOCK_PRIMARY, "fail search over from standby to primary");
+
+        world.cluster(STANDBY, ClusterState.HEALTHY).later(120);
+        compare(5, 5);
+        assertThat(world.cluster(PRIMARY, ClusterState.FAILED).last().decidedBy()).contains(GateName.COOL_DOWN);
+    }
+
+    @Test
+    void trafficThatIsMovedBackByHandGetsItsClusterUnblocked() {
+        moveToStandby();
+        clientsReach(PRIMARY);
+        assertStaysUnblockedOnPrimary();
+    }
+
+    @Test
+    void aPersonRemovesTheBlockOfTheOldSide() {
+        moveToStandby();
+        world.operate(OneTimeOrder.Kind.UNBLOCK, "search", "");
+        assertThat(world.answer(Status.SUCCEEDED).requested()).endsWith(UNBLOCK_PRIMARY);
+        assertThat(world.state.writeBlocks().values()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BLOCKING_WRITES, HOLD", "BLOCKING_WRITES, BRAKE", "CATCHING_UP, HOLD", "CATCHING_UP, BRAKE",
+            "CATCHING_UP, DISARM"})
+    void anOrderEndsTheSwitchButNotItsCleanup(OperationStep step, StandingOrder.Kind kind) {
+        switchTo(STANDBY);
+        var overtaken = world.proceedTo(step).requests.getLast();
+        world.set(kind, "*").outcome(overtaken, Status.SUCCEEDED);
+        assertStaysUnblockedOnPrimary();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BLOCKING_WRITES", "CATCHING_UP", "MOVING_TRAFFIC"})
+    void aStepThatFailsLeavesNoBlock(OperationStep step) {
+        switchTo(STANDBY);
+        world.proceedTo(step).answer(Status.FAILED);
+        assertStaysUnblockedOnPrimary();
+    }
+
+    @Test
+    void aStandbyThatDoesNotCatchUpInTimeGetsNoTraffic() {
+        switchTo(STANDBY);
+        world.proceedTo(OperationStep.CATCHING_UP).answer(Status.POSTPONED).later(119);
+        assertThat(world.moves.getLast().isSwitching()).isTrue();
+        world.later(1);
+        assertStaysUnblockedOnPrimary();
+    }
+
+    @Test
+    void aCallWithoutAnAnswerIsReadAgainWhileTheBlockStays() {
+        switchTo(STANDBY);
+        world.proceedTo(OperationStep.MOVING_TRAFFIC)
+                .answer(Status.UNKNOWN_EFFECT)
+                .hold("search")
+                .later(1)
+                .answer(Status.POSTPONED)
+                .later(1)
+                .answer(Status.ALREADY_DONE);
+        assertThat(world.moves.getLast().isStableOn(STANDBY)).isTrue();
+        assertThat(world.requested()).doesNotContain(UNBLOCK_PRIMARY);
+    }
+
+    @Test
+    void aCleanupThatFailsIsOverdueAndContinues() {
+        switchTo(STANDBY);
+        world.hold("search").answer(Status.FAILED).later(120);
+        assertThat(world.last().verdict()).isEqualTo(Verdict.OVERDUE);
+        assertStaysUnblockedOnPrimary();
+    }
+
+    @Test
+    void aBlockThatWasRefusedNeedsNoCleanup() {
+        switchTo(STANDBY);
+        assertThat(world.answer(Status.REFUSED).later(600).requests).hasSize(1);
+    }
+
+    @Test
+    void aPrimaryThatDiesDuringTheSwitchFailsOver() {
+        switchTo(STANDBY);
+        world.proceedTo(OperationStep.CATCHING_UP).cluster(PRIMARY, ClusterState.FAILED);
+        assertThat(world.requested()).endsWith("fail search over from primary to standby");
+        assertThat(world.requests.getLast().mandate()).isNull();
+    }
+
+    @Test
+    void aDeadOldSideIsNeitherBlockedNorAwaitedAndMaintenanceDoesNotStopAPerson() {
+        world.set(StandingOrder.Kind.MAINTENANCE, "search").cluster(PRIMARY, ClusterState.FAILED);
+        switchTo(STANDBY);
+        assertThat(world.requested()).containsExactly("fail search over from primary to standby");
+        assertThat(world.decisions).anyMatch(decision -> decision.reason().contains("Writes may be lost"));
+        assertThat(world.requests.getFirst().waives(GateName.EVIDENCE)).as("it must still be dead").isFalse();
+    }
+
+    @Test
+    void aForcedHoldIsRecordedAndALaterHoldStillStopsTheSwitch() {
+        world.hold("search");
+        switchTo(STANDBY);
+        assertThat(world.last().decidedBy()).contains(GateName.HOLD);
+
+        switchTo(STANDBY, GateName.HOLD);
+        assertThat(world.last().gates()).anyMatch(gate -> gate.detail().startsWith("forced by alex (planned)"));
+        assertThat(world.later(1).moves.getLast().isSwitching()).isTrue();
+
+        world.hold("standby");
+        assertStaysUnblockedOnPrimary();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BRAKE", "DISARM", "ARMED", "LATCH"})
+    void someGatesCannotBeForced(GateName gate) {
+        assertThatIllegalArgumentException().isThrownBy(() -> switchTo(STANDBY, gate));
+    }
+
+    @Test
+    void aSideThatIsBehindIsRefusedWithItsNumbers() {
+        compare(5, 3);
+        world.operate(OneTimeOrder.Kind.SWITCH, "search", "standby");
+        assertThat(world.last().reason()).contains("catch-up", "3 of 5");
+        assertThat(world.requests).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"search, primary, LATCH", "search, other, SERVICE", "other, standby, SERVICE"})
+    void anOrderWithAWrongTargetIsRefused(String service, String target, GateName gate) {
+        world.operate(OneTimeOrder.Kind.SWITCH, service, target);
+        assertThat(world.last().decidedBy()).contains(gate);
+        assertThat(world.requests).isEmpty();
+    }
+
+    @Test
+    void nothingIsRequestedInDryRun() {
+        world = new DecisionWorld(false);
+        switchTo(STANDBY);
+        assertThat(world.last().decidedBy()).contains(GateName.ARMED);
+        assertThat(world.requests).isEmpty();
+    }
+
+    @Test
+    void aRefusedOrderThatArrivesAgainStartsNothing() {
+        world.hold("search");
+        var order = switchTo(STANDBY);
+        assertThat(world.release("search").apply(new DecisionInput.OneTimeOrderGiven(order)).requests).isEmpty();
+    }
+
+    @Test
+    void writesDoNotStayBlockedWhileRoute53CannotBeRead() {
+        switchTo(STANDBY);
+        world.proceedTo(OperationStep.MOVING_TRAFFIC)
+                .answer(Status.UNKNOWN_EFFECT)
+                .later(60)
+                .answer(Status.POSTPONED)
+                .later(60);
+        assertStaysUnblockedOnPrimary();
+    }
+
+    @Test
+    void anExpiredAdminLoginDoesNotKeepTrafficOnADeadCluster() {
+        moveToStandby();
+        world.cluster(STANDBY, ClusterState.FAILED).answer(Status.FAILED).answer(Status.SUCCEEDED);
+        assertThat(world.requested()).endsWith(UNBLOCK_PRIMARY, "fail search over from standby to primary",
+                UNBLOCK_PRIMARY);
+    }
+
+    @Test
+    void aSwitchEndsWhenItsTargetLeavesTheConfiguration() {
+        switchTo(STANDBY);
+        world = world.withService(PRIMARY, new ClusterId("other")).later(1);
+        assertStaysUnblockedOnPrimary();
+    }
+}

@@ -1,0 +1,240 @@
+package io.evenkeel.lab.scenario;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.lab.CommandResult;
+import io.evenkeel.lab.Indices;
+import io.evenkeel.lab.Lab;
+import io.evenkeel.lab.LabPlan;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Scenarios in which a person switches a service or replaces a node. */
+final class OrderScenarios {
+
+    private static final Duration STEP_WITHIN = Duration.ofMinutes(3);
+    private static final String MOVABLE = "evenkeel-movable";
+    private static final String FOREIGN_EXCLUSION = "excluded-by-a-person";
+
+    private final Stage stage;
+    private final Lab lab;
+
+    OrderScenarios(Stage stage) {
+        this.stage = stage;
+        this.lab = stage.lab();
+    }
+
+    void failback() throws InterruptedException {
+        lab.copier().pause();
+        ClusterScenarios.failOver(stage);
+        var client = new OrderClient(this::resolve);
+        try (client) {
+            stage.await("orders were written to the standby", () -> client.acknowledged() >= 10, STEP_WITHIN);
+        }
+        stage.act("the primary returns", lab::restartPrimary);
+        awaitOutput("a failback is refused: catch-up", "--force catch-up", switchTo(LabPlan.PRIMARY));
+        stage.act("replication runs again", lab.copier()::resume);
+        move(LabPlan.PRIMARY);
+        stage.require("the primary has all orders", () -> client.countLost(lab.primaryUrl()) == 0);
+        unblock();
+        awaitSuccess("the cool-down has ended", List.of("can-failover"));
+        ClusterScenarios.failOver(stage);
+    }
+
+    void plannedSwitch() throws InterruptedException {
+        var oldAddress = resolve();
+        var following = new OrderClient(this::resolve);
+        var staying = new OrderClient(() -> oldAddress);
+        try (following; staying) {
+            stage.await("two clients write", () -> staying.acknowledged() >= 10, STEP_WITHIN);
+            move(LabPlan.STANDBY);
+            int written = following.acknowledged();
+            int rejected = staying.failed();
+            stage.await("the standby takes writes", () -> following.acknowledged() > written + 10, STEP_WITHIN);
+            stage.await("the old connection is rejected", () -> staying.failed() > rejected, STEP_WITHIN);
+        }
+        long lost = following.countLost(lab.standby().url()) + staying.countLost(lab.standby().url());
+        stage.reach("orders were counted", "%d acknowledged, %d lost. %d writes through the name failed"
+                .formatted(following.acknowledged() + staying.acknowledged(), lost, following.failed()));
+        stage.require("no acknowledged write is lost", () -> lost == 0);
+        unblock();
+        search();
+    }
+
+    /** The way back has all steps of a switch, because the primary is still blocked. */
+    void switchKilled() throws InterruptedException {
+        move(LabPlan.STANDBY);
+        killRunAtEachStep(switchTo(LabPlan.PRIMARY, "--within", "5m"), OperationStep.UNBLOCKING_TARGET,
+                OperationStep.BLOCKING_WRITES, OperationStep.CATCHING_UP, OperationStep.MOVING_TRAFFIC,
+                OperationStep.AWAITING_CLIENTS);
+        stage.require("Route 53 was changed once", () -> stage.calls(lab.failoverCall()) == 1);
+        stage.require("only the standby is blocked",
+                () -> !isBlocked(lab.primaryUrl()) && isBlocked(lab.standby().url()));
+        unblock();
+        search();
+    }
+
+    void replaceOnPurpose() throws InterruptedException {
+        String instance = prepareReplacement();
+        awaitOutput("a living master is refused", "only replaced when it is dead",
+                replace(lab.masters().getFirst().spec().name()));
+        pin(instance);
+        awaitOutput("shards have nowhere to go: refused", "nowhere to go", replace(instance));
+        stage.require("nothing was changed", () -> hasOnlyForeignExclusion() && stage.calls("SetInstanceHealth") == 0);
+        pin("");
+        awaitGates(replace(instance));
+        run(replace(instance));
+        checkReplaced(instance);
+    }
+
+    void replaceKilled() throws InterruptedException {
+        String instance = prepareReplacement();
+        killRunAtEachStep(replace(instance), OperationStep.EXCLUDING, OperationStep.DRAINING,
+                OperationStep.MARKING_UNHEALTHY, OperationStep.TERMINATING, OperationStep.REMOVING_EXCLUSION);
+        checkReplaced(instance);
+    }
+
+    /** Returns an instance with the only copy of a document. */
+    private String prepareReplacement() {
+        String instance = Collections.min(lab.instances().keySet());
+        Indices.spread(lab.primaryUrl());
+        call("PUT", "/" + MOVABLE, "{\"settings\": {\"number_of_replicas\": 0, \"routing.allocation.require._name\": \""
+                + instance + "\"}}");
+        call("PUT", "/" + MOVABLE + "/_doc/1", "{}");
+        pin("");
+        exclude('"' + FOREIGN_EXCLUSION + '"');
+        return instance;
+    }
+
+    private void checkReplaced(String instance) {
+        stage.require("the instance was replaced once",
+                () -> !lab.instances().containsKey(instance) && stage.calls("SetInstanceHealth") == 1);
+        stage.require("the only copy has survived",
+                () -> call("GET", "/" + MOVABLE + "/_doc/1", "").path("found").asBoolean());
+        stage.require("only the exclusion of the person remains", this::hasOnlyForeignExclusion);
+        exclude("null");
+        Indices.delete(lab.primaryUrl(), MOVABLE);
+        search();
+    }
+
+    private void killRunAtEachStep(List<String> command, OperationStep... steps) throws InterruptedException {
+        awaitGates(command);
+        var result = new FutureTask<>(() -> lab.command(command));
+        stage.fault("evenkeel " + String.join(" ", command), () -> Thread.startVirtualThread(result));
+        for (var step : steps) {
+            // Without run, AWS may finish a step before DECISION has seen it.
+            stage.await("step " + step, Decision.class,
+                    decision -> decision.step() != null && decision.step().compareTo(step) >= 0, Decision::reason,
+                    STEP_WITHIN);
+            stage.act("kill -9 run, and start another", () -> {
+                lab.pipeline().kill9();
+                lab.startPipeline();
+            });
+        }
+        stage.await("the command has ended", result::isDone, STEP_WITHIN);
+        requireSuccess(command, result.resultNow());
+    }
+
+    private void move(ClusterId to) throws InterruptedException {
+        awaitGates(switchTo(to));
+        run(switchTo(to));
+        stage.require("the name leads to " + to,
+                () -> resolve().getHost().equals(lab.standby().spec().host()) == to.equals(LabPlan.STANDBY));
+        search();
+    }
+
+    private void unblock() {
+        run(List.of("switch", "search", "--unblock", "--reason", "lab"));
+        stage.require("no cluster is blocked", () -> !isBlocked(lab.primaryUrl()) && !isBlocked(lab.standby().url()));
+    }
+
+    private static List<String> switchTo(ClusterId to, String... options) {
+        return with(List.of("switch", "search", "--to", to.value(), "--reason", "lab"), options);
+    }
+
+    private static List<String> replace(String node) {
+        return List.of("replace", LabPlan.PRIMARY + "/" + node, "--reason", "lab");
+    }
+
+    private static List<String> with(List<String> command, String... options) {
+        return Stream.concat(command.stream(), Stream.of(options)).toList();
+    }
+
+    private void run(List<String> command) {
+        stage.reach("evenkeel " + String.join(" ", command), "");
+        requireSuccess(command, lab.command(command));
+    }
+
+    private void requireSuccess(List<String> command, CommandResult result) {
+        result.output().lines().forEach(stage::print);
+        stage.require("evenkeel " + command.getFirst() + " has worked", () -> result.exitCode() == 0);
+    }
+
+    private void awaitGates(List<String> command) throws InterruptedException {
+        awaitSuccess("all gates pass", with(command, "--dry-run"));
+    }
+
+    private void awaitSuccess(String name, List<String> command) throws InterruptedException {
+        awaitResult(name, command, result -> result.exitCode() == 0);
+    }
+
+    /** Another gate may refuse the command first, while a cluster settles. */
+    private void awaitOutput(String name, String text, List<String> command) throws InterruptedException {
+        awaitResult(name, command, result -> {
+            stage.require(name, () -> result.exitCode() == 1);
+            return result.output().contains(text);
+        });
+    }
+
+    private void awaitResult(String name, List<String> command, Predicate<CommandResult> wanted)
+            throws InterruptedException {
+        long deadline = System.nanoTime() + STEP_WITHIN.toNanos();
+        for (var result = lab.command(command); !wanted.test(result); result = lab.command(command)) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new ScenarioFailure(name + ": did not happen. The command printed:\n" + result.output());
+            }
+            Thread.sleep(Duration.ofSeconds(3));
+        }
+        stage.reach(name, "");
+    }
+
+    private void search() {
+        stage.reach("a client of that name got an answer", NamedClient.search(lab));
+    }
+
+    private URI resolve() {
+        return URI.create("http://" + stage.resolved().getFirst() + ":" + lab.httpPort());
+    }
+
+    private static boolean isBlocked(URI cluster) {
+        return !Json.tree(Indices.call(cluster, "GET", "/_settings/index.blocks.write", "")).isEmpty();
+    }
+
+    /** @param node empty for any */
+    private void pin(String node) {
+        call("PUT", "/" + MOVABLE + "/_settings", "{\"routing.allocation.require._name\": \"" + node + "\"}");
+    }
+
+    private void exclude(String json) {
+        call("PUT", "/_cluster/settings",
+                "{\"persistent\": {\"cluster.routing.allocation.exclude._id\": " + json + "}}");
+    }
+
+    private boolean hasOnlyForeignExclusion() {
+        var cluster = call("GET", "/_cluster/settings", "").at("/persistent/cluster");
+        return cluster.at("/routing/allocation/exclude/_id").asText().equals(FOREIGN_EXCLUSION)
+                && !cluster.has("metadata");
+    }
+
+    private JsonNode call(String method, String path, String body) {
+        return Json.tree(Indices.call(lab.primaryUrl(), method, path, body));
+    }
+}
