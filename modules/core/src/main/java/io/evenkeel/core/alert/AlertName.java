@@ -51,7 +51,7 @@ public enum AlertName {
     /** Clients still write to the cluster that traffic has left. */
     WRITES_SPLIT("WritesSplit"),
     /** The active cluster is a CCR follower. */
-    WRITES_REJECTED("WritesRejected"),
+    FOLLOWER_ACTIVE("FollowerActive"),
     /** A switch has left a write block on the cluster without traffic. */
     WRITES_BLOCKED("WritesBlocked"),
     /** Evenkeel cannot remove its write block or its allocation exclusion. */

@@ -16,7 +16,7 @@ import io.evenkeel.core.decision.policy.CatchUp;
 final class DataAlerts {
 
     private static final List<AlertName> NAMES =
-            List.of(AlertName.STANDBY_BEHIND, AlertName.WRITES_SPLIT, AlertName.WRITES_REJECTED);
+            List.of(AlertName.STANDBY_BEHIND, AlertName.WRITES_SPLIT, AlertName.FOLLOWER_ACTIVE);
 
     private final AlertStep step;
     private final AlertState state;
@@ -89,7 +89,7 @@ final class DataAlerts {
     }
 
     private void checkFollowers(Service service, ClusterId active) {
-        var name = AlertName.WRITES_REJECTED;
+        var name = AlertName.FOLLOWER_ACTIVE;
         state.comparisons()
                 .describeFollowers(service, active)
                 .ifPresentOrElse(

@@ -205,7 +205,7 @@ public final class SampleAlerts {
                     .onPrimary()
                     .compared(Instant.EPOCH, List.of());
             case WRITES_SPLIT -> sample.onStandby().compared(T0.plusSeconds(1), List.of());
-            case WRITES_REJECTED -> sample.onStandby().compared(Instant.EPOCH, List.of("orders"));
+            case FOLLOWER_ACTIVE -> sample.onStandby().compared(Instant.EPOCH, List.of("orders"));
             case WRITES_BLOCKED -> sample.blocked();
             case CLEANUP_OVERDUE -> sample.on(new AlertInput.Decided(new Decision(INCIDENT, "search",
                     Decision.Action.FAIL_OVER, Decision.Verdict.OVERDUE, "Elasticsearch refuses: primary answers 401",
