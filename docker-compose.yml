@@ -35,6 +35,12 @@ services:
     <<: *evenkeel
     command: agent --vantage zone-c
 
+  # Applies the topic evenkeel.writes.search.products to both clusters.
+  writer:
+    <<: *evenkeel
+    command: writer
+    depends_on: {canary: {condition: service_completed_successfully}}
+
   # Route 53 with the record search.evenkeel.test. Its log shows where the name leads.
   aws:
     image: evenkeel-aws
@@ -107,7 +113,7 @@ services:
       ES_JAVA_OPTS: -Xms512m -Xmx512m
     ports: ["127.0.0.1:9201:9200"]
 
-  # Creates the index that agents search to check a cluster, then ends.
+  # Creates the index that agents search to check a cluster, and the index of the writer. Then it ends.
   canary:
     <<: *elasticsearch
     depends_on: [elasticsearch-primary, elasticsearch-standby]

@@ -23,6 +23,7 @@
     <module>modules/probe</module>
     <module>modules/topology</module>
     <module>modules/actions</module>
+    <module>modules/writer</module>
     <module>modules/channels</module>
     <module>modules/admin</module>
     <module>modules/dashboard</module>
@@ -86,6 +87,7 @@
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-probe</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-topology</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-actions</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-writer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-channels</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-dashboard</artifactId><version>${project.version}</version></dependency>

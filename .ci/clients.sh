@@ -25,6 +25,11 @@ check 'a reason survives the C locale' größe env -u HOME LC_ALL=C sh -c \
 check 'kcat lists the topics' evenkeel.node-transitions.v1 kcat -L -b "$EVENKEEL_BOOTSTRAP_SERVERS"
 check 'kcat reads transitions' primary/master-1 \
   kcat -C -q -e -b "$EVENKEEL_BOOTSTRAP_SERVERS" -t evenkeel.node-transitions.v1 -f '%k\n'
+echo '42|{"name": "anchor"}' |
+  kcat -P -K '|' -b "$EVENKEEL_BOOTSTRAP_SERVERS" -t evenkeel.writes.search.products -X partitioner=murmur2_random
+for url in "${EVENKEEL_PRIMARY_URLS%%,*}" "$EVENKEEL_STANDBY_URLS"; do
+  check "a write of kcat reaches $url" anchor curl -fs --retry 60 --retry-delay 1 --retry-all-errors "$url/products/_doc/42"
+done
 check 'AWS CLI: groups' lab-data aws autoscaling describe-auto-scaling-groups
 zone=$(aws route53 list-hosted-zones --query 'HostedZones[0].Id')
 check 'AWS CLI: records' search.evenkeel.test aws route53 list-resource-record-sets --hosted-zone-id "$zone"

@@ -1,10 +1,12 @@
 #!/usr/bin/env bash
-# Creates the canary index in each cluster, when it is up.
+# Creates the indices in each cluster, when it is up.
 set -euo pipefail
 for host in "$@"; do
   until curl -fsS "http://$host:9200/_cluster/health?wait_for_status=yellow&timeout=5s" >/dev/null 2>&1; do
     sleep 1
   done
-  curl -sS -X PUT "http://$host:9200/evenkeel-canary" -H 'Content-Type: application/json' \
-    -d '{"settings": {"number_of_shards": 1, "number_of_replicas": 0}}'
+  for index in products evenkeel-canary; do
+    curl -sS -X PUT "http://$host:9200/$index" -H 'Content-Type: application/json' \
+      -d '{"settings": {"number_of_shards": 1, "number_of_replicas": 0}}'
+  done
 done

@@ -21,6 +21,9 @@ services:
     primary: primary
     standby: standby
     dns: {strategy: health-check, healthCheckId: 72ad814a-ceb0-3a85-9908-9fcdcc5e9dd4}
+writer:
+  indices: [{service: search, name: products, partitions: 3}]
+  metrics: {host: 0.0.0.0}
 decision: {armed: true, actAfter: 5s, failOverAfter: 5s, standbyProof: 5s}
 agent:
   references: ["http://schema-registry:8081", "tcp://kafka:29092"]

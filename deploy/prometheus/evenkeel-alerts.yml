@@ -31,6 +31,13 @@ groups:
         annotations:
           summary: 'The agent {{ $labels.instance }} does not answer.'
           action: Start it again. With fewer than two vantages, Evenkeel does not act.
+      - alert: EvenkeelWriterDown
+        expr: sum(up{job="evenkeel-writer"}) == 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: No writer answers, so queued writes reach no cluster.
+          action: Start it again. The writes wait in Kafka.
       - alert: EvenkeelAgentLate
         expr: evenkeel_agent_lateness_seconds{quantile="0.99"} > 1
         for: 1m

@@ -32,6 +32,8 @@ import io.evenkeel.cli.simulate.SimulateCommand;
 import io.evenkeel.cli.status.StatusCommand;
 import io.evenkeel.cli.whatif.CanFailOverCommand;
 import io.evenkeel.cli.whatif.WhatIfCommand;
+import io.evenkeel.cli.writer.RestoreCommand;
+import io.evenkeel.cli.writer.WriterCommand;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -40,9 +42,9 @@ import java.util.Set;
 enum CommandGroup {
     LOOK("Look", "status", "alerts", "why", "can-failover", "what-if", "orders"),
     DECIDE("Decide", "switch", "replace", "acknowledge", "approve", "resume", "accept", "silence", "arm", "disarm",
-            "retire"),
+            "retire", "restore"),
     STOP("Stop", "hold", "maintenance", "brake", "release"),
-    RUN("Run", "run", "agent", "serve", "check-config", "publish-policy", "doctor", "rights", "topics"),
+    RUN("Run", "run", "agent", "writer", "serve", "check-config", "publish-policy", "doctor", "rights", "topics"),
     TRY("Try out", "lab", "simulate", "replay", "bench");
 
     /** Only in a checkout: a release leaves out these commands and their libraries. */
@@ -100,6 +102,8 @@ enum CommandGroup {
             case "release" -> ReleaseCommand.class;
             case "run" -> RunCommand.class;
             case "agent" -> AgentCommand.class;
+            case "writer" -> WriterCommand.class;
+            case "restore" -> RestoreCommand.class;
             case "serve" -> ServeCommand.class;
             case "check-config" -> CheckConfigCommand.class;
             case "publish-policy" -> PublishPolicyCommand.class;

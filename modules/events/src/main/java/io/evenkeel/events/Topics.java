@@ -1,5 +1,6 @@
 package io.evenkeel.events;
 
+import io.evenkeel.core.cluster.ServiceId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -160,6 +161,24 @@ public record Topics(String prefix) {
         return kept("dead-letters", SPREAD, 30);
     }
 
+    /** The queued writes of one index. Key: the document id. Value: the JSON document, or null to delete it. */
+    public TopicSpec writes(ServiceId service, String index, int partitions, Duration retention) {
+        return new TopicSpec(writesPrefix() + service.value() + "." + index, partitions,
+                Map.of("cleanup.policy", "delete", "retention.ms", Long.toString(retention.toMillis()),
+                        "message.timestamp.type", "LogAppendTime"));
+    }
+
+    /** The first part of the names of all topics of writes, and of their consumer groups. */
+    public String writesPrefix() {
+        return prefix + "writes.";
+    }
+
+    /** Which writes each queued index has. Key: {@code cluster/index}. Every record is kept for at least 30 days. */
+    public TopicSpec writeCheckpoints() {
+        return compacted("write-checkpoints", 1, 30);
+    }
+
+    /** Without the topics that only queued indices need. */
     public List<TopicSpec> all() {
         return List.of(probeResults(), targets(), clusterFacts(), dataComparisons(), policies(), nodeTransitions(),
                 clusterTransitions(), nodeStates(), clusterStates(), vantageTransitions(), vantageStates(),

@@ -21,7 +21,7 @@ import java.util.SequencedMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Evenkeel's own processes: one {@code run}, an agent in each zone, and single commands. Not thread-safe. */
+/** Evenkeel's own processes: one {@code run}, an agent in each zone, a writer, and single commands. Not thread-safe. */
 final class EvenkeelProcesses {
 
     /** Environment variable with the user name on a secured Kafka. */
@@ -37,6 +37,7 @@ final class EvenkeelProcesses {
     private final URI aws;
     private final SequencedMap<String, Agent> agents = new LinkedHashMap<>();
     private @Nullable ChildProcess pipeline;
+    private @Nullable ChildProcess writer;
 
     private record Agent(String listen, URI localNode, ChildProcess process) {}
 
@@ -57,6 +58,10 @@ final class EvenkeelProcesses {
 
     void startPipeline() {
         pipeline = start("pipeline", Role.RUN, List.of("-Xmx256m"), List.of("run"));
+    }
+
+    void startWriter() {
+        writer = start("writer", Role.WRITER, List.of("-Xmx128m"), List.of("writer"));
     }
 
     /** The {@code run} process that was started last. */
@@ -91,6 +96,9 @@ final class EvenkeelProcesses {
                 start(vantage, agent.listen(), agent.localNode());
             }
         });
+        if (writer != null && !writer.isAlive()) {
+            startWriter();
+        }
         if (!pipeline().isAlive()) {
             startPipeline();
         }
@@ -100,6 +108,9 @@ final class EvenkeelProcesses {
     void requireAlive() {
         agents.values().forEach(agent -> requireAlive(agent.process()));
         requireAlive(pipeline());
+        if (writer != null) {
+            requireAlive(writer);
+        }
     }
 
     private static void requireAlive(ChildProcess child) {

@@ -113,6 +113,7 @@ public final class Lab implements AutoCloseable {
             serdes = started(new EventSerdes(Map.of("schema.registry.url", registry.url().toString())));
             events = started(followEvents());
             view = new LabView(events);
+            own.startWriter();
             for (int i = 0; i < LabPlan.VANTAGES.size(); i++) {
                 own.startAgent(LabPlan.VANTAGES.get(i).name(), primary.masters().get(i).url());
             }
@@ -161,7 +162,7 @@ public final class Lab implements AutoCloseable {
     /** Creates a user for each role, and returns the settings of their clients. */
     private static Map<String, String> logins(SecuredKafka secured) {
         try {
-            for (var role : List.of(Role.RUN, Role.AGENT, Role.OPERATOR)) {
+            for (var role : List.of(Role.RUN, Role.AGENT, Role.WRITER, Role.OPERATOR)) {
                 secured.users().addUser(EvenkeelProcesses.user(role), "lab-secret", role, new Topics());
             }
         } catch (Exception failed) {

@@ -70,6 +70,9 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                     standby: standby
                     dns: %s
                     catchUp: {indices: [%s], timeField: %s, maxLag: %ds}
+                writer:
+                  indices: [{service: search, name: products, partitions: 3}]
+                  metrics: {port: 0}
                 decision:
                   armed: true
                   actAfter: %ds

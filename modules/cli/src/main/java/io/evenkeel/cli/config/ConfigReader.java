@@ -92,11 +92,12 @@ final class ConfigReader {
         var agent = agent(root.section("agent"));
         var metrics = metrics(root.section("metrics"), METRICS_PORT);
         var api = new ApiReader().read(root.section("api"));
+        var writes = new WritesReader(new Topics(kafka.topicPrefix()), clusters, services).read(root.section("writer"));
         root.checkKeys();
         complaints.throwIfAny();
         var policies = PolicyJson.revised(new PolicySet(HealthPolicy.defaults(""), health, decision));
         return new EvenkeelConfig(source, kafka, registry, vantages, clusters, services, policies, actions, alerts,
-                agent, metrics, api);
+                agent, metrics, api, writes);
     }
 
     private static Kafka kafka(Section section) {
@@ -211,7 +212,7 @@ final class ConfigReader {
         return paces;
     }
 
-    private static List<URI> urls(Section section, String key) {
+    static List<URI> urls(Section section, String key) {
         var urls = new ArrayList<URI>();
         for (String text : section.texts(key)) {
             Section.toUrl(text)
@@ -345,7 +346,7 @@ final class ConfigReader {
         return references;
     }
 
-    private static Metrics metrics(Section section, int port) {
+    static Metrics metrics(Section section, int port) {
         return new Metrics(section.flag("enabled", true), section.text("host", "127.0.0.1"),
                 section.integer("port", port, 0, 65_535));
     }

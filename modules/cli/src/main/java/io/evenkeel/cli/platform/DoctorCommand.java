@@ -79,6 +79,7 @@ public final class DoctorCommand implements Callable<Integer> {
             groups.put("vantages", pipeline::vantages);
             groups.put("orders", () -> pipeline.orders(Instant.now()));
             groups.put("deliveries", () -> pipeline.deliveries(Instant.now()));
+            groups.putAll(new WriterChecks(read).groups());
         }
         groups.put("clusters", outside::clusters);
         groups.put("auto scaling", outside::groups);

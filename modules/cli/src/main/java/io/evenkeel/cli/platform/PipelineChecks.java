@@ -114,7 +114,7 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
         return findings;
     }
 
-    private static Collection<MemberDescription> members(Admin admin, String group)
+    static Collection<MemberDescription> members(Admin admin, String group)
             throws InterruptedException, ExecutionException {
         try {
             return admin.describeConsumerGroups(List.of(group))

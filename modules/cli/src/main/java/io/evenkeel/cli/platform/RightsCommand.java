@@ -28,7 +28,8 @@ public final class RightsCommand implements Callable<Integer> {
     @Mixin
     private ConfigOption config = new ConfigOption();
     @Option(names = "--role", required = true, paramLabel = "ROLE",
-            description = "run, agent, serve, operator (a person who uses the commands) or reader (a program that reads results)")
+            description = "run, agent, serve, writer, producer (an application that queues writes), "
+                    + "operator (a person who uses the commands) or reader (a program that reads results)")
     private Role role = Role.RUN;
     @Option(names = "--principal", paramLabel = "USER", description = "who gets the rights; default: User:ROLE")
     private @Nullable String principal;

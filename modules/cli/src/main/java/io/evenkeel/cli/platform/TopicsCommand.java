@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine.Command;
@@ -45,7 +46,7 @@ public final class TopicsCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         var read = config.read();
         var topics = new Topics(read.kafka().topicPrefix());
-        var all = Changelogs.withTopics(topics);
+        var all = Stream.concat(Changelogs.withTopics(topics).stream(), read.writes().topics(topics).stream()).toList();
         var states = offline ? Map.<String, String>of() : states(new KafkaSettings(read.kafka().clientSettings()), all);
         int replicas = read.kafka().replicationFactor();
         if (output.isJson()) {

@@ -48,7 +48,7 @@ public final class MetricsEndpoint implements AutoCloseable {
                     .addKeyValue("host", settings.host())
                     .addKeyValue("port", settings.port())
                     .addKeyValue("error", refused.toString())
-                    .log("metrics are not served: set metrics.port, or agent.metrics.port for an agent, to a free port");
+                    .log("metrics are not served: set metrics.port, agent.metrics.port or writer.metrics.port to a free port");
             return Optional.empty();
         }
         var threads = Executors.newVirtualThreadPerTaskExecutor();

@@ -4,15 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.cli.agent.AgentReport;
 import io.evenkeel.cli.agent.ConfigStatus;
+import io.evenkeel.cli.writer.WriterMeters;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.events.Topics;
 import io.evenkeel.probe.AgentStatus;
 import io.evenkeel.probe.schedule.Lateness;
 import io.evenkeel.topology.metrics.TopologyMeters;
+import io.evenkeel.writer.QueuedIndex;
+import io.evenkeel.writer.apply.CopyStatus;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,6 +42,10 @@ class MetricNamesTest {
 
     private Set<String> exported() {
         var run = new TopologyMeters(registry);
+        var service = new ServiceId("search");
+        var index = new QueuedIndex(service, "any", new Topics().writes(service, "any", 1, Duration.ofDays(1)), 1,
+                new ClusterId("a"), new ClusterId("b"));
+        WriterMeters.register(registry, new CopyStatus(index.copies().getFirst(), InstantSource.system()));
         run.rerouted("any");
         run.deadLetter("any", "any");
         run.health().stranger("any");

@@ -56,6 +56,14 @@ public enum AlertName {
     WRITES_BLOCKED("WritesBlocked"),
     /** Evenkeel cannot remove its write block or its allocation exclusion. */
     CLEANUP_OVERDUE("CleanupOverdue"),
+    /** Queued writes wait, because a cluster or Kafka does not take them. */
+    WRITES_DELAYED("WritesDelayed"),
+    /** Queued writes became dead letters. */
+    WRITES_REJECTED("WritesRejected"),
+    /** The writer has stopped, because more writes would damage an index. */
+    WRITES_STOPPED("WritesStopped"),
+    /** A queued index has lost writes. */
+    RESTORE_NEEDED("RestoreNeeded"),
     /** A zone fails as a whole. */
     ZONE_IMPAIRED("ZoneImpaired"),
     /** All actions are stopped. */

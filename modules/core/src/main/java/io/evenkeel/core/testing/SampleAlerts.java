@@ -12,6 +12,7 @@ import io.evenkeel.core.alert.AlertState;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.core.alert.WriterProblems;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
@@ -57,6 +58,8 @@ public final class SampleAlerts {
     /** The incident of the failed cluster. */
     public static final String INCIDENT = "primary@1795342503250000";
 
+    private static final WriterProblems PRODUCTS =
+            new WriterProblems(new ServiceId("search"), new ClusterId("standby"), "products");
     private static final ClusterId PRIMARY = new ClusterId("primary");
     private static final String DATA_2 = "primary/data-2@1795342503250000";
 
@@ -211,6 +214,14 @@ public final class SampleAlerts {
                     Decision.Action.FAIL_OVER, Decision.Verdict.OVERDUE, "Elasticsearch refuses: primary answers 401",
                     List.of(), "", T0, T0, 0, "r1", List.of(), OperationStep.UNBLOCKING, null)));
             case HEALTH_STALLED -> sample.stalled();
+            case WRITES_DELAYED ->
+                sample.report(PRODUCTS.report(name, "the cluster does not answer: Connection refused"));
+            case WRITES_REJECTED -> sample.report(PRODUCTS.report(name,
+                    "partition 3, offset 812: 400 document_parsing_exception: failed to parse field [price]"));
+            case WRITES_STOPPED -> sample.report(PRODUCTS.report(name,
+                    "topic evenkeel.writes.search.products was created again. Set the epoch of the index to 2"));
+            case RESTORE_NEEDED ->
+                sample.report(PRODUCTS.report(name, "the index does not exist, and the writer never creates one"));
             case SERVICE_UNPROTECTED -> sample.cluster(ClusterState.HEALTHY, 3, "", "").onStandby();
             case BLIND -> sample.vantage(VantageState.SILENT, "no results for 94 s")
                     .cluster(ClusterState.UNKNOWN, 0, "0 of 3 vantages report", "")

@@ -34,11 +34,16 @@ public final class Rights {
                     on(List.of(topics.alerts(), topics.standingOrders(), topics.notifications(), topics.decisions(),
                             topics.healthProgress(), topics.targets()), READ),
                     on(List.of(topics.standingOrders(), topics.oneTimeOrders()), WRITE));
-            case OPERATOR ->
-                List.of(beginning(TOPIC, prefix, READ),
-                        on(List.of(topics.standingOrders(), topics.oneTimeOrders(), topics.policies(),
-                                topics.targets()), WRITE),
-                        new Right(GROUP, List.of(prefix + "decision"), false, Set.of(DESCRIBE)));
+            case WRITER -> List.of(beginning(TOPIC, topics.writesPrefix(), CREATE, READ, DESCRIBE_CONFIGS),
+                    on(List.of(topics.writeCheckpoints()), CREATE, READ, WRITE, DESCRIBE_CONFIGS),
+                    on(List.of(topics.deadLetters(), topics.problems()), WRITE, DESCRIBE_CONFIGS),
+                    beginning(GROUP, topics.writesPrefix(), READ));
+            case PRODUCER -> List.of(beginning(TOPIC, topics.writesPrefix(), WRITE));
+            case OPERATOR -> List.of(beginning(TOPIC, prefix, READ),
+                    on(List.of(topics.standingOrders(), topics.oneTimeOrders(), topics.policies(), topics.targets(),
+                            topics.writeCheckpoints()), WRITE),
+                    new Right(GROUP, List.of(prefix + "decision"), false, Set.of(DESCRIBE)),
+                    beginning(GROUP, topics.writesPrefix(), DESCRIBE));
             case READER -> List.of(on(List.of(topics.clusterStates(), topics.clusterTransitions(), topics.nodeStates(),
                     topics.nodeTransitions(), topics.alerts()), READ), beginning(GROUP, "reader-", READ));
         };

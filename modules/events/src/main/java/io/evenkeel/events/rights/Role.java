@@ -8,6 +8,10 @@ public enum Role {
     AGENT,
     /** {@code evenkeel serve}. */
     SERVE,
+    /** {@code evenkeel writer}. */
+    WRITER,
+    /** An application that queues writes. */
+    PRODUCER,
     /** A person who uses the commands. */
     OPERATOR,
     /** A program of another team that reads the results. */

@@ -1,0 +1,34 @@
+package io.evenkeel.cli.writer;
+
+import io.evenkeel.writer.restore.Restore;
+import java.io.PrintWriter;
+
+/** Shows the progress of a restore: in place on a terminal, otherwise as a line for each tenth. */
+final class ProgressBar implements Restore.Progress {
+
+    private static final int WIDTH = 20;
+
+    private final PrintWriter out;
+    private final boolean isTerminal;
+    private String shown = "";
+
+    ProgressBar(PrintWriter out, boolean isTerminal) {
+        this.out = out;
+        this.isTerminal = isTerminal;
+    }
+
+    @Override
+    public void report(String task, long done, long total) {
+        int percent = Math.clamp(100 * done / total, 0, 100);
+        if (!isTerminal) {
+            percent -= percent % 10;
+        }
+        int filled = percent * WIDTH / 100;
+        String line = "[%s%s] %3d%%  %s".formatted("#".repeat(filled), " ".repeat(WIDTH - filled), percent, task);
+        if (!line.equals(shown)) {
+            out.print(line + (isTerminal && percent < 100 ? "\r" : "\n"));
+            out.flush();
+            shown = line;
+        }
+    }
+}

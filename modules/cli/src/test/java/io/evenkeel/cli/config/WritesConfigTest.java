@@ -1,0 +1,80 @@
+package io.evenkeel.cli.config;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
+import io.evenkeel.probe.http.Login;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class WritesConfigTest {
+
+    private static final ClusterId PRIMARY = new ClusterId("a");
+
+    private static Writes parse(String writer) {
+        return ConfigFile.parse("test.yaml", """
+                kafka: {bootstrapServers: "k:9092"}
+                schemaRegistry: {url: "http://r"}
+                vantages: [{name: a, zone: a}]
+                clusters: [{id: a, seeds: ["http://a"], apiKey: "${PROBE}"}, {id: b, seeds: ["http://b"]}]
+                services: [{name: search, primary: a, standby: b, dns: {healthCheckId: h}}]
+                writer:\s""" + writer, Optional::of).writes();
+    }
+
+    @Test
+    void withoutQueuedIndicesNoTopicIsNeeded() {
+        assertThat(parse("{}").topics(new Topics())).isEmpty();
+    }
+
+    @Test
+    void defaults() {
+        var writes = parse("{indices: [{service: search, name: products}]}");
+
+        var index = writes.indices().getFirst();
+        assertThat(index.topic())
+                .isEqualTo(new TopicSpec("evenkeel.writes.search.products", 12, Map.of("cleanup.policy", "delete",
+                        "retention.ms", "604800000", "message.timestamp.type", "LogAppendTime")));
+        assertThat(index.version(5)).isEqualTo((1L << 40) + 5);
+        assertThat(writes.targets()).containsEntry(PRIMARY,
+                new Writes.Target(List.of(URI.create("http://a")), Login.NONE, Login.NONE, Optional.empty()));
+        assertThat(writes.metrics().port()).isEqualTo(9466);
+    }
+
+    @Test
+    void everyKeyIsRead() {
+        var writes =
+                parse("""
+                        {indices: [{service: search, name: products, partitions: 3, retention: 1h, epoch: 0}], metrics: {port: 1},
+                         clusters: {a: {urls: ["http://data"], apiKey: "${WRITE}", restore: {apiKey: "${RESTORE}"}}}}""");
+
+        var index = writes.indices().getFirst();
+        assertThat(index.topic().partitions()).isEqualTo(3);
+        assertThat(index.topic().configs()).containsEntry("retention.ms", "3600000");
+        assertThat(index.version(5)).isEqualTo(5);
+        var target = requireNonNull(writes.targets().get(PRIMARY));
+        assertThat(target.urls()).containsExactly(URI.create("http://data"));
+        assertThat(target.login().header()).isEqualTo("ApiKey WRITE");
+        assertThat(target.restoreLogin().header()).isEqualTo("ApiKey RESTORE");
+        assertThat(writes.metrics().port()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {indices: [{service: serch, name: p}]}                              | must be the name of a service
+            {indices: [{service: search, name: "logs-*"}]}                      | must be one index or alias
+            {indices: [{service: search, name: p}, {service: search, name: p}]} | lists a/p twice
+            {clusters: {c: {}}}                                                 | Allowed: a, b
+            """)
+    void mistakesAreNamed(String writer, String complaint) {
+        assertThatThrownBy(() -> parse(writer)).hasMessageContaining(complaint);
+    }
+}

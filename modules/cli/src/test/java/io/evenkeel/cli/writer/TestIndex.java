@@ -1,0 +1,340 @@
+package io.evenkeel.cli.writer;
+
+import static io.evenkeel.cli.writer.TwoClusters.BOTH;
+import static io.evenkeel.cli.writer.TwoClusters.PRIMARY;
+import static io.evenkeel.cli.writer.TwoClusters.STANDBY;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.cli.Evenkeel;
+import io.evenkeel.cli.config.ConfigFile;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.TopicBootstrap;
+import io.evenkeel.lab.kafka.SharedKafka;
+import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.WriterSettings;
+import io.evenkeel.writer.apply.CopyStatus;
+import io.evenkeel.writer.apply.QueueWriter;
+import io.evenkeel.writer.checkpoint.WriterClients;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.awaitility.core.ThrowingRunnable;
+import org.jspecify.annotations.Nullable;
+
+/** A queued index of one test: its topics, its producer, the documents that it must have, and a writer in this JVM. */
+final class TestIndex implements AutoCloseable {
+
+    static final int PARTITIONS = 2;
+    private static final Duration CHECKPOINT_INTERVAL = Duration.ofMillis(200);
+
+    final String name = "products-" + UUID.randomUUID().toString().substring(0, 8);
+    final Topics topics = SharedKafka.topics();
+    final String topic = topics.prefix() + "writes.search." + name;
+    final Admin admin;
+    URI standbyUrl;
+    int epoch = 1;
+
+    private final TwoClusters clusters;
+    private final KafkaSettings kafka;
+    private final Map<String, JsonNode> expected = new HashMap<>();
+    private final List<Future<RecordMetadata>> sent = new ArrayList<>();
+    private KafkaProducer<String, String> producer;
+    private List<CopyStatus> statuses = List.of();
+    private @Nullable QueueWriter writer;
+
+    TestIndex(TwoClusters clusters, String bootstrapServers) throws InterruptedException {
+        this.clusters = clusters;
+        standbyUrl = clusters.url(STANDBY);
+        kafka = new KafkaSettings(Map.of("bootstrap.servers", bootstrapServers));
+        admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers));
+        createTopics();
+        producer = newProducer();
+    }
+
+    static void eventually(ThrowingRunnable assertion) {
+        await().atMost(Duration.ofMinutes(2))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(100))
+                .untilAsserted(assertion);
+    }
+
+    private KafkaProducer<String, String> newProducer() {
+        return new KafkaProducer<>(Map.of("bootstrap.servers", kafka.bootstrapServers()), new StringSerializer(),
+                new StringSerializer());
+    }
+
+    private void createTopics() throws InterruptedException {
+        TopicBootstrap.ensure(admin,
+                List.of(settings().indices().getFirst().topic(), topics.writeCheckpoints(), topics.deadLetters()),
+                (short) 1);
+    }
+
+    void createTopicAgain() throws Exception {
+        producer.close();
+        admin.deleteTopics(List.of(topic)).all().get();
+        eventually(() -> assertThat(admin.listTopics().names().get()).doesNotContain(topic));
+        createTopics();
+        producer = newProducer();
+    }
+
+    /** Does what retention does. */
+    void deleteAllRecords() throws Exception {
+        flush();
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            admin.deleteRecords(Map.of(new TopicPartition(topic, partition), RecordsToDelete.beforeOffset(-1)))
+                    .all()
+                    .get();
+        }
+    }
+
+    String configuration(String registry, int metricsPort) {
+        return """
+                kafka: {bootstrapServers: "%s", topicPrefix: %s, replicationFactor: 1}
+                schemaRegistry: {url: "%s", autoRegister: true}
+                vantages: [{name: a, zone: a}]
+                clusters: [{id: primary, seeds: ["%s"]}, {id: standby, seeds: ["%s"]}]
+                services: [{name: search, primary: primary, standby: standby, dns: {healthCheckId: none}}]
+                writer:
+                  indices: [{service: search, name: %s, partitions: %d, epoch: %d}]
+                  metrics: {port: %d}
+                """.formatted(kafka.bootstrapServers(), topics.prefix(), registry, clusters.url(PRIMARY), standbyUrl,
+                name, PARTITIONS, epoch, metricsPort);
+    }
+
+    private String configuration() {
+        return configuration("http://127.0.0.1:1", 0);
+    }
+
+    WriterSettings settings() {
+        var usual = WriterSetup.forWriter(ConfigFile.parse("test.yaml", configuration()));
+        var quick = new KafkaSettings(Map.of("bootstrap.servers", kafka.bootstrapServers(), "fetch.max.wait.ms", "50",
+                "retry.backoff.ms", "20"));
+        return new WriterSettings(quick, topics, usual.indices(), usual.clusters(), CHECKPOINT_INTERVAL);
+    }
+
+    IndexCopy copy(ClusterId cluster) {
+        return new IndexCopy(settings().indices().getFirst(), cluster);
+    }
+
+    /** Runs a command of Evenkeel, and returns its output. */
+    String command(int exitCode, String line) throws IOException {
+        var file = Files.writeString(clusters.processes().folder().resolve(name + ".yaml"), configuration());
+        var arguments = Stream.concat(Stream.of(line.split(" ", -1)), Stream.of("--config", file.toString()));
+        var output = new StringWriter();
+        int actual = Evenkeel.commandLine()
+                .setOut(new PrintWriter(output))
+                .setErr(new PrintWriter(output))
+                .execute(arguments.toArray(String[]::new));
+        assertThat(actual).as("%s", output).isEqualTo(exitCode);
+        return output.toString();
+    }
+
+    /** The index forgets a delete at once, as it does after a restart. So only the order of writes protects it. */
+    void create(ClusterId cluster) {
+        call(cluster, "PUT", "", """
+                {"settings": {"number_of_shards": 2, "number_of_replicas": 0, "gc_deletes": "0s"},
+                 "mappings": {"dynamic": false, "properties": {"price": {"type": "long"}}}}""");
+    }
+
+    void createBehindAlias(ClusterId cluster) {
+        call(cluster, "PUT", "-000001", """
+                {"settings": {"number_of_replicas": 0}, "aliases": {"%s": {"is_write_index": true}}}"""
+                .formatted(name));
+    }
+
+    /** @param suffix follows the name of the index in the path */
+    JsonNode call(ClusterId cluster, String method, String suffix, String body) {
+        return clusters.call(cluster, method, "/" + name + suffix, body);
+    }
+
+    void set(ClusterId cluster, String setting, Object value) {
+        call(cluster, "PUT", "/_settings", "{\"index." + setting + "\": \"" + value + "\"}");
+    }
+
+    boolean exists(ClusterId cluster) {
+        return !call(cluster, "GET", "*", "").isEmpty();
+    }
+
+    void write(String id, String document) {
+        expected.put(id, Json.tree(document));
+        send(null, id, document);
+    }
+
+    void delete(String id) {
+        expected.remove(id);
+        send(null, id, null);
+    }
+
+    /** Changes some of 1,000 documents. Every fourth change is a delete. */
+    void change(int count) {
+        var random = new SplittableRandom(sent.size());
+        for (int i = 0; i < count; i++) {
+            String id = "id-" + random.nextInt(1_000);
+            if (random.nextInt(4) == 0) {
+                delete(id);
+            } else {
+                write(id, "{\"price\": " + sent.size() + "}");
+            }
+        }
+    }
+
+    /** Sends a record without expecting it in the index. */
+    void send(@Nullable Integer partition, String key, @Nullable String value) {
+        sent.add(producer.send(new ProducerRecord<>(topic, partition, key, value)));
+    }
+
+    /** Returns when Kafka has acknowledged every record. */
+    void flush() throws Exception {
+        for (var record : sent) {
+            record.get();
+        }
+    }
+
+    /** Creates the index where it is missing, starts the writer, and lets it apply some writes. */
+    void startAndFill() throws Exception {
+        BOTH.stream().filter(cluster -> !exists(cluster)).forEach(this::create);
+        startWriter();
+        change(100);
+        assertApplied(PRIMARY, STANDBY);
+    }
+
+    void startWriter() {
+        statuses = BOTH.stream().map(cluster -> new CopyStatus(copy(cluster), InstantSource.system())).toList();
+        writer = new QueueWriter(settings(), statuses);
+    }
+
+    void stopWriter() {
+        if (writer != null) {
+            writer.close();
+            writer = null;
+        }
+    }
+
+    CopyStatus status(ClusterId cluster) {
+        return statuses.get(BOTH.indexOf(cluster));
+    }
+
+    void awaitAlert(ClusterId cluster, AlertName alert, String reason) {
+        var status = status(cluster);
+        eventually(() -> assertThat(status.alerts().get(alert)).as("%s", status.whyNotReady()).contains(reason));
+    }
+
+    /** Waits for a checkpoint that is later than this moment, by more than a restore allows for wrong clocks. */
+    void awaitCheckpoint(ClusterId cluster) {
+        var later = Instant.now().plus(CHECKPOINT_INTERVAL.multipliedBy(5));
+        try (var clients = new WriterClients(settings())) {
+            eventually(() -> assertThat(clients.checkpoints().history(copy(cluster)).tailMap(later))
+                    .hasSizeGreaterThan(1));
+        }
+    }
+
+    /** From the offsets alone, as any tool for consumer groups sees it. */
+    long lag(ClusterId cluster) throws Exception {
+        var committed = admin.listConsumerGroupOffsets(topic + "." + cluster).partitionsToOffsetAndMetadata().get();
+        var latest = IntStream.range(0, PARTITIONS)
+                .boxed()
+                .collect(Collectors.toMap(partition -> new TopicPartition(topic, partition), _ -> OffsetSpec.latest()));
+        return admin.listOffsets(latest).all().get().values().stream().mapToLong(end -> end.offset()).sum()
+                - committed.values().stream().mapToLong(OffsetAndMetadata::offset).sum();
+    }
+
+    List<String> members(ClusterId cluster) throws Exception {
+        return admin.describeConsumerGroups(List.of(topic + "." + cluster))
+                .all()
+                .get()
+                .values()
+                .stream()
+                .flatMap(group -> group.members().stream())
+                .map(MemberDescription::consumerId)
+                .toList();
+    }
+
+    /** Waits for a lag of 0, and then compares every id once. */
+    void assertApplied(ClusterId... targets) throws Exception {
+        flush();
+        for (var cluster : targets) {
+            eventually(() -> assertThat(lag(cluster))
+                    .as("lag of %s %s", cluster, statuses.stream().map(CopyStatus::whyNotReady).toList())
+                    .isZero());
+            var actual = documents(cluster);
+            var wrong = Stream.concat(expected.keySet().stream(), actual.keySet().stream())
+                    .filter(id -> !Objects.equals(expected.get(id), actual.get(id)));
+            assertThat(wrong).as("lost, outdated or revived in %s", cluster).isEmpty();
+        }
+    }
+
+    Map<String, JsonNode> documents(ClusterId cluster) {
+        call(cluster, "POST", "/_refresh", "");
+        var documents = new HashMap<String, JsonNode>();
+        var page = call(cluster, "GET", "/_search?size=5000&scroll=1m", "");
+        while (!page.at("/hits/hits").isEmpty()) {
+            page.at("/hits/hits").forEach(hit -> documents.put(hit.path("_id").asText(), hit.path("_source")));
+            page = clusters.call(cluster, "POST", "/_search/scroll?scroll=1m",
+                    "{\"scroll_id\": " + page.path("_scroll_id") + "}");
+        }
+        return documents;
+    }
+
+    /** Each as its value and its headers in one text. */
+    List<String> deadLetters(ClusterId cluster) {
+        var letters = new ArrayList<String>();
+        var partitions = IntStream.range(0, Topics.SPREAD)
+                .mapToObj(number -> new TopicPartition(topics.deadLetters().name(), number))
+                .toList();
+        try (var reader = new KafkaConsumer<>(settings().kafka().reader("test"), new StringDeserializer(),
+                new StringDeserializer())) {
+            reader.assign(partitions);
+            var ends = reader.endOffsets(partitions);
+            while (ends.entrySet().stream().anyMatch(end -> reader.position(end.getKey()) < end.getValue())) {
+                reader.poll(Duration.ofMillis(100))
+                        .forEach(letter -> letters.add(letter.value() + Stream.of(letter.headers().toArray())
+                                .map(header -> header.key() + "=" + new String(header.value(), UTF_8))
+                                .toList()));
+            }
+        }
+        return letters.stream().filter(letter -> letter.contains("cluster=" + cluster)).distinct().toList();
+    }
+
+    @Override
+    public void close() {
+        stopWriter();
+        producer.close(Duration.ZERO);
+        admin.deleteTopics(List.of(topic, topics.writeCheckpoints().name(), topics.deadLetters().name()));
+        admin.close();
+    }
+}

@@ -1,0 +1,91 @@
+package io.evenkeel.cli.writer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.lab.Indices;
+import io.evenkeel.lab.elasticsearch.ElasticsearchDistribution;
+import io.evenkeel.lab.elasticsearch.ElasticsearchHealth;
+import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
+import io.evenkeel.lab.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.lab.process.FreePorts;
+import io.evenkeel.lab.process.LabProcesses;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Two real clusters of one node each, with a common folder for snapshots.
+ *
+ * <p>
+ * To test another version, start two nodes with the settings below and {@code path.repo} in the same folder, and set
+ * {@code -Dwriter.clusters=URL,URL}.
+ */
+final class TwoClusters implements AutoCloseable {
+
+    static final ClusterId PRIMARY = new ClusterId("primary");
+    static final ClusterId STANDBY = new ClusterId("standby");
+    static final List<ClusterId> BOTH = List.of(PRIMARY, STANDBY);
+
+    private final LabProcesses processes;
+    private final List<ElasticsearchNode> nodes = new ArrayList<>();
+    private final List<URI> urls;
+
+    /** Returns before the nodes are up. */
+    TwoClusters(Path folder) throws IOException {
+        processes = LabProcesses.over(folder);
+        String others = System.getProperty("writer.clusters");
+        if (others != null) {
+            urls = Stream.of(others.split(",", 2)).map(URI::create).toList();
+            return;
+        }
+        var distribution = ElasticsearchDistribution.unpack(Path.of("target/dist"), folder);
+        var snapshots = Files.setPosixFilePermissions(Files.createDirectory(folder.resolve("snapshots")),
+                PosixFilePermissions.fromString("rwxrwxrwx"));
+        // Small limits, so that a test can exceed them.
+        var settings = Map.of("path.repo", snapshots.toString(), "http.max_content_length", "512kb",
+                "indexing_pressure.memory.limit", "256kb");
+        for (var cluster : BOTH) {
+            int transport = FreePorts.find();
+            nodes.add(new ElasticsearchNode(new ElasticsearchNodeSpec(cluster.value(), cluster.value(), "127.0.0.1",
+                    FreePorts.find(), transport, List.of("master", "data", "ingest"), "a", Map.of(),
+                    List.of("127.0.0.1:" + transport), List.of(cluster.value()), ElasticsearchNodeSpec.DEFAULT_HEAP_MB,
+                    settings), distribution, processes));
+        }
+        nodes.forEach(ElasticsearchNode::start);
+        urls = nodes.stream().map(ElasticsearchNode::url).toList();
+    }
+
+    void awaitGreen() {
+        nodes.forEach(node -> ElasticsearchHealth.awaitGreen(List.of(node), Duration.ofMinutes(5), _ -> {}));
+    }
+
+    LabProcesses processes() {
+        return processes;
+    }
+
+    ElasticsearchNode node(ClusterId cluster) {
+        return nodes.get(BOTH.indexOf(cluster));
+    }
+
+    URI url(ClusterId cluster) {
+        return urls.get(BOTH.indexOf(cluster));
+    }
+
+    /** Throws unless the request succeeds. */
+    JsonNode call(ClusterId cluster, String method, String path, String body) {
+        return Json.tree(Indices.call(url(cluster), method, path, body));
+    }
+
+    @Override
+    public void close() {
+        processes.close();
+    }
+}

@@ -1,0 +1,205 @@
+package io.evenkeel.cli.writer;
+
+import static io.evenkeel.cli.writer.TestIndex.eventually;
+import static io.evenkeel.cli.writer.TwoClusters.BOTH;
+import static io.evenkeel.cli.writer.TwoClusters.PRIMARY;
+import static io.evenkeel.cli.writer.TwoClusters.STANDBY;
+import static io.evenkeel.core.alert.AlertName.WRITES_DELAYED;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.cli.OwnCommandLine;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.events.kafka.TopicReader;
+import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.lab.kafka.KafkaBroker;
+import io.evenkeel.lab.process.ChildCommand;
+import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.lab.process.FreePorts;
+import io.evenkeel.lab.registry.SchemaRegistry;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** {@code evenkeel writer} as processes that are killed and paused, like their broker and their clusters. */
+final class WriterProcessFaultIT {
+
+    /** Every four kills hit a writer, the broker and both nodes, in random order. */
+    private static final int KILLS = Integer.getInteger("writer.kills", 4);
+
+    @AutoClose
+    private static TwoClusters clusters;
+    @AutoClose
+    private static SchemaRegistry registry;
+    private static KafkaBroker broker;
+
+    @AutoClose
+    private TestIndex index;
+    private final Deque<ChildProcess> writers = new ArrayDeque<>();
+
+    @BeforeAll
+    static void startServers() throws IOException {
+        clusters = new TwoClusters(Files.createTempDirectory("evenkeel-writer"));
+        broker = new KafkaBroker(clusters.processes());
+        broker.start();
+        registry = new SchemaRegistry(clusters.processes().folder().resolve("registry.json"));
+        registry.start();
+        clusters.awaitGreen();
+    }
+
+    @BeforeEach
+    void createIndex() throws InterruptedException {
+        index = new TestIndex(clusters, broker.bootstrapServers());
+        BOTH.forEach(index::create);
+    }
+
+    @AfterEach
+    void killWriters() {
+        writers.forEach(ChildProcess::kill9);
+    }
+
+    /** Returns the port of its metrics. */
+    private int startWriter() throws IOException {
+        int port = FreePorts.find();
+        var folder = clusters.processes().folder();
+        var file =
+                Files.writeString(folder.resolve(port + ".yaml"), index.configuration(registry.url().toString(), port));
+        var command = new ArrayList<>(OwnCommandLine.words());
+        command.add(1, "-Xmx64m");
+        command.addAll(List.of("writer", "--config", file.toString()));
+        writers.add(clusters.processes()
+                .start(new ChildCommand("writer", command, Map.of(), folder, folder.resolve(port + ".log"))));
+        return port;
+    }
+
+    private static String get(int port, String path) throws InterruptedException {
+        try (var http = HttpClient.newHttpClient()) {
+            return http
+                    .send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build(),
+                            HttpResponse.BodyHandlers.ofString())
+                    .body();
+        } catch (IOException notListening) {
+            return notListening.toString();
+        }
+    }
+
+    @Test
+    void noWriteIsLostOutdatedOrRevivedWhenProcessesAreKilled() throws Exception {
+        // The default: it guards against a request of a killed writer that a node is still working on.
+        BOTH.forEach(cluster -> index.set(cluster, "gc_deletes", "60s"));
+        startWriter();
+        startWriter();
+        index.change(100);
+        index.assertApplied(PRIMARY, STANDBY);
+
+        try (var load = Executors.newSingleThreadScheduledExecutor()) {
+            var writing = load.scheduleAtFixedRate(this::writeFifty, 0, 100, TimeUnit.MILLISECONDS);
+            var victims = new ArrayList<>(List.of("writer", "broker", "primary", "standby"));
+            for (int kills = 0; kills < KILLS; kills += victims.size()) {
+                Collections.shuffle(victims);
+                for (String victim : victims) {
+                    killAndRestart(victim);
+                }
+                clusters.awaitGreen();
+                eventually(() -> assertThat(index.lag(PRIMARY) + index.lag(STANDBY)).isLessThan(5_000));
+            }
+            assertThat(writing.isDone()).isFalse();
+        }
+
+        index.assertApplied(PRIMARY, STANDBY);
+        BOTH.forEach(cluster -> assertThat(index.deadLetters(cluster)).isEmpty());
+    }
+
+    /** Most ids are written only once or twice, so that no later write hides a loss. */
+    private void writeFifty() {
+        index.change(10);
+        for (int i = 0; i < 30; i++) {
+            String id = UUID.randomUUID().toString();
+            index.write(id, "{}");
+            if (i % 3 == 0) {
+                index.delete(id);
+            }
+        }
+    }
+
+    private void killAndRestart(String victim) throws IOException, InterruptedException {
+        // Chooses the moment. The test waits for nothing here.
+        Thread.sleep(ThreadLocalRandom.current().nextLong(500, 2_000));
+        switch (victim) {
+            case "writer" -> {
+                writers.remove().kill9();
+                startWriter();
+            }
+            case "broker" -> {
+                broker.kill9();
+                broker.start();
+            }
+            default -> {
+                var node = clusters.node(new ClusterId(victim));
+                node.kill9();
+                node.start();
+            }
+        }
+    }
+
+    @Test
+    void aWriterThatFreezesInARetryDropsItsBatch() throws Exception {
+        int port = startWriter();
+        index.change(10);
+        index.assertApplied(PRIMARY, STANDBY);
+        index.call(STANDBY, "POST", "/_close", "");
+        index.write("gone", "{}");
+        eventually(() -> assertThat(get(port, "/ready")).contains("standby/" + index.name, "index_closed_exception"));
+        awaitReport(WRITES_DELAYED, Alert.Status.FIRING);
+        index.assertApplied(PRIMARY);
+
+        writers.getFirst().pause();
+        index.call(STANDBY, "POST", "/_open", "");
+        index.delete("gone");
+        index.startWriter();
+        index.assertApplied(PRIMARY, STANDBY);
+        index.stopWriter();
+        writers.getFirst().resume();
+
+        eventually(() -> assertThat(get(port, "/ready")).isEqualTo("ready\n"));
+        index.assertApplied(PRIMARY, STANDBY);
+        awaitReport(WRITES_DELAYED, Alert.Status.RESOLVED);
+        assertThat(get(port, "/metrics")).containsPattern("evenkeel_writer_applied_total.cluster=\"standby\".* [1-9]");
+    }
+
+    private void awaitReport(AlertName alert, Alert.Status status) {
+        var latest = new ConcurrentHashMap<String, Alert.Status>();
+        try (var serdes = new EventSerdes(Map.of("schema.registry.url", registry.url().toString()));
+                var reader = TopicReader.fromBeginning(index.settings().kafka(), "test", serdes.deserializer())) {
+            reader.follow(index.topics.problems(), ProblemReported.class,
+                    entry -> latest.put(entry.key(), requireNonNull(entry.value()).status())).start();
+            eventually(() -> {
+                assertThat(reader.awaitCaughtUp(Duration.ofSeconds(10))).isTrue();
+                assertThat(latest).containsEntry(alert.label() + "/standby/" + index.name, status);
+            });
+        }
+    }
+}

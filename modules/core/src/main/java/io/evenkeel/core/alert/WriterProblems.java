@@ -1,0 +1,42 @@
+package io.evenkeel.core.alert;
+
+import io.evenkeel.core.alert.Alert.Severity;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.text.CommandLine;
+import java.util.List;
+
+/** The problems that a writer reports about a queued index in one cluster. */
+public record WriterProblems(ServiceId service, ClusterId cluster, String index) {
+
+    /** @param reason empty if the problem has ended */
+    public ProblemReported report(AlertName name, String reason) {
+        if (reason.isEmpty()) {
+            return ProblemReported.resolved(name, source(),
+                    name == AlertName.WRITES_REJECTED ? "no new dead letters" : "writes are applied");
+        }
+        String doctor = CommandLine.evenkeel("doctor");
+        return switch (name) {
+            case WRITES_DELAYED -> firing(name, Severity.WARN, "gets no writes. They wait in Kafka", reason, doctor);
+            case WRITES_REJECTED ->
+                firing(name, Severity.WARN, "lacks writes that became dead letters", reason, doctor);
+            case WRITES_STOPPED ->
+                firing(name, Severity.PAGE, "gets no writes, because they would damage it", reason, doctor);
+            case RESTORE_NEEDED -> firing(name, Severity.PAGE, "lacks data and needs a restore", reason,
+                    CommandLine.evenkeel("restore", cluster.value(), "--repository", "NAME"));
+            default -> throw new IllegalArgumentException("a writer does not report " + name);
+        };
+    }
+
+    private ProblemReported firing(AlertName name, Severity severity, String what, String reason, String command) {
+        return ProblemReported
+                .firing(name, source(), severity, "index " + index + " of " + cluster + " " + what, List.of(reason),
+                        command)
+                .withLabel(Labels.CLUSTER, cluster.value())
+                .withLabel(Labels.SERVICE, service.value());
+    }
+
+    private String source() {
+        return cluster.value() + "/" + index;
+    }
+}

@@ -1,0 +1,24 @@
+package io.evenkeel.writer;
+
+/**
+ * Why writes can't be applied to a copy now. They stay in the topic, and the writer tries again.
+ *
+ * @param text for the operator; without the content of documents
+ */
+public record Obstacle(Kind kind, String text) {
+
+    public enum Kind {
+        /** The cluster or Kafka is down or busy. That usually ends by itself. */
+        UNAVAILABLE,
+        /** The cluster refuses writes until an operator changes it. */
+        REFUSED,
+        /** More writes would damage the index, or would be lost. */
+        UNSAFE,
+        /** The index lacks writes that the writer would not apply again. */
+        NEEDS_RESTORE;
+
+        public Obstacle because(String text) {
+            return new Obstacle(this, text);
+        }
+    }
+}

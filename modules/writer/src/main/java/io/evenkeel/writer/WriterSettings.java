@@ -1,0 +1,28 @@
+package io.evenkeel.writer;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.KafkaSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the writer applies, and where.
+ *
+ * @param checkpointInterval how often each copy is inspected and gets a checkpoint
+ */
+public record WriterSettings(KafkaSettings kafka, Topics topics, List<QueuedIndex> indices,
+        Map<ClusterId, ClusterAccess> clusters, Duration checkpointInterval) {
+
+    public static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(30);
+
+    public WriterSettings {
+        indices = List.copyOf(indices);
+        clusters = Map.copyOf(clusters);
+    }
+
+    public List<IndexCopy> copies() {
+        return indices.stream().flatMap(index -> index.copies().stream()).toList();
+    }
+}

@@ -1,0 +1,143 @@
+package io.evenkeel.writer.apply;
+
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.Obstacle;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What this process knows about a copy: the source of its metrics, its readiness and its alerts. Thread-safe. */
+public final class CopyStatus {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CopyStatus.class);
+    /** Longer than a restart or a failover, which have their own alerts. */
+    private static final Duration OUTAGE_ALERT_AFTER = Duration.ofMinutes(5);
+    private static final Duration REJECTION_ALERT_FOR = Duration.ofHours(1);
+
+    private final IndexCopy copy;
+    private final InstantSource clock;
+    private final Map<AlertName, String> alerts = new EnumMap<>(AlertName.class);
+    private @Nullable Obstacle obstacle;
+    private boolean hasWorked;
+    private Instant workedAt;
+    private Instant noRejectionSince;
+    private OptionalLong lag = OptionalLong.empty();
+    private long applied;
+    private long rejected;
+
+    public CopyStatus(IndexCopy copy, InstantSource clock) {
+        this.copy = copy;
+        this.clock = clock;
+        workedAt = clock.instant();
+        noRejectionSince = workedAt;
+    }
+
+    public IndexCopy copy() {
+        return copy;
+    }
+
+    synchronized void setLag(long records) {
+        lag = OptionalLong.of(records);
+    }
+
+    synchronized void count(Batch.Result result) {
+        applied += result.finished() - result.rejections().size();
+        rejected += result.rejections().size();
+        if (!result.rejections().isEmpty()) {
+            var first = result.rejections().getFirst();
+            String example = "partition " + first.record().partition() + ", offset " + first.record().offset() + ": "
+                    + first.reason();
+            LOG.atWarn()
+                    .addKeyValue("index", copy.id())
+                    .addKeyValue("count", result.rejections().size())
+                    .addKeyValue("first", example)
+                    .log("writes became dead letters");
+            noRejectionSince = clock.instant();
+            alerts.merge(AlertName.WRITES_REJECTED, example, (firing, next) -> firing.isEmpty() ? next : firing);
+        }
+    }
+
+    synchronized void setObstacle(Obstacle met) {
+        if (obstacle == null || obstacle.kind() != met.kind()) {
+            LOG.atWarn()
+                    .addKeyValue("index", copy.id())
+                    .addKeyValue("kind", met.kind())
+                    .addKeyValue("reason", met.text())
+                    .log("writes wait in the topic");
+        }
+        obstacle = met;
+        if (met.kind() != Obstacle.Kind.UNAVAILABLE || blockedFor().compareTo(OUTAGE_ALERT_AFTER) >= 0) {
+            alerts.put(alertFor(met.kind()), met.text());
+        }
+    }
+
+    /** Only this resolves alerts about obstacles: an index that needs a restore still does when its cluster is down. */
+    synchronized void clearObstacle() {
+        if (obstacle != null || !hasWorked) {
+            LOG.atInfo().addKeyValue("index", copy.id()).log("writes are applied");
+            Stream.of(Obstacle.Kind.values()).forEach(kind -> alerts.put(alertFor(kind), ""));
+        }
+        obstacle = null;
+        hasWorked = true;
+        workedAt = clock.instant();
+    }
+
+    private static AlertName alertFor(Obstacle.Kind kind) {
+        return switch (kind) {
+            case UNAVAILABLE, REFUSED -> AlertName.WRITES_DELAYED;
+            case UNSAFE -> AlertName.WRITES_STOPPED;
+            case NEEDS_RESTORE -> AlertName.RESTORE_NEEDED;
+        };
+    }
+
+    /**
+     * The reason of each alert that fires, and an empty text for each that does not. Alerts that this process can't
+     * judge yet are left out, so that a restart does not resolve them.
+     */
+    public synchronized Map<AlertName, String> alerts() {
+        if (!clock.instant().isBefore(noRejectionSince.plus(REJECTION_ALERT_FOR))) {
+            alerts.put(AlertName.WRITES_REJECTED, "");
+        }
+        return Map.copyOf(alerts);
+    }
+
+    /** Why writes are not applied; empty if they are. */
+    public synchronized String whyNotReady() {
+        if (obstacle != null) {
+            return (obstacle.kind() == Obstacle.Kind.NEEDS_RESTORE ? "needs restore: " : "") + obstacle.text();
+        }
+        return hasWorked ? "" : "starting";
+    }
+
+    public synchronized boolean needsRestore() {
+        return !alerts.getOrDefault(AlertName.RESTORE_NEEDED, "").isEmpty();
+    }
+
+    /** Zero while writes are applied. */
+    public synchronized Duration blockedFor() {
+        return obstacle == null ? Duration.ZERO : Duration.between(workedAt, clock.instant());
+    }
+
+    /** Records that the whole consumer group had not applied at the last inspection; empty before the first one. */
+    public synchronized OptionalLong lag() {
+        return lag;
+    }
+
+    /** Records that this process has applied. */
+    public synchronized long applied() {
+        return applied;
+    }
+
+    /** Dead letters that this process has stored. */
+    public synchronized long rejected() {
+        return rejected;
+    }
+}

@@ -1,0 +1,168 @@
+package io.evenkeel.writer.apply;
+
+import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.WriterSettings;
+import io.evenkeel.writer.checkpoint.Checkpoint;
+import io.evenkeel.writer.checkpoint.CheckpointLog;
+import io.evenkeel.writer.checkpoint.Inspection;
+import io.evenkeel.writer.checkpoint.Inspector;
+import io.evenkeel.writer.checkpoint.WriterClients;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.apache.kafka.clients.consumer.CommitFailedException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The loop of one copy: inspect, poll, send one bulk request, store the dead letters, commit. After any failure it
+ * backs off, inspects again, and continues at the first unfinished record. It never gives up, and never skips a record.
+ */
+final class CopyWorker {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CopyWorker.class);
+    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final Duration FIRST_BACKOFF = Duration.ofMillis(100);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(5);
+
+    private final WriterSettings settings;
+    private final IndexCopy copy;
+    private final CopyStatus status;
+    private final CheckpointLog checkpoints;
+    private final Inspector inspector;
+    private final BatchSender sender;
+
+    private volatile boolean stopping;
+    private @Nullable GroupMember member;
+    private @Nullable Inspection inspection;
+    private Deadline nextCheckpoint = Deadline.after(Duration.ZERO);
+    private Duration backoff = Duration.ZERO;
+
+    CopyWorker(WriterSettings settings, WriterClients clients, CopyStatus status) {
+        this.settings = settings;
+        this.status = status;
+        copy = status.copy();
+        checkpoints = clients.checkpoints();
+        inspector = new Inspector(clients, copy, status::setLag);
+        sender = new BatchSender(clients, new RejectedWrites(settings), status);
+    }
+
+    /** Returns after {@link #stop}. */
+    void run() {
+        while (!stopping) {
+            try {
+                step();
+            } catch (CommitFailedException | RebalanceInProgressException rebalance) {
+                LOG.atDebug().setCause(rebalance).log("the next poll drops the records of lost partitions");
+            } catch (ObstacleException blocked) {
+                retryLater(blocked.obstacle());
+            } catch (InterruptedException _) {
+                stopping = true;
+            } catch (RuntimeException | Error failed) {
+                // Errors too: a thread that dies silently would look like an index without writes.
+                LOG.atDebug().setCause(failed).addKeyValue("index", copy.id()).log("writer failed");
+                leaveGroup();
+                retryLater(Obstacle.Kind.UNAVAILABLE.because(KafkaFailures.text(failed)));
+            }
+        }
+        leaveGroup();
+    }
+
+    /** Interrupt the thread afterwards. What is not committed is applied again by the next owner. */
+    void stop() {
+        stopping = true;
+    }
+
+    private void step() throws ObstacleException, InterruptedException {
+        if (inspection == null) {
+            awaitBackoff();
+        }
+        if (inspection == null || nextCheckpoint.hasPassed()
+                || checkpoints.isSuperseded(copy, inspection.checkpoint())) {
+            inspection = inspect();
+        }
+        var inspected = inspection;
+        var joined = join(inspected.checkpoint());
+        var pending = joined.poll(Collections.min(List.of(POLL, settings.checkpointInterval())));
+        if (pending.isEmpty()) {
+            joined.finish(0);
+            if (joined.isCaughtUp()) {
+                succeed();
+            }
+            return;
+        }
+        var result = sender.send(pending, inspected, joined::confirmOwnership);
+        joined.finish(result.finished());
+        if (result.finished() > 0) {
+            succeed();
+        }
+        if (result.obstacle() != null) {
+            retryLater(result.obstacle());
+        }
+    }
+
+    private Inspection inspect() throws ObstacleException, InterruptedException {
+        var inspected = inspector.inspect();
+        boolean isDue = nextCheckpoint.hasPassed();
+        if (inspected.startsGeneration() || (isDue && member != null && member.ownsFirstPartition())) {
+            checkpoints.publish(copy, inspected.checkpoint());
+        }
+        if (isDue) {
+            nextCheckpoint = Deadline.after(settings.checkpointInterval());
+        }
+        return inspected;
+    }
+
+    private GroupMember join(Checkpoint checkpoint) {
+        if (member == null || member.generation() != checkpoint.generation()) {
+            leaveGroup();
+            member = new GroupMember(settings.kafka(), copy, checkpoint);
+        }
+        return member;
+    }
+
+    private void succeed() {
+        backoff = Duration.ZERO;
+        status.clearObstacle();
+    }
+
+    private void retryLater(Obstacle obstacle) {
+        if (obstacle.kind() == Obstacle.Kind.NEEDS_RESTORE) {
+            leaveGroup();
+        }
+        if (!stopping) {
+            status.setObstacle(obstacle);
+        }
+        inspection = null;
+        backoff = Collections
+                .min(List.of(backoff.multipliedBy(2).plus(FIRST_BACKOFF), MAX_BACKOFF, settings.checkpointInterval()));
+    }
+
+    private void awaitBackoff() throws InterruptedException {
+        if (member == null) {
+            Thread.sleep(backoff);
+        } else {
+            member.idle(backoff);
+        }
+    }
+
+    private void leaveGroup() {
+        var leaving = member;
+        member = null;
+        if (leaving != null) {
+            // An interrupted consumer would not say goodbye, and its partitions would wait for the session timeout.
+            var _ = Thread.interrupted();
+            try {
+                leaving.close();
+            } catch (KafkaException failed) {
+                LOG.atDebug().setCause(failed).addKeyValue("index", copy.id()).log("failed to leave the group");
+            }
+        }
+    }
+}

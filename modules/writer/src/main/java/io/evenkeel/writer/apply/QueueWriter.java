@@ -1,0 +1,46 @@
+package io.evenkeel.writer.apply;
+
+import io.evenkeel.writer.WriterSettings;
+import io.evenkeel.writer.checkpoint.WriterClients;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Applies the queued writes. Each copy has its own thread, so a dead cluster does not slow the other one. */
+public final class QueueWriter implements AutoCloseable {
+
+    private static final Duration STOP_WITHIN = Duration.ofSeconds(5);
+
+    private final WriterClients clients;
+    private final Map<CopyWorker, Thread> threads = new LinkedHashMap<>();
+
+    /**
+     * Starts at once. The topics must exist.
+     *
+     * @param copies the copies to write to, each with the status that the writer keeps up to date
+     */
+    public QueueWriter(WriterSettings settings, List<CopyStatus> copies) {
+        clients = new WriterClients(settings);
+        for (var status : copies) {
+            var worker = new CopyWorker(settings, clients, status);
+            threads.put(worker, Thread.ofPlatform().name("writer-" + status.copy().id()).daemon().start(worker::run));
+        }
+    }
+
+    /** Leaves the consumer groups, so that other processes take over at once. */
+    @Override
+    public void close() {
+        threads.forEach((worker, thread) -> {
+            worker.stop();
+            thread.interrupt();
+        });
+        try (clients) {
+            for (var thread : threads.values()) {
+                var _ = thread.join(STOP_WITHIN);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Applies the records of the topics to the clusters. Start reading at {@code CopyWorker}. */
+@NullMarked
+package io.evenkeel.writer.apply;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,82 @@
+package io.evenkeel.writer.checkpoint;
+
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.writer.IndexCopy;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * A topic of writes, and the commits of one consumer group. All by partition.
+ *
+ * @param id changes when the topic is created again
+ * @param starts the oldest offsets that retention has left
+ */
+public record TopicState(String id, List<Long> starts, Map<Integer, OffsetAndMetadata> committed, List<Long> ends) {
+
+    static TopicState read(Admin admin, IndexCopy copy) throws InterruptedException {
+        String name = copy.index().topic().name();
+        var topic = requireNonNull(KafkaFailures.await(admin.describeTopics(List.of(name)).allTopicNames()).get(name));
+        var partitions = IntStream.range(0, topic.partitions().size())
+                .mapToObj(number -> new TopicPartition(name, number))
+                .toList();
+        // All three grow. In this order, a healthy group is never seen outside of the topic.
+        var starts = offsets(admin, partitions, OffsetSpec.earliest());
+        var commits = KafkaFailures.await(admin.listConsumerGroupOffsets(copy.group()).partitionsToOffsetAndMetadata());
+        var ends = offsets(admin, partitions, OffsetSpec.latest());
+        var committed = new HashMap<Integer, OffsetAndMetadata>();
+        for (var partition : partitions) {
+            var commit = commits.get(partition);
+            if (commit != null) {
+                committed.put(partition.partition(), commit);
+            }
+        }
+        return new TopicState(topic.topicId().toString(), starts, committed, ends);
+    }
+
+    private static List<Long> offsets(Admin admin, List<TopicPartition> partitions, OffsetSpec which)
+            throws InterruptedException {
+        var request = partitions.stream().collect(Collectors.toMap(partition -> partition, _ -> which));
+        var found = KafkaFailures.await(admin.listOffsets(request).all());
+        return partitions.stream().map(partition -> requireNonNull(found.get(partition)).offset()).toList();
+    }
+
+    public int partitions() {
+        return ends.size();
+    }
+
+    /** Offset 0 of each partition. */
+    public List<Long> origin() {
+        return Collections.nCopies(partitions(), 0L);
+    }
+
+    /** How many records follow these offsets. */
+    public long lag(List<Long> offsets) {
+        return distance(offsets, ends);
+    }
+
+    /** How many of the records that follow these offsets have been deleted. */
+    public long gap(List<Long> offsets) {
+        return distance(offsets, starts);
+    }
+
+    /** How many records below these offsets the topic has lost from its end. */
+    long truncated(List<Long> offsets) {
+        return distance(ends, offsets);
+    }
+
+    private static long distance(List<Long> from, List<Long> to) {
+        return IntStream.range(0, Math.min(from.size(), to.size()))
+                .mapToLong(partition -> Math.max(0, to.get(partition) - from.get(partition)))
+                .sum();
+    }
+}

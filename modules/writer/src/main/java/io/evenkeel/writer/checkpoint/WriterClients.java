@@ -1,0 +1,59 @@
+package io.evenkeel.writer.checkpoint;
+
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.events.kafka.KafkaClients;
+import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.WriterSettings;
+import io.evenkeel.writer.elasticsearch.ClusterClient;
+import io.evenkeel.writer.elasticsearch.TargetIndex;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+
+/** The clients of Kafka and of the clusters that all threads of a process share. */
+public final class WriterClients implements AutoCloseable {
+
+    private final Map<ClusterId, ClusterClient> clusters = new HashMap<>();
+    private final Admin admin;
+    private final RecordSender sender;
+    private final CheckpointLog checkpoints;
+
+    public WriterClients(WriterSettings settings) {
+        var kafka = new KafkaClients(settings.kafka(), "evenkeel-writer");
+        admin = kafka.admin();
+        settings.clusters().forEach((id, access) -> clusters.put(id, new ClusterClient(access)));
+        sender = new RecordSender(kafka);
+        checkpoints = new CheckpointLog(settings.kafka(), settings.topics().writeCheckpoints(), sender);
+    }
+
+    public ClusterClient cluster(ClusterId id) {
+        return requireNonNull(clusters.get(id), id.value());
+    }
+
+    public TargetIndex index(IndexCopy copy) {
+        return new TargetIndex(cluster(copy.cluster()), copy.index().name());
+    }
+
+    public TopicState readTopic(IndexCopy copy) throws InterruptedException {
+        return TopicState.read(admin, copy);
+    }
+
+    public RecordSender sender() {
+        return sender;
+    }
+
+    public CheckpointLog checkpoints() {
+        return checkpoints;
+    }
+
+    @Override
+    public void close() {
+        checkpoints.close();
+        sender.close();
+        admin.close(Duration.ZERO);
+        clusters.values().forEach(ClusterClient::close);
+    }
+}

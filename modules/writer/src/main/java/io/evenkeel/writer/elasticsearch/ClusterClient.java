@@ -1,0 +1,110 @@
+package io.evenkeel.writer.elasticsearch;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import co.elastic.clients.transport.rest5_client.low_level.Request;
+import co.elastic.clients.transport.rest5_client.low_level.RequestOptions;
+import co.elastic.clients.transport.rest5_client.low_level.Response;
+import co.elastic.clients.transport.rest5_client.low_level.ResponseException;
+import co.elastic.clients.transport.rest5_client.low_level.Rest5Client;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.writer.ClusterAccess;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.io.entity.EntityUtils;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.io.ModalCloseable;
+import org.apache.hc.core5.util.Timeout;
+
+/** Sends requests to one cluster, with Elastic's low-level client: the typed one refuses OpenSearch. Thread-safe. */
+public final class ClusterClient implements AutoCloseable {
+
+    private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(3);
+    private static final Timeout RESPONSE_TIMEOUT = Timeout.ofSeconds(30);
+    /** Each index uses one at a time, and must not wait for another index. */
+    private static final int MAX_CONNECTIONS = 1_000;
+
+    private final ClusterAccess access;
+    private SSLContext tls;
+    private Rest5Client client;
+
+    public ClusterClient(ClusterAccess access) {
+        this.access = access;
+        tls = access.tls().get();
+        client = connect(access.urls(), tls);
+    }
+
+    private static Rest5Client connect(List<URI> urls, SSLContext tls) {
+        return Rest5Client.builder(urls)
+                .setSSLContext(tls)
+                .setConnectionConfigCallback(
+                        connection -> connection.setConnectTimeout(CONNECT_TIMEOUT).setSocketTimeout(RESPONSE_TIMEOUT))
+                .setRequestConfigCallback(request -> request.setResponseTimeout(RESPONSE_TIMEOUT))
+                .setConnectionManagerCallback(
+                        pool -> pool.setMaxConnPerRoute(MAX_CONNECTIONS).setMaxConnTotal(MAX_CONNECTIONS))
+                // The writer retries itself, after it has checked that it still owns the records.
+                .setHttpClientConfigCallback(http -> http.disableAutomaticRetries().disableRedirectHandling())
+                .build();
+    }
+
+    public Answer get(String path) throws ObstacleException {
+        return send("GET", path, new byte[0]);
+    }
+
+    public Answer send(String method, String path, String json) throws ObstacleException {
+        return send(method, path, json.getBytes(UTF_8));
+    }
+
+    /**
+     * Returns the answer, whatever its status is.
+     *
+     * @throws ObstacleException if no node answers
+     */
+    public Answer send(String method, String path, byte[] json) throws ObstacleException {
+        var request = new Request(method, path);
+        if (json.length > 0) {
+            request.setEntity(new ByteArrayEntity(json, ContentType.APPLICATION_JSON));
+        }
+        String authorization = access.authorization().get();
+        if (!authorization.isEmpty()) {
+            request.setOptions(RequestOptions.DEFAULT.toBuilder().addHeader("Authorization", authorization));
+        }
+        try {
+            var response = perform(request);
+            byte[] body = response.getEntity() == null ? new byte[0] : EntityUtils.toByteArray(response.getEntity());
+            return new Answer(response.getStatusCode(), Json.tree(new String(body, UTF_8)));
+        } catch (IOException failed) {
+            throw new ObstacleException(
+                    Obstacle.Kind.UNAVAILABLE.because("the cluster does not answer: " + failed.getMessage()), failed);
+        }
+    }
+
+    private Response perform(Request request) throws IOException {
+        try {
+            return current().performRequest(request);
+        } catch (ResponseException serverError) {
+            return serverError.getResponse();
+        }
+    }
+
+    private synchronized Rest5Client current() {
+        var trusted = access.tls().get();
+        if (!trusted.equals(tls)) {
+            close();
+            tls = trusted;
+            client = connect(access.urls(), trusted);
+        }
+        return client;
+    }
+
+    @Override
+    public synchronized void close() {
+        ((ModalCloseable) client.getHttpClient()).close(CloseMode.GRACEFUL);
+    }
+}

@@ -1,0 +1,73 @@
+package io.evenkeel.writer.restore;
+
+import io.evenkeel.writer.checkpoint.Checkpoint;
+import io.evenkeel.writer.checkpoint.TopicState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.IntStream;
+
+/**
+ * Where the replay must start after a snapshot has been restored. The time of the snapshot does not say that, because
+ * its cluster may have lagged. No I/O.
+ *
+ * @param isConfirmed whether checkpoints before and after the snapshot show that its index was complete
+ * @param missing the writes that neither the snapshot nor the topic has; empty if there are none
+ */
+record ReplayStart(Snapshot snapshot, List<Long> offsets, boolean isConfirmed, String missing) {
+
+    /** The best comes first. */
+    static final Comparator<ReplayStart> PREFERENCE =
+            Comparator.comparing((ReplayStart start) -> start.missing().isEmpty())
+                    .thenComparing(ReplayStart::isConfirmed)
+                    .thenComparing(start -> start.snapshot().startedAt())
+                    .reversed();
+
+    /**
+     * Starting too early only takes longer, so every doubt lowers the offsets.
+     *
+     * @param sources the checkpoints of each cluster that may have taken the snapshot
+     * @param clockMargin how far the clock of a cluster may be ahead of Kafka's
+     */
+    static ReplayStart of(Snapshot snapshot, List<NavigableMap<Instant, Checkpoint>> sources, TopicState topic,
+            Duration clockMargin) {
+        var offsets = topic.ends();
+        boolean isConfirmed = true;
+        boolean hasOlderTopic = false;
+        for (var checkpoints : sources) {
+            var before = checkpoints.floorEntry(snapshot.startedAt().minus(clockMargin));
+            var after = checkpoints.ceilingEntry(snapshot.endedAt());
+            isConfirmed &=
+                    before != null && after != null && before.getValue().generation() == after.getValue().generation();
+            if (before == null) {
+                offsets = topic.origin();
+            }
+            // Offsets go back if the source itself starts a replay.
+            var around = checkpoints.subMap(before == null ? Instant.MIN : before.getKey(), true,
+                    after == null ? Instant.MAX : after.getKey(), true);
+            for (var checkpoint : around.values()) {
+                boolean isSameTopic = checkpoint.topicId().equals(topic.id());
+                hasOlderTopic |= !isSameTopic;
+                offsets = isSameTopic ? combine(offsets, checkpoint.offsets(), Math::min) : topic.origin();
+            }
+        }
+        return new ReplayStart(snapshot, combine(offsets, topic.starts(), Math::max), isConfirmed,
+                describeMissing(hasOlderTopic, topic.gap(offsets)));
+    }
+
+    private static String describeMissing(boolean hasOlderTopic, long gap) {
+        if (hasOlderTopic) {
+            return "the topic was created again after the snapshot, so the last writes of the old topic";
+        }
+        return gap == 0 ? "" : "up to " + gap + " writes that Kafka has deleted";
+    }
+
+    static List<Long> combine(List<Long> left, List<Long> right, BinaryOperator<Long> choice) {
+        return IntStream.range(0, left.size())
+                .mapToObj(partition -> choice.apply(left.get(partition), right.get(partition)))
+                .toList();
+    }
+}

@@ -1,0 +1,183 @@
+package io.evenkeel.writer.restore;
+
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.WriterSettings;
+import io.evenkeel.writer.checkpoint.Checkpoint;
+import io.evenkeel.writer.checkpoint.CheckpointRules;
+import io.evenkeel.writer.checkpoint.Inspector;
+import io.evenkeel.writer.checkpoint.TopicState;
+import io.evenkeel.writer.checkpoint.WriterClients;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Plans a restore. It changes no document and no checkpoint. */
+record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreRequest request, Instant now) {
+
+    List<IndexPlan> plan() throws ObstacleException, InterruptedException {
+        var queued = new LinkedHashMap<String, IndexCopy>();
+        settings.copies()
+                .stream()
+                .filter(copy -> copy.cluster().equals(request.cluster()))
+                .forEach(copy -> queued.put(copy.index().name(), copy));
+        var repository = request.repository() == null
+                ? null
+                : new SnapshotRepository(clients.cluster(request.cluster()), request.repository());
+        var snapshots = repository == null
+                ? List.<Snapshot>of()
+                : repository.snapshots()
+                        .stream()
+                        .filter(snapshot -> request.snapshot() == null || snapshot.name().equals(request.snapshot()))
+                        .toList();
+        var plans = new ArrayList<IndexPlan>();
+        for (String index : request.indices().isEmpty() ? allIndices(queued.values(), snapshots) : request.indices()) {
+            var copy = queued.get(index);
+            if (repository == null) {
+                plans.add(copy == null
+                        ? new IndexPlan.Blocked(index, "it has no topic. See writer.indices in the configuration")
+                        : replayOnly(copy));
+            } else {
+                plans.add(copy == null
+                        ? snapshotOnly(index, repository, snapshots)
+                        : rebuild(copy, repository, snapshots));
+            }
+        }
+        return plans;
+    }
+
+    /** Without hidden and system indices, whose names start with a dot. */
+    private List<String> allIndices(Collection<IndexCopy> queued, List<Snapshot> snapshots)
+            throws InterruptedException {
+        var names = new TreeSet<>(snapshots.isEmpty() ? List.<String>of() : snapshots.getFirst().indices());
+        names.removeIf(name -> name.startsWith("."));
+        for (var copy : queued) {
+            names.removeAll(namesInSnapshots(copy));
+            names.add(copy.index().name());
+        }
+        return List.copyOf(names);
+    }
+
+    private List<String> namesInSnapshots(IndexCopy copy) throws InterruptedException {
+        var names = new ArrayList<String>();
+        for (var each : List.of(copy.peer(), copy)) {
+            clients.checkpoints().last(each).ifPresent(checkpoint -> names.add(checkpoint.index()));
+        }
+        names.add(copy.index().name());
+        return names;
+    }
+
+    private IndexPlan replayOnly(IndexCopy copy) throws ObstacleException, InterruptedException {
+        String index = copy.index().name();
+        if (clients.index(copy).read().isEmpty()) {
+            return new IndexPlan.Blocked(index, "it does not exist. Create it, or restore it with --repository");
+        }
+        var topic = readTopic(copy);
+        long deleted = topic.gap(topic.origin());
+        return new IndexPlan.Rebuild(index,
+                "replay " + topic.lag(topic.starts())
+                        + " writes. The index must already have all that is older than the topic"
+                        + (deleted == 0 ? "" : ", also the " + deleted + " writes that Kafka has deleted"),
+                copy, null, topic.id(), topic.starts());
+    }
+
+    private IndexPlan snapshotOnly(String index, SnapshotRepository repository, List<Snapshot> snapshots)
+            throws ObstacleException {
+        var existing = repository.find(index).orElse(null);
+        var usable = usable(snapshots, List.of(index), existing);
+        if (usable.isEmpty()) {
+            return existing == null
+                    ? noSnapshot(index)
+                    : new IndexPlan.Keep(index, "keep: it exists, and has no topic");
+        }
+        var snapshot = usable.getFirst();
+        return new IndexPlan.SnapshotOnly(index, describe(snapshot) + ". It has no topic, so later writes are missing",
+                new IndexPlan.Source(repository.name(), snapshot, index));
+    }
+
+    private IndexPlan rebuild(IndexCopy copy, SnapshotRepository repository, List<Snapshot> snapshots)
+            throws ObstacleException, InterruptedException {
+        String index = copy.index().name();
+        var topic = readTopic(copy);
+        var existing = repository.find(index).orElse(null);
+        var names = namesInSnapshots(copy);
+        var usable = usable(snapshots, names, existing);
+        if (usable.isEmpty()) {
+            return existing == null ? noSnapshot(index) : keep(copy, existing.index());
+        }
+        var start = chooseStart(copy, usable, topic);
+        String description = describe(start.snapshot()) + ", then replay " + topic.lag(start.offsets()) + " writes"
+                + (start.isConfirmed() ? "" : ". No checkpoint confirms that the index was complete in this snapshot")
+                + (start.missing().isEmpty() ? "" : ". Missing: " + start.missing());
+        if (!start.missing().isEmpty() && !request.acceptsLoss()) {
+            return new IndexPlan.Blocked(index, description + ". Take a new snapshot of " + copy.peer().cluster()
+                    + " and add --taken-by " + copy.peer().cluster() + ", or add --accept-loss");
+        }
+        String stored = names.stream().filter(start.snapshot().indices()::contains).findFirst().orElseThrow();
+        return new IndexPlan.Rebuild(index, description, copy,
+                new IndexPlan.Source(repository.name(), start.snapshot(), stored), topic.id(), start.offsets());
+    }
+
+    private ReplayStart chooseStart(IndexCopy copy, List<Snapshot> snapshots, TopicState topic)
+            throws InterruptedException {
+        var named = copy.index().copies().stream().filter(each -> each.cluster().equals(request.takenBy())).toList();
+        var sources = new ArrayList<NavigableMap<Instant, Checkpoint>>();
+        for (var source : named.isEmpty() ? copy.index().copies() : named) {
+            sources.add(clients.checkpoints().history(source));
+        }
+        var clockMargin = settings.checkpointInterval().multipliedBy(2);
+        return snapshots.stream()
+                .map(snapshot -> ReplayStart.of(snapshot, sources, topic, clockMargin))
+                .min(ReplayStart.PREFERENCE)
+                .orElseThrow();
+    }
+
+    /** If the index exists, only the snapshot of its unfinished restore. */
+    private static List<Snapshot> usable(List<Snapshot> snapshots, List<String> names,
+            SnapshotRepository.@Nullable Existing existing) {
+        return snapshots.stream()
+                .filter(snapshot -> !Collections.disjoint(snapshot.indices(), names))
+                .filter(snapshot -> existing == null || existing.restoredFrom().equals(snapshot.uuid()))
+                .toList();
+    }
+
+    private IndexPlan keep(IndexCopy copy, String existing) throws InterruptedException {
+        try {
+            long lag = new Inspector(clients, copy).inspect().lag();
+            return new IndexPlan.CatchUp(copy.index().name(), "keep: it is intact, and " + lag + " writes behind",
+                    copy);
+        } catch (ObstacleException broken) {
+            var url = requireNonNull(settings.clusters().get(copy.cluster())).urls().getFirst();
+            return new IndexPlan.Blocked(copy.index().name(), broken.getMessage()
+                    + ". A restore never overwrites an index. If you no longer need its documents: curl -X DELETE "
+                    + url + "/" + existing);
+        }
+    }
+
+    private TopicState readTopic(IndexCopy copy) throws ObstacleException, InterruptedException {
+        var last = clients.checkpoints().last(copy).orElse(null);
+        var topic = clients.readTopic(copy);
+        CheckpointRules.requireOrdered(copy.index(), last, topic);
+        return topic;
+    }
+
+    private IndexPlan noSnapshot(String index) {
+        return new IndexPlan.Blocked(index,
+                "no complete snapshot " + (request.snapshot() == null ? "" : "named " + request.snapshot() + " ")
+                        + "in repository " + request.repository() + " has it");
+    }
+
+    private String describe(Snapshot snapshot) {
+        var age = Duration.between(snapshot.startedAt(), now);
+        return "restore snapshot " + snapshot.name() + " (" + age.toHours() + " h " + age.toMinutesPart() + " min old)";
+    }
+}
