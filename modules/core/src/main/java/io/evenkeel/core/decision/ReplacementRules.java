@@ -102,7 +102,7 @@ final class ReplacementRules {
                 new GateContext.OrderedReplacement(step.state(), step.policy(), node, replacement.id(), step.now());
         return Gates.answers(context)
                 .stream()
-                .filter(answer -> !answer.isYes() && answer.gate() != GateName.DISK_HEADROOM)
+                .filter(answer -> !answer.isYes() )
                 .findFirst()
                 .map(answer -> answer.gate() + ": " + answer.detail());
     }

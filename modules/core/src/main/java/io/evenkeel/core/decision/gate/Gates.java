@@ -56,11 +56,11 @@ public final class Gates {
             NodeGates::orderedRole, NodeGates::group, NodeGates::masterQuorum, BlastRadiusGates::clusterState,
             BlastRadiusGates::otherDataNodes, BlastRadiusGates::floor, NodeGates::noneInFlight,
             node -> FactGates.of(node).foreignOperation(), NodeGates::machine, node -> FactGates.of(node).capacity(),
-            node -> FactGates.of(node).diskHeadroom(), OrderGates.on(Kind.DISARM), ModeGates::armedForOrder);
+            OrderGates.on(Kind.DISARM), ModeGates::armedForOrder);
 
-    /** The shards of a dead node cannot be moved, so it must really be dead, and have no last copy. */
+    /** The shards of a dead node cannot be moved, so it must really be dead, and have no last copy. For a living node, Elasticsearch itself says whether the others have room. */
     private static final List<Gate<GateContext.OrderedReplacement>> IF_DEAD =
-            List.of(EvidenceGates::nodeVotes, node -> FactGates.of(node).membership(), NodeGates::lastCopy);
+            List.of(EvidenceGates::nodeVotes, node -> FactGates.of(node).membership(), NodeGates::lastCopy, node -> FactGates.of(node).diskHeadroom());
 
     private Gates() {}
 
