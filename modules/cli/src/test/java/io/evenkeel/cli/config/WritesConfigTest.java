@@ -26,7 +26,8 @@ final class WritesConfigTest {
                 schemaRegistry: {url: "http://r"}
                 vantages: [{name: a, zone: a}]
                 clusters: [{id: a, seeds: ["http://a"], apiKey: "${PROBE}"}, {id: b, seeds: ["http://b"]}]
-                services: [{name: search, primary: a, standby: b, dns: {healthCheckId: h}}]
+                services: [{name: search, primary: a, standby: b, dns: {healthCheckId: h},
+                            catchUp: {indices: ["order*"], timeField: at}}]
                 writer:\s""" + writer, Optional::of).writes();
     }
 
@@ -72,6 +73,7 @@ final class WritesConfigTest {
             {indices: [{service: serch, name: p}]}                              | must be the name of a service
             {indices: [{service: search, name: "logs-*"}]}                      | must be one index or alias
             {indices: [{service: search, name: p}, {service: search, name: p}]} | lists a/p twice
+            {indices: [{service: search, name: orders}]}                        | must not match catchUp.indices
             {clusters: {c: {}}}                                                 | Allowed: a, b
             """)
     void mistakesAreNamed(String writer, String complaint) {

@@ -2,6 +2,7 @@ package io.evenkeel.core.decision.policy;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * How to find out whether both clusters of a service have the same data.
@@ -28,4 +29,9 @@ public record CatchUp(List<String> indices, String timeField, Duration maxLag) {
     public Duration maxAge() {
         return interval().multipliedBy(2).plusSeconds(20);
     }
+
+/** Whether an entry names this index, or is a pattern that matches it. */
+public boolean covers(String index) {
+return indices.stream().anyMatch(entry -> index.matches(Pattern.quote(entry).replace("*", "\\E.*\\Q")));
+}
 }
