@@ -25,6 +25,11 @@ public record DataAge(@Nullable Instant asOf, Instant now) {
         return asOf == null || asOf.isBefore(other) ? this : new DataAge(other, now);
     }
 
+    /** The age when the question was asked. The time that a busy machine needs to read is no lag of the pipeline. */
+    public DataAge at(Instant askedAt) {
+        return new DataAge(asOf, asOf != null && asOf.isAfter(askedAt) ? asOf : askedAt);
+    }
+
     /** Empty while the data is fresh. */
     public Optional<String> warning() {
         if (!isOld()) {

@@ -71,6 +71,11 @@ public final class FleetView {
         return config;
     }
 
+    /** By the clock of this machine. */
+    public Instant now() {
+        return clock.instant();
+    }
+
     /** The age of states and alerts, measured at the slowest partition of HEALTH. */
     public DataAge age() {
         var times = progress().stream().map(HealthProgress::evaluatedUpTo).toList();

@@ -41,6 +41,14 @@ class FleetViewTest {
     }
 
     @Test
+    void aSlowReadDoesNotMakeFreshDataOld() {
+        var readAt = now.plusSeconds(20);
+
+        assertThat(new DataAge(now.minusSeconds(1), readAt).at(now).isOld()).isFalse();
+        assertThat(new DataAge(now.minusSeconds(11), readAt).at(now).isOld()).isTrue();
+    }
+
+    @Test
     void theDataIsAsOldAsTheSlowestPartition() {
         for (int partition = 1; partition < Topics.SPREAD; partition++) {
             log.publish(TOPICS.healthProgress(), new HealthProgress(partition, now));

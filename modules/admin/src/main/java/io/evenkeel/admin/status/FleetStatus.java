@@ -25,8 +25,9 @@ public record FleetStatus(DataAge age, String policy, List<AlertRow> alerts, Lis
 
     /** @throws io.evenkeel.admin.log.ReadFailedException if any part cannot be read */
     public static FleetStatus read(FleetView fleet) {
+        var askedAt = fleet.now();
         var decision = fleet.decision();
-        var age = fleet.age().including(decision.asOf());
+        var age = fleet.age().including(decision.asOf()).at(askedAt);
         var policy = decision.policies().decision();
         var services = policy.services().stream().map(service -> ServiceRow.of(decision, service)).toList();
         var acknowledgements = fleet.acknowledgements();
