@@ -1,5 +1,16 @@
 package io.evenkeel.lab.elasticsearch;
 
+import io.evenkeel.core.facts.IndexData.Documents;
+import io.evenkeel.probe.data.DataProbe;
+import io.evenkeel.probe.http.ClusterIdentity;
+import java.net.URI;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.IndexData;
+import java.time.Instant;
+import io.evenkeel.lab.Indices;
+import io.evenkeel.core.decision.policy.CatchUp;
+import java.util.stream.Stream;
+import io.evenkeel.core.cluster.ServiceId;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -89,6 +100,51 @@ final class ProbesFaultIT {
             assertThat(view.master()).isEqualTo(Master.ABSENT);
             assertThat(view.members()).isEqualTo(new Members.Unknown());
         }
+    }
+
+    @Test
+    void aComparisonFindsWhatEachClusterLacks() throws Exception {
+        try (var one = LabProcesses.over(Files.createTempDirectory("evenkeel-probes-it"));
+                var two = LabProcesses.over(Files.createTempDirectory("evenkeel-probes-it"))) {
+            var primary = startAlone(one);
+            var standby = startAlone(two);
+            var now = Instant.parse("2026-11-22T10:00:00Z");
+            Indices.call(standby, "PUT", "/orders",
+                    "{\"mappings\": {\"properties\": {\"at\": {\"type\": \"date_nanos\"}}}}");
+            Indices.writeOrder(primary, "lost", now.minusSeconds(300));
+            Indices.writeOrder(primary, "copied", now.minusSeconds(200));
+            Indices.writeOrder(standby, "copied", now.minusSeconds(200).plusNanos(999_999));
+            Indices.writeOrder(primary, "new", now);
+            var copied = new Documents(1, now.minusSeconds(200));
+
+            var sides = compare("at", now, primary, standby).sides();
+
+            assertThat(sides.getFirst().indices()).containsExactly(new IndexData("orders", true, new Documents(3, now),
+                    new Documents(2, copied.newest()), now.minusSeconds(300)), IndexData.missing("absent"),
+                    IndexData.missing("absent-*"));
+            assertThat(sides.getLast().index("orders"))
+                    .isEqualTo(new IndexData("orders", true, copied, copied, Instant.EPOCH));
+            assertThat(compare("typo", now, primary, standby).problem()).contains("Check catchUp.timeField");
+            assertThat(compare("at", now.minusSeconds(3600), primary, standby).problem()).contains("in the future");
+            Indices.call(primary, "POST", "/orders/_close", "");
+            assertThat(compare("at", now, primary, standby).sides()).containsExactly(sides.getLast());
+        }
+    }
+
+    private DataComparison compare(String timeField, Instant now, URI... nodes) {
+        var clusters = Stream.of(nodes)
+                .map(node -> new DataProbe.Cluster(new ClusterId("c" + node.getPort()), http, ClusterIdentity.NEW,
+                        () -> List.of(node.toString())))
+                .toList();
+        var catchUp = new CatchUp(List.of("orders", "absent", "absent-*"), timeField, CatchUp.MAX_LAG);
+        return new DataProbe(new ServiceId("search"), catchUp, clusters).compare(now);
+    }
+
+    private static URI startAlone(LabProcesses processes) {
+        var node = node(processes, List.of("master", "data"), List.of("n1"), Map.of());
+        node.start();
+        ElasticsearchHealth.awaitGreen(List.of(node), START, _ -> {});
+        return node.url();
     }
 
     private static ElasticsearchNode node(LabProcesses processes, List<String> roles, List<String> initialMasters,
