@@ -55,6 +55,7 @@ services:
     environment:
       SEARCH_URL: http://search.evenkeel.test:9200
       SEARCH_DNS: 127.0.0.1:5353
+      KAFKA_SERVERS: kafka:29092
 
   kafka:
     image: apache/kafka:4.3.2
