@@ -31,6 +31,7 @@ class FaultServer(ThreadingHTTPServer):
 
     def server_bind(self):
         """Without the reverse DNS lookup of HTTPServer."""
+        self.socket.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, self.server_address[1] != 0)
         self.socket.bind(self.server_address)
         self.server_address = self.socket.getsockname()
 

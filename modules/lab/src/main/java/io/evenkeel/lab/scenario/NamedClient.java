@@ -12,26 +12,26 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Map;
 import org.apache.hc.client5.http.DnsResolver;
-import org.apache.hc.client5.http.impl.async.HttpAsyncClients;
-import org.apache.hc.client5.http.impl.nio.PoolingAsyncClientConnectionManagerBuilder;
 import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.util.Timeout;
 
 /** An application that uses the Elasticsearch Java API Client and resolves the service's name in the lab's DNS. */
 final class NamedClient {
 
     private NamedClient() {}
 
+    static ElasticsearchClient open(Lab lab) {
+        var resolver = new ByLab(new LabResolver(lab.dns().address()));
+        var low = Rest5Client.builder(new HttpHost("http", LabPlan.DNS_NAME, lab.httpPort()))
+                .setConnectionConfigCallback(connection -> connection.setConnectTimeout(Timeout.ofSeconds(30)))
+                .setConnectionManagerCallback(connections -> connections.setDnsResolver(resolver))
+                .build();
+        return new ElasticsearchClient(new Rest5ClientTransport(low, new JacksonJsonpMapper()));
+    }
+
     /** Runs a search and returns which cluster answered. */
     static String search(Lab lab) {
-        var resolver = new LabResolver(lab.dns().address());
-        var connections =
-                PoolingAsyncClientConnectionManagerBuilder.create().setDnsResolver(new ByLab(resolver)).build();
-        try (var http = HttpAsyncClients.custom().setConnectionManager(connections).build();
-                var low = Rest5Client.builder(new HttpHost("http", LabPlan.DNS_NAME, lab.httpPort()))
-                        .setHttpClient(http)
-                        .build()) {
-            http.start();
-            var client = new ElasticsearchClient(new Rest5ClientTransport(low, new JacksonJsonpMapper()));
+        try (var client = open(lab)) {
             var found = client.search(search -> search.index("products"), Map.class);
             return client.info().clusterName() + " found " + found.hits().hits().size() + " documents";
         } catch (IOException failed) {
