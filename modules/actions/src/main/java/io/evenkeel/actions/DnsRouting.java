@@ -19,9 +19,10 @@ public record DnsRouting(String leadsTo, String name, Map<ClusterId, List<String
         List<String> notChecked, boolean wasRead) {
 
     /** Of records that were read. */
-public DnsRouting(String leadsTo, String name, Map<ClusterId, List<String>> targets, List<String> problems, List<String> notChecked) {
-this(leadsTo, name, targets, problems, notChecked, true);
-}
+    public DnsRouting(String leadsTo, String name, Map<ClusterId, List<String>> targets, List<String> problems,
+            List<String> notChecked) {
+        this(leadsTo, name, targets, problems, notChecked, true);
+    }
 
     public DnsRouting {
         targets = Map.copyOf(targets);
@@ -31,6 +32,7 @@ this(leadsTo, name, targets, problems, notChecked, true);
 
     /** Route 53 could not be read. */
     public static DnsRouting unknown(String name, CallFailure failure) {
-        return new DnsRouting("", name, Map.of(), List.of("Route 53 cannot be read: " + failure.detail()), List.of(), false);
+        return new DnsRouting("", name, Map.of(), List.of("Route 53 cannot be read: " + failure.detail()), List.of(),
+                false);
     }
 }

@@ -19,9 +19,9 @@ public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLook
         Duration timeout) {
 
     /** @param readErrors those of its problems that only say that this process cannot read Route 53 */
-public record Result(TrafficCheck check, List<String> readErrors) {}
+    public record Result(TrafficCheck check, List<String> readErrors) {}
 
-/** @param turn called before each call to Route 53; may wait */
+    /** @param turn called before each call to Route 53; may wait */
     public Result run(Runnable turn) throws InterruptedException {
         long began = System.nanoTime();
         var route = traffic.route(turn);
@@ -41,7 +41,7 @@ public record Result(TrafficCheck check, List<String> readErrors) {}
         }
         var check = new TrafficCheck(service.id(), Duration.ofNanos(System.nanoTime() - began), route.leadsTo(), name,
                 searchable, problems, notChecked);
-return new Result(check, route.wasRead() ? List.of() : route.problems());
+        return new Result(check, route.wasRead() ? List.of() : route.problems());
     }
 
     /** The cluster that the name leads to; empty when it is none of the two, or both. */

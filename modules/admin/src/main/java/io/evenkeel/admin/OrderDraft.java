@@ -11,15 +11,21 @@ import java.util.Optional;
 /** An order for an operation that is not given yet, and what it would do now. */
 public record OrderDraft(OneTimeOrder order, OperationPlan plan) {
 
-/** By then DECISION has answered the order, or it has expired. An answer needs some time to arrive. */
-public static final Duration ANSWERED_WITHIN = OneTimeOrder.STARTS_WITHIN.plusSeconds(15);
+    /** By then DECISION has answered the order, or it has expired. An answer needs some time to arrive. */
+    public static final Duration ANSWERED_WITHIN = OneTimeOrder.STARTS_WITHIN.plusSeconds(15);
 
-public String incident() { return order.incident(); }
+    public String incident() {
+        return order.incident();
+    }
 
-public boolean canForce(GateName gate) { return order.kind() == OneTimeOrder.Kind.SWITCH && OperationOptions.FORCEABLE.contains(gate); }
+    public boolean canForce(GateName gate) {
+        return order.kind() == OneTimeOrder.Kind.SWITCH && OperationOptions.FORCEABLE.contains(gate);
+    }
 
-/** The command that ends the operation before its call to AWS. Empty for a clean-up, which nothing stops. */
-public Optional<String> stopCommand() {
-return order.kind() == OneTimeOrder.Kind.UNBLOCK ? Optional.empty() : Optional.of(CommandLine.evenkeel("hold", order.subject()) + " " + CommandLine.REASON);
-}
+    /** The command that ends the operation before its call to AWS. Empty for a clean-up, which nothing stops. */
+    public Optional<String> stopCommand() {
+        return order.kind() == OneTimeOrder.Kind.UNBLOCK
+                ? Optional.empty()
+                : Optional.of(CommandLine.evenkeel("hold", order.subject()) + " " + CommandLine.REASON);
+    }
 }

@@ -160,8 +160,6 @@ public final class Orders {
                 now()));
     }
 
-    
-
     /**
      * @param to the id of a cluster of the service, or its role: {@code primary} or {@code standby}
      * @param forced labels of gates
@@ -206,8 +204,8 @@ public final class Orders {
                 new OperationOptions(target.incarnation(), List.of(), within), author);
     }
 
-    private OrderDraft draft(DecisionSnapshot snapshot, OneTimeOrder.Kind kind, String subject, OperationOptions options,
-            Author author) {
+    private OrderDraft draft(DecisionSnapshot snapshot, OneTimeOrder.Kind kind, String subject,
+            OperationOptions options, Author author) {
         var order = OneTimeOrder.operation(uniqueId(), kind, subject, options, author.name(), author.reason(), now());
         return new OrderDraft(order,
                 OperationPlan.of(snapshot.state(), snapshot.policies().decision(), order, snapshot.asOf()));

@@ -127,8 +127,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule METRICS_STAY_AT_THE_EDGES = noClasses().that()
             .resideOutsideOfPackages("io.evenkeel.topology.metrics..", "io.evenkeel.topology.run..",
-"io.evenkeel.cli.writer..",                    "io.evenkeel.cli.run..", "io.evenkeel.cli.agent..", "io.evenkeel.cli.process..",
-                    "io.evenkeel.client..")
+                    "io.evenkeel.cli.writer..", "io.evenkeel.cli.run..", "io.evenkeel.cli.agent..",
+                    "io.evenkeel.cli.process..", "io.evenkeel.client..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.micrometer..");

@@ -1,7 +1,7 @@
 package io.evenkeel.client;
 
-import co.elastic.clients.transport.http.TransportHttpClient.Response;
 import co.elastic.clients.transport.http.TransportHttpClient;
+import co.elastic.clients.transport.http.TransportHttpClient.Response;
 import co.elastic.clients.util.BinaryData;
 import java.time.Duration;
 import java.util.List;

@@ -1,19 +1,19 @@
 package io.evenkeel.lab;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.lab.dns.LabResolver;
+import io.evenkeel.lab.process.LabException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
-import io.evenkeel.lab.process.LabException;
-import org.slf4j.LoggerFactory;
-import java.util.HashMap;
-import java.net.URI;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import io.evenkeel.lab.dns.LabResolver;
-import io.evenkeel.events.json.Json;
+import org.slf4j.LoggerFactory;
 
 /**
  * Plays a team's own replication. Each second it copies the orders that one cluster has and the other lacks. It sees

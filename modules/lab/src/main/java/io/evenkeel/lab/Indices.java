@@ -1,6 +1,5 @@
 package io.evenkeel.lab;
 
-import java.time.Instant;
 import io.evenkeel.lab.process.LabException;
 import java.io.IOException;
 import java.net.URI;
@@ -9,6 +8,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /** The indices in the lab's clusters. */

@@ -1,8 +1,8 @@
 package io.evenkeel.lab;
 
-import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;

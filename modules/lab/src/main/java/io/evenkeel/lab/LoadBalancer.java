@@ -1,18 +1,18 @@
 package io.evenkeel.lab;
 
-import java.net.Socket;
-import java.net.ServerSocket;
-import java.net.InetAddress;
-import java.net.ConnectException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
+import io.evenkeel.lab.process.LabException;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
-import io.evenkeel.lab.process.LabException;
 
 /** Plays a Network Load Balancer: it passes each TCP connection to the first node that accepts it. Thread-safe. */
 public final class LoadBalancer implements AutoCloseable {

@@ -1,7 +1,7 @@
 package io.evenkeel.probe;
 
-import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.probe.discovery.TargetWriter;
 import io.evenkeel.probe.schedule.ResultOutbox;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.evenkeel.probe;
 
-import io.evenkeel.probe.data.DataProbe;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -11,6 +10,7 @@ import io.evenkeel.core.probe.ProbeResult.Purpose;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.probe.cluster.ClusterProbe;
 import io.evenkeel.probe.confirm.Confirmations;
+import io.evenkeel.probe.data.DataProbe;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
 import io.evenkeel.probe.discovery.TargetBook;
 import io.evenkeel.probe.discovery.TargetDiscovery;

@@ -1,9 +1,9 @@
 package io.evenkeel.probe;
 
-import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.health.policy.NodeRole;
 import io.evenkeel.probe.discovery.DiscoverySettings;
 import io.evenkeel.probe.http.Credentials;

@@ -1,8 +1,8 @@
 package io.evenkeel.probe;
 
-import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Topics;

@@ -1,8 +1,8 @@
 package io.evenkeel.probe;
 
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.probe.data.DataProbe;
-import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
 import io.evenkeel.probe.discovery.TargetBook;
 import io.evenkeel.probe.schedule.ProbeSchedule;

@@ -1,9 +1,9 @@
 package io.evenkeel.probe;
 
-import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.Keys;
 import java.time.Duration;

@@ -55,9 +55,10 @@ record WritesReader(Topics topics, List<Cluster> clusters, List<Service> service
             section.complain("service", "must be the name of a service in this file, was '" + wanted + "'");
         }
         if (found.flatMap(Service::catchUp).filter(direct -> direct.covers(name)).isPresent()) {
-section.complain("name", "must not match catchUp.indices of " + wanted + ", because a switch would block the writer; was '" + name + "'");
-}
-return found.map(service -> new QueuedIndex(service.id(), name,
+            section.complain("name", "must not match catchUp.indices of " + wanted
+                    + ", because a switch would block the writer; was '" + name + "'");
+        }
+        return found.map(service -> new QueuedIndex(service.id(), name,
                 topics.writes(service.id(), name, partitions, retention), epoch, service.primary(), service.standby()));
     }
 

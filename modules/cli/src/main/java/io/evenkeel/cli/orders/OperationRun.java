@@ -26,7 +26,6 @@ final class OperationRun {
 
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration REMIND_AFTER = Duration.ofSeconds(30);
-    
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -52,7 +51,7 @@ final class OperationRun {
             report("", blocking.isPresent() ? OperationState.REFUSED : OperationState.NOT_STARTED, plan, List.of());
             return blocking.isPresent() ? 1 : 0;
         }
-        
+
         session.orders().start(draft);
         text().println("This continues if you press Ctrl-C. To see it again: "
                 + CommandLine.evenkeel("why", draft.incident()));

@@ -125,7 +125,7 @@ record ClusterChecks(EvenkeelConfig config) {
     }
 
     private static Stream<Finding> traffic(FailoverRehearsal.Result result) {
-var check = result.check();
+        var check = result.check();
         return check.problems().isEmpty()
                 ? Stream.of(Finding.ok(check.service() + " is on " + check.record()))
                 : check.problems()

@@ -1,6 +1,5 @@
 package io.evenkeel.cli.config;
 
-import io.evenkeel.core.decision.policy.CatchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import io.evenkeel.cli.config.EvenkeelConfig.Dns;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.health.policy.ClusterPolicy;

@@ -1,16 +1,16 @@
 package io.evenkeel.core.alert;
 
-import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.alert.Alert.Severity;
-import java.time.Duration;
-import io.evenkeel.core.text.CommandLine;
-import java.util.List;
-import io.evenkeel.core.decision.event.IncidentId;
-import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.state.DataVerdict;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.state.DataVerdict;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.text.CommandLine;
+import java.time.Duration;
+import java.util.List;
 
 /** The alerts about the data of a service with {@code catchUp}. */
 final class DataAlerts {

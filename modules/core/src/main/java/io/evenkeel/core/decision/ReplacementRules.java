@@ -3,7 +3,6 @@ package io.evenkeel.core.decision;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
@@ -102,7 +101,7 @@ final class ReplacementRules {
                 new GateContext.OrderedReplacement(step.state(), step.policy(), node, replacement.id(), step.now());
         return Gates.answers(context)
                 .stream()
-                .filter(answer -> !answer.isYes() )
+                .filter(answer -> !answer.isYes())
                 .findFirst()
                 .map(answer -> answer.gate() + ": " + answer.detail());
     }

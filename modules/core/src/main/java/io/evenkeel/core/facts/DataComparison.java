@@ -1,10 +1,10 @@
 package io.evenkeel.core.facts;
 
-import java.util.Optional;
-import java.time.Duration;
 import io.evenkeel.core.cluster.ClusterId;
-import java.util.List;
 import io.evenkeel.core.cluster.ServiceId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * What the two clusters of a service had of the indices of {@code catchUp} at the same time.

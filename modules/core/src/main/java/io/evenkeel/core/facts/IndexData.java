@@ -1,9 +1,9 @@
 package io.evenkeel.core.facts;
 
-import java.util.Optional;
-import java.time.Duration;
 import io.evenkeel.core.time.Durations;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * What one cluster has of an entry of {@code catchUp.indices}.

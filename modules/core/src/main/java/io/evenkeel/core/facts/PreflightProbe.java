@@ -1,10 +1,10 @@
 package io.evenkeel.core.facts;
 
-import java.util.Set;
-import java.util.Optional;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads a cluster again right before a call to AWS: the pre-flight check. Blocks until the timeout at the latest, and

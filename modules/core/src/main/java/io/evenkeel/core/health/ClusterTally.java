@@ -1,8 +1,5 @@
 package io.evenkeel.core.health;
 
-import java.util.Objects;
-import io.evenkeel.core.probe.Proof;
-import org.jspecify.annotations.Nullable;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.health.event.Evidence;
 import io.evenkeel.core.health.event.Vote;
@@ -11,8 +8,11 @@ import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ProbeSource;
+import io.evenkeel.core.probe.Proof;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The results of one vantage for one cluster.

@@ -1,29 +1,30 @@
 package io.evenkeel.core.alert;
 
-import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.facts.DataComparison.Side;
-import io.evenkeel.core.facts.IndexData.Documents;
 import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
-import org.junit.jupiter.api.BeforeEach;
-import io.evenkeel.core.decision.event.ServiceStatus;
-import io.evenkeel.core.facts.IndexData;
-import java.time.Duration;
-import java.util.Set;
-import io.evenkeel.core.decision.event.ServicePhase;
-import java.util.List;
-import io.evenkeel.core.facts.TrafficCheck;
-import org.junit.jupiter.api.Test;
-import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.cluster.ServiceId;
-import java.util.ArrayList;
-import io.evenkeel.core.decision.DecisionWorld;
-import java.time.Instant;
-import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.facts.DataComparison;
-import io.evenkeel.core.decision.policy.CatchUp;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.decision.DecisionWorld;
+import io.evenkeel.core.decision.event.ServicePhase;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.DataComparison.Side;
+import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.facts.IndexData.Documents;
+import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.core.health.event.ClusterState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class DataAlertsTest {
 

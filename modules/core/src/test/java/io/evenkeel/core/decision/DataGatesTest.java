@@ -1,25 +1,26 @@
 package io.evenkeel.core.decision;
 
-import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.facts.DataComparison.Side;
-import io.evenkeel.core.facts.IndexData.Documents;
 import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
-import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
 import static io.evenkeel.core.decision.DecisionWorld.SERVICE;
-import io.evenkeel.core.facts.IndexData;
-import java.time.Duration;
-import java.util.List;
+import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.evenkeel.core.action.ActionOutcome;
-import org.junit.jupiter.api.Test;
-import io.evenkeel.core.decision.event.GateName;
-import io.evenkeel.core.health.event.ClusterState;
-import java.time.Instant;
-import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.DataComparison.Side;
+import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.facts.IndexData.Documents;
+import io.evenkeel.core.health.event.ClusterState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class DataGatesTest {
 

@@ -1,14 +1,15 @@
 package io.evenkeel.core.facts;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.evenkeel.core.facts.IndexData.Documents;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import java.util.Optional;
-import java.time.Duration;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.time.Instant;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class IndexDataTest {
 

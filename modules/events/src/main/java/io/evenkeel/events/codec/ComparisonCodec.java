@@ -1,13 +1,13 @@
 package io.evenkeel.events.codec;
 
-import io.evenkeel.events.avro.ComparedSide;
-import io.evenkeel.events.avro.ComparedIndex;
-import io.evenkeel.core.facts.DataComparison.Side;
-import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.facts.IndexData.Documents;
+import io.evenkeel.events.avro.ComparedIndex;
+import io.evenkeel.events.avro.ComparedSide;
 
 /** Comparisons of the data of two clusters. */
 final class ComparisonCodec {

@@ -1,6 +1,5 @@
 package io.evenkeel.events.codec;
 
-import java.util.Objects;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.probe.ClusterView;
@@ -20,6 +19,7 @@ import io.evenkeel.events.avro.ProbeReason;
 import io.evenkeel.events.avro.ProbeSubject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 

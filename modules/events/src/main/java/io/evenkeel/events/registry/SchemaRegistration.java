@@ -1,6 +1,5 @@
 package io.evenkeel.events.registry;
 
-import io.evenkeel.events.avro.DataComparison;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.avro.ActionOutcome;
@@ -9,6 +8,7 @@ import io.evenkeel.events.avro.Alert;
 import io.evenkeel.events.avro.ClusterFacts;
 import io.evenkeel.events.avro.ClusterStatus;
 import io.evenkeel.events.avro.ClusterTransition;
+import io.evenkeel.events.avro.DataComparison;
 import io.evenkeel.events.avro.Decision;
 import io.evenkeel.events.avro.Delivery;
 import io.evenkeel.events.avro.FailoverTransition;

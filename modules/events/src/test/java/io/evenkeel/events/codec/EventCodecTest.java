@@ -99,7 +99,8 @@ class EventCodecTest {
 
     @Test
     void statusOfANewerWriterCountsAsUnknownEffect() {
-        var avro = (io.evenkeel.events.avro.ActionOutcome) EventCodec.encode(Samples.events().stream().filter(ActionOutcome.class::isInstance).findFirst().orElseThrow());
+        var avro = (io.evenkeel.events.avro.ActionOutcome) EventCodec
+                .encode(Samples.events().stream().filter(ActionOutcome.class::isInstance).findFirst().orElseThrow());
         avro.setStatus(OutcomeStatus.UNKNOWN);
         assertThat(((ActionOutcome) EventCodec.decode(avro)).status()).isEqualTo(ActionOutcome.Status.UNKNOWN_EFFECT);
     }

@@ -139,7 +139,8 @@ class TrafficCasesTest {
     private TrafficCheck rehearse(DnsStrategy strategy, DnsServer resolver) throws InterruptedException {
         var lookup = new NameLookup("127.0.0.1:" + resolver.address().getPort());
         return new FailoverRehearsal(new Service(new ServiceId("search"), PRIMARY, STANDBY),
-                adapters.trafficSwitch(strategy), lookup, new InMemoryPreflight(), Duration.ofSeconds(5)).run(() -> {}).check();
+                adapters.trafficSwitch(strategy), lookup, new InMemoryPreflight(), Duration.ofSeconds(5)).run(() -> {})
+                .check();
     }
 
     private TrafficCheck rehearse(DnsStrategy strategy) throws InterruptedException {

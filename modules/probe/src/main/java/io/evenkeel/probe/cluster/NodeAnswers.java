@@ -1,6 +1,5 @@
 package io.evenkeel.probe.cluster;
 
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.probe.ClusterView.Colour;
 import io.evenkeel.core.probe.ClusterView.Master;
@@ -10,6 +9,7 @@ import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.ClusterIdentity.Origin;
 import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.ProbeResponse;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;

@@ -1,26 +1,26 @@
 package io.evenkeel.probe.data;
 
-import io.evenkeel.core.facts.IndexData.Documents;
-import io.evenkeel.core.facts.DataComparison.Side;
-import java.util.Collections;
-import java.io.IOException;
-import java.util.Optional;
-import io.evenkeel.probe.http.ProbeResponse;
-import io.evenkeel.probe.http.Elasticsearch;
-import java.util.List;
-import io.evenkeel.core.cluster.ServiceId;
-import java.util.ArrayList;
-import java.time.Instant;
-import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.CatchUp;
-import java.util.function.Supplier;
-import io.evenkeel.core.facts.IndexData;
-import java.time.Duration;
-import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.core.facts.DataComparison;
-import java.util.LinkedHashMap;
+import io.evenkeel.core.facts.DataComparison.Side;
+import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.probe.http.ClusterIdentity;
+import io.evenkeel.probe.http.Elasticsearch;
+import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.http.ProbeResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Reads what both clusters of a service have of the indices of {@code catchUp}. It changes and judges nothing. */
 public record DataProbe(ServiceId service, CatchUp catchUp, List<Cluster> clusters) {

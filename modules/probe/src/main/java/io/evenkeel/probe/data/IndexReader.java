@@ -1,23 +1,24 @@
 package io.evenkeel.probe.data;
 
-import java.math.BigDecimal;
-import io.evenkeel.core.facts.IndexData.Documents;
-import java.util.SequencedMap;
-import java.net.URLEncoder;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import java.io.IOException;
-import io.evenkeel.probe.http.ProbeResponse;
-import io.evenkeel.probe.http.Elasticsearch;
-import java.util.List;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
-import java.util.ArrayList;
-import java.time.Instant;
-import io.evenkeel.probe.http.ProbeHttp;
-import java.time.Duration;
-import java.util.LinkedHashMap;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.probe.http.Elasticsearch;
+import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.http.ProbeResponse;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
 
 /** Reads indices through one node. An incomplete result is an {@link IOException}, never a smaller number. */
 record IndexReader(ProbeHttp http, String url, String timeField) {

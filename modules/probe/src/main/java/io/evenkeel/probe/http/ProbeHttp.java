@@ -1,13 +1,13 @@
 package io.evenkeel.probe.http;
 
-import java.net.InetAddress;
-import java.util.Collection;
 import io.evenkeel.core.probe.FailureReason;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.channels.CancelledKeyException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;

@@ -1,13 +1,14 @@
 package io.evenkeel.probe.cases;
 
-import io.evenkeel.probe.testing.FakeElasticsearch;
-import java.time.Duration;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
-import org.junit.jupiter.api.AfterEach;
 import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.probe.testing.FakeElasticsearch;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** The nodes work, and something is wrong with the load balancer in front of them. */
 class EndpointCasesTest {

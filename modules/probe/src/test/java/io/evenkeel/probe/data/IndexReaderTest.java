@@ -1,11 +1,12 @@
 package io.evenkeel.probe.data;
 
-import java.io.IOException;
-import io.evenkeel.probe.testing.FakeElasticsearch;
-import io.evenkeel.probe.http.Credentials;
-import org.junit.jupiter.api.Test;
-import io.evenkeel.probe.http.ProbeHttp;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.probe.http.Credentials;
+import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.testing.FakeElasticsearch;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
 
 /** The lab's Elasticsearch has no cross-cluster replication. Searches are tested against the real server. */
 class IndexReaderTest {

@@ -157,24 +157,30 @@ class StoredDecisionStateTest {
         }
     }
 
-/** Add a line for a new table or operation. Never change a line: it stands for state that an installation has. */
-@Test
-void stateThatAnEarlierVersionHasWrittenIsStillRead() throws IOException {
-var expected = new TreeMap<String, Object>();
-values().forEach((table, value) -> expected.put(table + "/key", value));
-OPERATIONS.forEach(operation -> expected.put("operation/" + operation.id(), operation));
-Files.write(Path.of("target/decision-state.txt"), expected.entrySet().stream().map(row -> row.getKey() + " " + new String(StateJson.write(row.getValue()), UTF_8)).toList());
+    /** Add a line for a new table or operation. Never change a line: it stands for state that an installation has. */
+    @Test
+    void stateThatAnEarlierVersionHasWrittenIsStillRead() throws IOException {
+        var expected = new TreeMap<String, Object>();
+        values().forEach((table, value) -> expected.put(table + "/key", value));
+        OPERATIONS.forEach(operation -> expected.put("operation/" + operation.id(), operation));
+        Files.write(Path.of("target/decision-state.txt"),
+                expected.entrySet()
+                        .stream()
+                        .map(row -> row.getKey() + " " + new String(StateJson.write(row.getValue()), UTF_8))
+                        .toList());
 
-var stored = new TreeMap<String, byte[]>();
-for (String line : Files.readAllLines(Path.of("src/test/resources/decision-state.txt"))) {
-String[] row = line.split(" ", 2);
-stored.put(row[0], row[1].getBytes(UTF_8));
-}
-var state = new DecisionState(_ -> 0);
-StoredTables.load(state.tables(), StoredRows.in(stored));
+        var stored = new TreeMap<String, byte[]>();
+        for (String line : Files.readAllLines(Path.of("src/test/resources/decision-state.txt"))) {
+            String[] row = line.split(" ", 2);
+            stored.put(row[0], row[1].getBytes(UTF_8));
+        }
+        var state = new DecisionState(_ -> 0);
+        StoredTables.load(state.tables(), StoredRows.in(stored));
 
-var read = new TreeMap<String, Object>();
-state.tables().all().forEach(table -> table.rows().forEach((key, value) -> read.put(table.name() + "/" + key, value)));
-assertThat(read).isEqualTo(expected);
-}
+        var read = new TreeMap<String, Object>();
+        state.tables()
+                .all()
+                .forEach(table -> table.rows().forEach((key, value) -> read.put(table.name() + "/" + key, value)));
+        assertThat(read).isEqualTo(expected);
+    }
 }

@@ -25,42 +25,48 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * State is stored as JSON, so a table, a field or a constant that is renamed loses its value at the next upgrade. After a change that old state survives, copy target/stored-fields.txt to the resources.
+ * State is stored as JSON, so a table, a field or a constant that is renamed loses its value at the next upgrade. After
+ * a change that old state survives, copy target/stored-fields.txt to the resources.
  */
 class StoredFieldsTest {
 
-private final SortedSet<String> lines = new TreeSet<>();
-private final Set<Type> seen = new HashSet<>();
+    private final SortedSet<String> lines = new TreeSet<>();
+    private final Set<Type> seen = new HashSet<>();
 
-@Test
-void theNamesOfTablesFieldsAndConstantsStayTheSame() throws IOException {
-var stores = Map.of("health", new ClusterHealth(new ClusterId("primary")).tables(), "decision", new DecisionState(_ -> 0).tables(), "alert", new AlertState(_ -> 0).tables(), "notification", new NotificationState().tables());
-stores.forEach((store, tables) -> tables.all().forEach(table -> {
-lines.add(store + "/" + table.name() + ": " + table.type().getSimpleName());
-visit(table.type());
-}));
-Files.write(Path.of("target/stored-fields.txt"), lines);
-assertThat(lines).containsExactlyElementsOf(Files.readAllLines(Path.of("src/test/resources/stored-fields.txt")));
-}
+    @Test
+    void theNamesOfTablesFieldsAndConstantsStayTheSame() throws IOException {
+        var stores = Map.of("health", new ClusterHealth(new ClusterId("primary")).tables(), "decision",
+                new DecisionState(_ -> 0).tables(), "alert", new AlertState(_ -> 0).tables(), "notification",
+                new NotificationState().tables());
+        stores.forEach((store, tables) -> tables.all().forEach(table -> {
+            lines.add(store + "/" + table.name() + ": " + table.type().getSimpleName());
+            visit(table.type());
+        }));
+        Files.write(Path.of("target/stored-fields.txt"), lines);
+        assertThat(lines)
+                .containsExactlyElementsOf(Files.readAllLines(Path.of("src/test/resources/stored-fields.txt")));
+    }
 
-private void visit(Type type) {
-if (type instanceof ParameterizedType generic) {
-Stream.of(generic.getActualTypeArguments()).forEach(this::visit);
-} else if (type instanceof Class<?> plain && plain.getName().startsWith("io.evenkeel") && seen.add(plain)) {
-describe(plain);
-}
-}
+    private void visit(Type type) {
+        if (type instanceof ParameterizedType generic) {
+            Stream.of(generic.getActualTypeArguments()).forEach(this::visit);
+        } else if (type instanceof Class<?> plain && plain.getName().startsWith("io.evenkeel") && seen.add(plain)) {
+            describe(plain);
+        }
+    }
 
-private void describe(Class<?> type) {
-String name = type.getName().substring(type.getPackageName().length() + 1);
-if (type.isRecord()) {
-var fields = List.of(type.getRecordComponents());
-lines.add(name + " " + fields.stream().map(RecordComponent::getName).toList());
-fields.forEach(field -> visit(field.getGenericType()));
-} else if (type.isEnum()) {
-lines.add(name + " " + Stream.of(type.getFields()).filter(Field::isEnumConstant).map(Field::getName).toList());
-} else {
-Stream.of(Objects.requireNonNull(type.getPermittedSubclasses(), name + " is no record")).forEach(this::visit);
-}
-}
+    private void describe(Class<?> type) {
+        String name = type.getName().substring(type.getPackageName().length() + 1);
+        if (type.isRecord()) {
+            var fields = List.of(type.getRecordComponents());
+            lines.add(name + " " + fields.stream().map(RecordComponent::getName).toList());
+            fields.forEach(field -> visit(field.getGenericType()));
+        } else if (type.isEnum()) {
+            lines.add(name + " "
+                    + Stream.of(type.getFields()).filter(Field::isEnumConstant).map(Field::getName).toList());
+        } else {
+            Stream.of(Objects.requireNonNull(type.getPermittedSubclasses(), name + " is no record"))
+                    .forEach(this::visit);
+        }
+    }
 }

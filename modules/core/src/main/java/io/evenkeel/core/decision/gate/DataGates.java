@@ -1,14 +1,14 @@
 package io.evenkeel.core.decision.gate;
 
-import io.evenkeel.core.decision.state.Fault;
-import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.Decision;
-import java.util.Set;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.GateName;
-import java.util.Comparator;
-import java.time.Instant;
+import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.text.CommandLine;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Set;
 
 /** Does the cluster that gets the traffic have the data, and does it take writes? */
 final class DataGates {

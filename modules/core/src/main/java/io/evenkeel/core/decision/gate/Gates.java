@@ -51,16 +51,19 @@ public final class Gates {
                     EvidenceGates::inputLag, ServiceGates::latch, ServiceGates::standby, DataGates::catchUp,
                     DataGates::follower, OrderGates.on(Kind.DISARM), ModeGates::armedForOrder);
 
-    private static final List<Gate<GateContext.OrderedReplacement>> ORDERED_REPLACEMENT = List.of(
-            EvidenceGates::ruleError, OrderGates.on(Kind.BRAKE), OrderGates.on(Kind.HOLD), EvidenceGates::inputLag,
-            NodeGates::orderedRole, NodeGates::group, NodeGates::masterQuorum, BlastRadiusGates::clusterState,
-            BlastRadiusGates::otherDataNodes, BlastRadiusGates::floor, NodeGates::noneInFlight,
-            node -> FactGates.of(node).foreignOperation(), NodeGates::machine, node -> FactGates.of(node).capacity(),
-            OrderGates.on(Kind.DISARM), ModeGates::armedForOrder);
+    private static final List<Gate<GateContext.OrderedReplacement>> ORDERED_REPLACEMENT =
+            List.of(EvidenceGates::ruleError, OrderGates.on(Kind.BRAKE), OrderGates.on(Kind.HOLD),
+                    EvidenceGates::inputLag, NodeGates::orderedRole, NodeGates::group, NodeGates::masterQuorum,
+                    BlastRadiusGates::clusterState, BlastRadiusGates::otherDataNodes, BlastRadiusGates::floor,
+                    NodeGates::noneInFlight, node -> FactGates.of(node).foreignOperation(), NodeGates::machine,
+                    node -> FactGates.of(node).capacity(), OrderGates.on(Kind.DISARM), ModeGates::armedForOrder);
 
-    /** The shards of a dead node cannot be moved, so it must really be dead, and have no last copy. For a living node, Elasticsearch itself says whether the others have room. */
-    private static final List<Gate<GateContext.OrderedReplacement>> IF_DEAD =
-            List.of(EvidenceGates::nodeVotes, node -> FactGates.of(node).membership(), NodeGates::lastCopy, node -> FactGates.of(node).diskHeadroom());
+    /**
+     * The shards of a dead node cannot be moved, so it must really be dead, and have no last copy. For a living node,
+     * Elasticsearch itself says whether the others have room.
+     */
+    private static final List<Gate<GateContext.OrderedReplacement>> IF_DEAD = List.of(EvidenceGates::nodeVotes,
+            node -> FactGates.of(node).membership(), NodeGates::lastCopy, node -> FactGates.of(node).diskHeadroom());
 
     private Gates() {}
 

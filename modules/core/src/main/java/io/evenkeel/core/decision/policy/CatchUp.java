@@ -30,8 +30,8 @@ public record CatchUp(List<String> indices, String timeField, Duration maxLag) {
         return interval().multipliedBy(2).plusSeconds(20);
     }
 
-/** Whether an entry names this index, or is a pattern that matches it. */
-public boolean covers(String index) {
-return indices.stream().anyMatch(entry -> index.matches(Pattern.quote(entry).replace("*", "\\E.*\\Q")));
-}
+    /** Whether an entry names this index, or is a pattern that matches it. */
+    public boolean covers(String index) {
+        return indices.stream().anyMatch(entry -> index.matches(Pattern.quote(entry).replace("*", "\\E.*\\Q")));
+    }
 }

@@ -1,11 +1,11 @@
 package io.evenkeel.core.decision.policy;
 
-import org.jspecify.annotations.Nullable;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The section of the configuration about decisions.

@@ -1,22 +1,22 @@
 package io.evenkeel.core.decision.state;
 
-import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.facts.DataComparison.Side;
-import java.util.Optional;
-import io.evenkeel.core.facts.IndexData;
-import java.util.List;
-import io.evenkeel.core.state.Table;
-import io.evenkeel.core.time.Durations;
-import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.health.event.ClusterTransition;
-import java.util.ArrayList;
-import io.evenkeel.core.state.Tables;
-import java.time.Instant;
-import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.CatchUp;
-import java.util.Objects;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.DataComparison.Side;
+import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.state.Table;
+import io.evenkeel.core.state.Tables;
 import io.evenkeel.core.text.Times;
+import io.evenkeel.core.time.Durations;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /** What agents have read of the data of each service. DECISION and ALERT each keep their own, and so judge alike. */
 public final class Comparisons {
