@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How often to read facts: every 30 s, or every 2 s while a node has started to fail within the last two minutes.
- * Reading takes a tenth of the time at most, so a slow cluster is read less often. For many threads.
+ * How often to read facts: every 30 s, or every 2 s while a node has started to fail within the last two minutes. A
+ * slow cluster is read less often then, but never pauses longer than usual: the gates need fresh facts. For many
+ * threads.
  */
 public final class FactPace {
 
@@ -29,8 +30,6 @@ public final class FactPace {
     /** @param took nanoseconds that the last read took */
     public Duration next(long now, long took) {
         boolean suspect = failingSince.values().stream().anyMatch(since -> now - since < SUSPECT_FOR.toNanos());
-        var pause = Duration.ofNanos(Math.multiplyExact(took, PAUSE_FACTOR));
-        var usual = suspect ? SUSPECT : USUAL;
-        return pause.compareTo(usual) > 0 ? pause : usual;
+        return suspect ? Duration.ofNanos(Math.clamp(took * PAUSE_FACTOR, SUSPECT.toNanos(), USUAL.toNanos())) : USUAL;
     }
 }

@@ -25,8 +25,10 @@ class FactPaceTest {
     }
 
     @Test
-    void readingASlowClusterTakesATenthOfTheTimeAtMost() {
+    void aSlowClusterIsReadLessOftenButBeforeItsFactsExpire() {
+        assertThat(pace.next(0, Duration.ofSeconds(16).toNanos())).isEqualTo(FactPace.USUAL);
         pace.failed("d1", 0);
-        assertThat(pace.next(0, Duration.ofSeconds(6).toNanos())).isEqualTo(Duration.ofSeconds(60));
+        assertThat(pace.next(0, Duration.ofSeconds(1).toNanos())).isEqualTo(Duration.ofSeconds(10));
+        assertThat(pace.next(0, Duration.ofSeconds(6).toNanos())).isEqualTo(FactPace.USUAL);
     }
 }
