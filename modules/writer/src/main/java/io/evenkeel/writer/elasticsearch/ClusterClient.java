@@ -15,6 +15,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import javax.net.ssl.SSLContext;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.client5.http.ssl.DefaultHostnameVerifier;
+import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.io.entity.EntityUtils;
@@ -41,13 +44,16 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     private static Rest5Client connect(List<URI> urls, SSLContext tls) {
+        // By default, this client accepts a trusted certificate of any host.
+        var verified =
+                new DefaultClientTlsStrategy(tls, HostnameVerificationPolicy.CLIENT, new DefaultHostnameVerifier());
         return Rest5Client.builder(urls)
-                .setSSLContext(tls)
                 .setConnectionConfigCallback(
                         connection -> connection.setConnectTimeout(CONNECT_TIMEOUT).setSocketTimeout(RESPONSE_TIMEOUT))
                 .setRequestConfigCallback(request -> request.setResponseTimeout(RESPONSE_TIMEOUT))
-                .setConnectionManagerCallback(
-                        pool -> pool.setMaxConnPerRoute(MAX_CONNECTIONS).setMaxConnTotal(MAX_CONNECTIONS))
+                .setConnectionManagerCallback(pool -> pool.setTlsStrategy(verified)
+                        .setMaxConnPerRoute(MAX_CONNECTIONS)
+                        .setMaxConnTotal(MAX_CONNECTIONS))
                 // The writer retries itself, after it has checked that it still owns the records.
                 .setHttpClientConfigCallback(http -> http.disableAutomaticRetries().disableRedirectHandling())
                 .build();
