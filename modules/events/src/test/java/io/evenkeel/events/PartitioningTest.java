@@ -3,6 +3,7 @@ package io.evenkeel.events;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.health.event.HealthProgress;
@@ -39,7 +40,7 @@ class PartitioningTest {
     @Test
     void anOutcomeHasThePartitionOfItsRequest() {
         var request = Samples.replaceRequest();
-        var outcome = Samples.events().get(19);
+        var outcome = Samples.first(ActionOutcome.class);
         assertThat(Keys.of(outcome)).isEqualTo("asg-data/req-1");
         assertThat(Partitioning.ofEvent(outcome, 12)).isEqualTo(Partitioning.ofEvent(request, 12))
                 .isEqualTo(Partitioning.SPREAD.forSerialKey("asg-data"));

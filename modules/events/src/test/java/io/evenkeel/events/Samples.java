@@ -206,4 +206,8 @@ public final class Samples {
                 new TrafficCheck(new ServiceId("search"), Duration.ofMillis(7), "primary", "standby", true,
                         List.of("no SECONDARY record"), List.of("the right to change it")));
     }
+
+    public static <T> T first(Class<T> type) {
+        return events().stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
+    }
 }

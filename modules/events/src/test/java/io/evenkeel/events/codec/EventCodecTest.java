@@ -99,8 +99,7 @@ class EventCodecTest {
 
     @Test
     void statusOfANewerWriterCountsAsUnknownEffect() {
-        var avro = (io.evenkeel.events.avro.ActionOutcome) EventCodec
-                .encode(Samples.events().stream().filter(ActionOutcome.class::isInstance).findFirst().orElseThrow());
+        var avro = (io.evenkeel.events.avro.ActionOutcome) EventCodec.encode(Samples.first(ActionOutcome.class));
         avro.setStatus(OutcomeStatus.UNKNOWN);
         assertThat(((ActionOutcome) EventCodec.decode(avro)).status()).isEqualTo(ActionOutcome.Status.UNKNOWN_EFFECT);
     }
