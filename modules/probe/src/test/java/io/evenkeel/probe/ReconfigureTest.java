@@ -44,7 +44,9 @@ final class ReconfigureTest {
     @Test
     void clustersAreAddedAndRemovedWithoutDisturbingOthers() {
         agent.start();
-        await().untilAsserted(() -> assertThat(results("first")).isNotEmpty());
+        // The first probes load classes, which may take longer than their interval.
+        await().untilAsserted(() -> assertThat(results("first")).hasSizeGreaterThan(5));
+        long skippedAtStart = agent.status().skipped();
 
         agent.reconfigure(List.of(cluster("first", 100, INTERVAL), cluster("second", 100, INTERVAL)), DISCOVERY);
         await().untilAsserted(() -> assertThat(results("second")).hasSizeGreaterThan(1));
@@ -56,7 +58,7 @@ final class ReconfigureTest {
         var results = results("first");
         assertThat(results).extracting(result -> result.source().counter())
                 .containsExactlyElementsOf(LongStream.rangeClosed(1, results.size()).boxed().toList());
-        assertThat(agent.status().skipped()).isZero();
+        assertThat(agent.status().skipped()).isEqualTo(skippedAtStart);
 
         agent.reconfigure(List.of(cluster("first", 100, INTERVAL), cluster("second", 100, INTERVAL)), DISCOVERY);
         int second = results("second").size();

@@ -11,6 +11,7 @@ import io.evenkeel.lab.LabPlan;
 import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -22,6 +23,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /** Applications search and write while the primary dies, returns, and gets its traffic back. */
 final class LoadScenario {
     private static final String INDEX = "products";
+    private static final int WARM_UP_ROUNDS = 300;
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
     private final Stage stage;
@@ -45,6 +47,7 @@ final class LoadScenario {
                 var byDns = client().staleDnsWindow(Duration.ofSeconds(5)).build();
                 var plain = NamedClient.open(lab);
                 var queue = new QueuedWrites(kafka)) {
+            warmUp(List.of(byKafka, byDns, plain));
             long recordsBefore = countRecords();
             int written = failOverAndBack(byKafka, byDns, plain, queue);
             stage.await("no write was lost on either cluster",
@@ -53,6 +56,15 @@ final class LoadScenario {
             stage.reach("no write was doubled", written + " writes, records and documents");
         } catch (IOException e) {
             throw new ScenarioFailure("a client failed: " + e);
+        }
+    }
+
+    /** Nodes that have just started would time out under the full load, and so fail before the scenario kills them. */
+    private void warmUp(List<ElasticsearchClient> clients) throws IOException {
+        for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+            for (var client : clients) {
+                search(client);
+            }
         }
     }
 

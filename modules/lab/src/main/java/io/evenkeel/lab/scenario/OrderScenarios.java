@@ -90,7 +90,7 @@ final class OrderScenarios {
         awaitOutput("shards have nowhere to go: refused", "nowhere to go", replace(instance));
         stage.require("nothing was changed", () -> hasOnlyForeignExclusion() && stage.calls("SetInstanceHealth") == 0);
         pin("");
-        awaitGates(replace(instance));
+
         run(replace(instance));
         checkReplaced(instance);
     }
@@ -126,7 +126,7 @@ final class OrderScenarios {
     }
 
     private void killRunAtEachStep(List<String> command, OperationStep... steps) throws InterruptedException {
-        awaitGates(command);
+        awaitSuccess("all gates pass", with(command, "--dry-run"));
         var result = new FutureTask<>(() -> lab.command(command));
         stage.fault("evenkeel " + String.join(" ", command), () -> Thread.startVirtualThread(result));
         for (var step : steps) {
@@ -144,14 +144,14 @@ final class OrderScenarios {
     }
 
     private void move(ClusterId to) throws InterruptedException {
-        awaitGates(switchTo(to));
+
         run(switchTo(to));
         stage.require("the name leads to " + to,
                 () -> resolve().getHost().equals(lab.standby().spec().host()) == to.equals(LabPlan.STANDBY));
         search();
     }
 
-    private void unblock() {
+    private void unblock() throws InterruptedException {
         run(List.of("switch", "search", "--unblock", "--reason", "lab"));
         stage.require("no cluster is blocked", () -> !isBlocked(lab.primaryUrl()) && !isBlocked(lab.standby().url()));
     }
@@ -168,18 +168,15 @@ final class OrderScenarios {
         return Stream.concat(command.stream(), Stream.of(options)).toList();
     }
 
-    private void run(List<String> command) {
-        stage.reach("evenkeel " + String.join(" ", command), "");
-        requireSuccess(command, lab.command(command));
+    /** Repeats the command while a gate refuses it. An operation that has begun must work. */
+    private void run(List<String> command) throws InterruptedException {
+        requireSuccess(command, awaitResult("evenkeel " + String.join(" ", command), command,
+                result -> result.output().contains("ordered by")));
     }
 
     private void requireSuccess(List<String> command, CommandResult result) {
         result.output().lines().forEach(stage::print);
         stage.require("evenkeel " + command.getFirst() + " has worked", () -> result.exitCode() == 0);
-    }
-
-    private void awaitGates(List<String> command) throws InterruptedException {
-        awaitSuccess("all gates pass", with(command, "--dry-run"));
     }
 
     private void awaitSuccess(String name, List<String> command) throws InterruptedException {
@@ -194,16 +191,19 @@ final class OrderScenarios {
         });
     }
 
-    private void awaitResult(String name, List<String> command, Predicate<CommandResult> wanted)
+    private CommandResult awaitResult(String name, List<String> command, Predicate<CommandResult> wanted)
             throws InterruptedException {
         long deadline = System.nanoTime() + STEP_WITHIN.toNanos();
-        for (var result = lab.command(command); !wanted.test(result); result = lab.command(command)) {
+        var result = lab.command(command);
+        while (!wanted.test(result)) {
             if (System.nanoTime() - deadline > 0) {
                 throw new ScenarioFailure(name + ": did not happen. The command printed:\n" + result.output());
             }
             Thread.sleep(Duration.ofSeconds(3));
+            result = lab.command(command);
         }
         stage.reach(name, "");
+        return result;
     }
 
     private void search() {
