@@ -112,7 +112,8 @@ public final class RehearsalLoop implements RestartingWorker.Task {
             if (!first || following) {
                 publish(check);
             }
-            var pause = first || following ? SOON : check.problems().isEmpty() ? EVERY : AFTER_PROBLEM;
+            var usual = check.problems().isEmpty() ? EVERY : AFTER_PROBLEM;
+            var pause = first || following ? SOON : usual;
             nextNanos.put(service, System.nanoTime() + pause.toNanos());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

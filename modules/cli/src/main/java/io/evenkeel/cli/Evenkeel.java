@@ -83,7 +83,8 @@ public final class Evenkeel implements Runnable {
         var err = command.getErr();
         if (wrong instanceof UnmatchedArgumentException unmatched) {
             String word = unmatched.getUnmatched().getFirst();
-            String kind = word.startsWith("-") ? "option" : command.getSubcommands().isEmpty() ? "argument" : "command";
+            String positional = command.getSubcommands().isEmpty() ? "argument" : "command";
+            String kind = word.startsWith("-") ? "option" : positional;
             err.println(command.getColorScheme().errorText("unknown " + kind + " '" + word + "'"));
             UnmatchedArgumentException.printSuggestions(wrong, err);
         } else {

@@ -62,8 +62,8 @@ final class RefusedCommandsFaultIT {
                 .of(CommandGroup.LOOK.commands(), CommandGroup.DECIDE.commands(), CommandGroup.STOP.commands(),
                         List.of("publish-policy", "doctor", "topics", "replay"))
                 .flatMap(List::stream)
-// It needs its cluster first, and Kafka only for queued indices.
-.filter(name -> !name.equals("restore"))
+                // It needs its cluster first, and Kafka only for queued indices.
+                .filter(name -> !name.equals("restore"))
                 .map(name -> Objects.requireNonNull(Evenkeel.commandLine().getSubcommands().get(name), name))
                 .map(command -> HelpLayout.examples(command.getCommandSpec()).getFirst())
                 .map(example -> PrintedCommands.words(PrintedCommands.in(example).findFirst().orElseThrow()))

@@ -79,9 +79,10 @@ public final class AwsAdapters implements AutoCloseable {
      */
     public static String text(RuntimeException failure) {
         String first = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
-        return first.startsWith("Unable to load region")
-                ? "there is no AWS Region. Set AWS_REGION"
-                : first.startsWith("Unable to load credentials") ? "there are no AWS credentials" : first;
+        if (first.startsWith("Unable to load region")) {
+            return "there is no AWS Region. Set AWS_REGION";
+        }
+        return first.startsWith("Unable to load credentials") ? "there are no AWS credentials" : first;
     }
 
     /** The same adapters for another place. They are closed together with these. */

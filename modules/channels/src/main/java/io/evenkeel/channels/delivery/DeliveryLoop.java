@@ -78,8 +78,11 @@ final class DeliveryLoop implements RestartingWorker.Task {
     }
 
     private Duration pollTimeout(boolean written) {
+        if (busy) {
+            return Duration.ZERO;
+        }
         boolean idle = written && reader.queue().stream().allMatch(queue -> queue.oldest().isEmpty());
-        return busy ? Duration.ZERO : idle ? IDLE_POLL : POLL;
+        return idle ? IDLE_POLL : POLL;
     }
 
     /** True if something was sent, because there may be more. */

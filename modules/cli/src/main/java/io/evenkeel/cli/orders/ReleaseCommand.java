@@ -46,9 +46,16 @@ public final class ReleaseCommand implements Callable<Integer> {
         private boolean brake;
 
         private Kind kind() {
-            return maintenance
-                    ? Kind.MAINTENANCE
-                    : silence ? Kind.SILENCE : disarm ? Kind.DISARM : brake ? Kind.BRAKE : Kind.HOLD;
+            if (maintenance) {
+                return Kind.MAINTENANCE;
+            }
+            if (silence) {
+                return Kind.SILENCE;
+            }
+            if (disarm) {
+                return Kind.DISARM;
+            }
+            return brake ? Kind.BRAKE : Kind.HOLD;
         }
     }
 

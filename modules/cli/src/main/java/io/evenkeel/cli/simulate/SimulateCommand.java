@@ -72,7 +72,7 @@ public final class SimulateCommand implements Callable<Integer> {
         var summary = new Summary();
         long began = System.nanoTime();
         long first = first();
-        int most = seeds != null ? seeds : limit != null ? Integer.MAX_VALUE : seed != null ? 1 : 10;
+        int most = mostSeeds();
         runAll(first, most, began, options, summary);
         var took = Duration.ofNanos(System.nanoTime() - began);
         var out = spec.commandLine().getOut();
@@ -158,5 +158,15 @@ public final class SimulateCommand implements Callable<Integer> {
                 report.events(), report.hash(), report.failure().isPresent() ? "BROKEN" : "ok",
                 falseDowns == 0 ? "" : ", " + falseDowns + " false DOWN");
         err.flush();
+    }
+
+    private int mostSeeds() {
+        if (seeds != null) {
+            return seeds;
+        }
+        if (limit != null) {
+            return Integer.MAX_VALUE;
+        }
+        return seed == null ? 10 : 1;
     }
 }

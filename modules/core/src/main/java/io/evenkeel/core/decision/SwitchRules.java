@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The steps of a switch. A service has at most one. <pre>
+ * The steps of a switch. A service has at most one.
+ *
+ * <pre>
  * UNBLOCKING_TARGET  only if an earlier switch has blocked the new side
  * BLOCKING_WRITES    only in a planned switch
  * CATCHING_UP        after BLOCKING_WRITES, until both sides have the same documents

@@ -25,7 +25,9 @@ import java.util.Optional;
  * {@link ClusterRules} and {@link VantageRules}. Not thread-safe.
  *
  * <p>
- * A vantage votes on a node: <pre>
+ * A vantage votes on a node:
+ *
+ * <pre>
  * DOWN            its results meet the {@linkplain Threshold threshold} of a {@linkplain FailureClass failure class}
  * CONFIRMED_DOWN  {@code confirmations} re-probes right after a failure were refused or reset; counts as DOWN
  * UP              {@code recoveryThreshold} successes in a row

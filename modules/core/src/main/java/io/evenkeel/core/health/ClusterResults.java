@@ -29,10 +29,11 @@ final class ClusterResults {
         var view = known == null ? result.view() : known.interpret(result.view());
         var evidence = new Evidence(source, observed, result.purpose(), view.healthy(),
                 summary(view, known == null ? "" : known.newest().summary()));
+        var before = known == null ? ClusterTally.none(evidence) : known;
         // After a silence the older results are too old to count.
-        var before = known == null
-                ? ClusterTally.none(evidence)
-                : known.isSilent(moment, policy.staleAfter()) ? known.restarted(evidence) : known;
+        if (known != null && known.isSilent(moment, policy.staleAfter())) {
+            before = known.restarted(evidence);
+        }
         var doubt = doubt(result, view, policy);
         if (result.purpose() == ProbeResult.Purpose.CONFIRMATION) {
             return cluster.with(source.vantage(),

@@ -98,10 +98,14 @@ public final class OrderJson {
     private static StandingOrder standing(JsonNode json) {
         var sent = Instant.parse(text(json, "sentAt"));
         return new StandingOrder(text(json, "id"), StandingOrder.Kind.valueOf(text(json, "kind")),
-                text(json, "subject"), text(json, "by"), text(json, "reason"), sent,
-                json.path(RELEASED).asBoolean()
-                        ? Instant.EPOCH
-                        : json.has(LASTS) ? sent.plus(Duration.parse(text(json, LASTS))) : Instant.MAX);
+                text(json, "subject"), text(json, "by"), text(json, "reason"), sent, expiry(json, sent));
+    }
+
+    private static Instant expiry(JsonNode json, Instant sent) {
+        if (json.path(RELEASED).asBoolean()) {
+            return Instant.EPOCH;
+        }
+        return json.has(LASTS) ? sent.plus(Duration.parse(text(json, LASTS))) : Instant.MAX;
     }
 
     private static OneTimeOrder oneTime(JsonNode json) {

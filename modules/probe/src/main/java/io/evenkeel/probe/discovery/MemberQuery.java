@@ -115,9 +115,9 @@ final class MemberQuery {
                 .properties()
                 .forEach(attribute -> attributes.put(attribute.getKey(), attribute.getValue().asText()));
         String address = report == null ? "" : report.path("http").path("publish_address").asText("");
-        String problem = report == null
-                ? "the node did not report its HTTP address"
-                : address.isEmpty() ? "the node publishes no HTTP address" : "";
+        String whyMissing =
+                report == null ? "the node did not report its HTTP address" : "the node publishes no HTTP address";
+        String problem = address.isEmpty() ? whyMissing : "";
         // The cluster state of OpenSearch 3.6 and Elasticsearch 7 has no roles.
         return new SeenNode(new Member(id, node.path("name").asText(), problem), node.path("ephemeral_id").asText(),
                 address.isEmpty() ? "" : scheme + "://" + hostAndPort(address), roles(report).or(() -> roles(node)),

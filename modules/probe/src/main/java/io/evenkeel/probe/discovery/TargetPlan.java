@@ -177,7 +177,8 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
         private NodeTarget described(NodeId node, @Nullable NodeTarget before, @Nullable GroupInstance instance) {
             String incarnation = incarnation(node, before, instance);
             var same = before != null && before.incarnation().equals(incarnation) ? before : null;
-            String group = instance != null ? instance.groupName() : same != null ? same.autoScalingGroup() : "";
+            String knownGroup = same == null ? "" : same.autoScalingGroup();
+            String group = instance == null ? knownGroup : instance.groupName();
             String url = url(node, before);
             return new NodeTarget(node, member(node, before, url), incarnation, url, zone(node, before, instance),
                     roles(node, before), group, plan.vantages(), phase(node, same, instance));

@@ -158,7 +158,8 @@ public final class ProbeHttp implements AutoCloseable {
                 return Optional.empty();
             }
             boolean secure = "https".equalsIgnoreCase(url.getScheme());
-            int port = url.getPort() >= 0 ? url.getPort() : secure ? 443 : 80;
+            int defaultPort = secure ? 443 : 80;
+            int port = url.getPort() >= 0 ? url.getPort() : defaultPort;
             return Optional.of(new Target(secure, url.getHost(), port,
                     url.getPort() >= 0 ? url.getHost() + ":" + port : url.getHost()));
         }

@@ -73,7 +73,10 @@ public final class StreamsRunner implements AutoCloseable {
     /** Why the application does not process records now; empty if it does. */
     public String problem() {
         String reason = outage;
-        return !reason.isEmpty() ? reason : isRunning() ? "" : "is " + state();
+        if (!reason.isEmpty()) {
+            return reason;
+        }
+        return isRunning() ? "" : "is " + state();
     }
 
     private StreamThreadExceptionResponse respond(Throwable error, Consumer<Throwable> onFailure) {
