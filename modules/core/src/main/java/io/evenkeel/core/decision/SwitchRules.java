@@ -180,7 +180,7 @@ final class SwitchRules {
             return String.join("; ", traffic.check().problems());
         }
         return traffic.check().name().equals(move.command().to().value())
-                ? "searches there fail"
+                ? "no search through the name has worked. It needs dns.recordName and a cluster that serves"
                 : "the name still leads to the other cluster. Check its TTL and the resolver";
     }
 
