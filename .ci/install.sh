@@ -16,6 +16,7 @@ need mvn maven
 need setpriv util-linux
 need kcat kcat
 [ -x /usr/sbin/haproxy ] || need haproxy haproxy
+need chromium chromium
 need aws awscli
 need python3 python3
 if [ "${#missing[@]}" -gt 0 ]; then
@@ -28,6 +29,11 @@ if ! "$python/bin/python" -c 'import confluent_kafka.schema_registry.avro' 2>/de
   python3 -m venv "$python" || { apt_install python3-venv && python3 -m venv "$python"; }
   "$python/bin/pip" install -q 'confluent-kafka[avro,schemaregistry]==2.16.2'
 fi
+
+# For DashboardClientIT. Playwright drives Debian's Chromium, and downloads no browser.
+python=$HOME/.cache/evenkeel/browser
+[ -x "$python/bin/pip" ] || python3 -m venv "$python"
+"$python/bin/pip" install -q playwright==1.66.1 axe-playwright-python==0.1.8 schemathesis==4.32.5
 
 # Our Python client, with each major version of the official one.
 for version in 8.19.3 9.6.2; do

@@ -10,13 +10,19 @@
   </parent>
   <artifactId>evenkeel-dashboard</artifactId>
   <name>Evenkeel dashboard</name>
-  <description>The HTTP API</description>
+  <description>The HTTP API and the page</description>
   <dependencies>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-events</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-admin</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency>
+      <!-- PageFiles names this version too. -->
+      <groupId>org.webjars.npm</groupId><artifactId>lit-html</artifactId><version>3.3.1</version><scope>runtime</scope>
+      <!-- Only types for TypeScript, with a version range. -->
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -58,6 +58,7 @@ public final class FleetView {
     private final Supplier<PolicyTable> policies;
     private final InstantSource clock;
     private final Map<TopicSpec, TopicTable> tables = new ConcurrentHashMap<>();
+    private final RecentChanges changes;
 
     public FleetView(FleetConfig config, EventLog log, Supplier<PolicyTable> policies, InstantSource clock) {
         this.config = config;
@@ -65,6 +66,7 @@ public final class FleetView {
         this.log = log;
         this.policies = policies;
         this.clock = clock;
+        changes = new RecentChanges(topics, log, clock);
     }
 
     public FleetConfig config() {
@@ -174,6 +176,11 @@ public final class FleetView {
                 .filter(outcome -> outcome.status().isEffective())
                 .filter(outcome -> !(outcome.request().command() instanceof Command.ClusterTask))
                 .findFirst();
+    }
+
+    /** At most 100 changes of the last hour, newest first. Those of the last 2 s may be missing. */
+    public List<Change> recentChanges() {
+        return changes.list();
     }
 
     /** All policies that were ever published. */

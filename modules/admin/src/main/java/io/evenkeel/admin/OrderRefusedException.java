@@ -2,7 +2,7 @@ package io.evenkeel.admin;
 
 /** An order is not valid, and nothing was published. The message says what to do instead. */
 public final class OrderRefusedException extends RuntimeException {
-    OrderRefusedException(String message) {
+    public OrderRefusedException(String message) {
         super(message);
     }
 

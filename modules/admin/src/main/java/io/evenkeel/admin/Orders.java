@@ -263,7 +263,13 @@ public final class Orders {
         return approved;
     }
 
-    private Decision newestDecision(String incident, String service) {
+    /** Approves the action of this decision. DECISION asks again if the failure has changed since. */
+    public void approveAsSeen(Decision seen, Duration lasting, Author author) throws InterruptedException {
+        log.give(approval(seen.incident(), seen.subject(), seen.transitionVersion(), lasting, author));
+    }
+
+    /** The decision that an approval would answer. */
+    public Decision newestDecision(String incident, String service) {
         var bySubject = new TreeMap<String, Decision>();
         history.decisions(incident).forEach(decision -> bySubject.put(decision.subject(), decision));
         if (bySubject.isEmpty()) {

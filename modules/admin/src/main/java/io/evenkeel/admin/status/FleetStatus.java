@@ -5,6 +5,8 @@ import io.evenkeel.admin.DataAge;
 import io.evenkeel.admin.FleetView;
 import io.evenkeel.core.notification.Matcher;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.whatif.DecisionSnapshot;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +28,10 @@ public record FleetStatus(DataAge age, String policy, List<AlertRow> alerts, Lis
     /** @throws io.evenkeel.admin.log.ReadFailedException if any part cannot be read */
     public static FleetStatus read(FleetView fleet) {
         var askedAt = fleet.now();
-        var decision = fleet.decision();
+        return read(fleet, fleet.decision(), askedAt);
+    }
+
+    static FleetStatus read(FleetView fleet, DecisionSnapshot decision, Instant askedAt) {
         var age = fleet.age().including(decision.asOf()).at(askedAt);
         var policy = decision.policies().decision();
         var services = policy.services().stream().map(service -> ServiceRow.of(decision, service)).toList();

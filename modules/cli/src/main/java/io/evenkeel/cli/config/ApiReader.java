@@ -57,7 +57,7 @@ final class ApiReader {
             section.complain("name", "must be 1 to 64 letters, digits, '.', '_', '@' and '-', and not "
                     + StandingOrder.ITSELF + ", was '" + name + "'");
         }
-        return new Api.Token(name, secrets.required(section, "token"),
-                Permission.valueOf(section.choice("access", "operate", "read", "operate").toUpperCase(Locale.ROOT)));
+        return new Api.Token(name, secrets.required(section, "token"), Permission
+                .valueOf(section.choice("access", "operate", "read", "operate", "act").toUpperCase(Locale.ROOT)));
     }
 }

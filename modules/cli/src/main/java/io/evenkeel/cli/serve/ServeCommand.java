@@ -7,8 +7,10 @@ import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.ShutdownSignal;
 import io.evenkeel.cli.config.Api;
 import io.evenkeel.cli.config.ConfigException;
+import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.cli.process.AccessWatch;
 import io.evenkeel.cli.process.Readiness;
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.dashboard.api.ApiPorts;
 import io.evenkeel.dashboard.api.ApiServer;
 import io.evenkeel.dashboard.api.Token;
@@ -17,6 +19,7 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.rights.Rights;
 import io.evenkeel.events.rights.Role;
+import io.evenkeel.probe.ProbePace;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -24,8 +27,9 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "serve", header = "Serve the HTTP API: list, acknowledge and silence alerts", description = """
-        Address, tokens and TLS are set under 'api' in the configuration.""", footer = """
+@Command(name = "serve", header = "Serve the dashboard and the HTTP API", description = """
+        Address, tokens and TLS are set under 'api' in the configuration. By default, the dashboard is at \
+        http://127.0.0.1:9467.""", footer = """
         evenkeel serve --config evenkeel.yaml
         curl -H @token.header http://127.0.0.1:9467/api/v1/alerts""")
 public final class ServeCommand implements Callable<Integer> {
@@ -52,14 +56,23 @@ public final class ServeCommand implements Callable<Integer> {
                                 topics.decisions().name(), topics.healthProgress().name(),
                                 topics.oneTimeOrders().name(), topics.targets().name()),
                         List.of(), readiness).start();
-                var _ = ApiServer.start(read.api().settings(), tokens,
-                        new ApiPorts(session.fleet(), session.orders(), readiness::reasons))) {
+                var _ = ApiServer.start(read.api().settings(), tokens, new ApiPorts(session.fleet(), session.history(),
+                        session.orders(), cluster -> probeInterval(read, cluster), readiness::reasons))) {
             while (!signal.await(FOLLOW_INTERVAL)) {
                 follow(session.fleet());
             }
             LoggerFactory.getLogger(ServeCommand.class).info("api stops");
         }
         return 0;
+    }
+
+    private static Duration probeInterval(EvenkeelConfig read, ClusterId id) {
+        return read.clusters()
+                .stream()
+                .filter(cluster -> cluster.id().equals(id))
+                .findFirst()
+                .map(EvenkeelConfig.Cluster::longestInterval)
+                .orElse(ProbePace.USUAL.interval());
     }
 
     /** Reads between requests too, so that the schemas are known if the registry fails later. */

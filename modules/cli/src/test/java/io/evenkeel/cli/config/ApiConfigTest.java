@@ -59,7 +59,7 @@ class ApiConfigTest {
                 "evenkeel.yaml:9:14: api.tokens[0].name: must be 1 to 64 letters", "and not evenkeel, was 'evenkeel'",
                 "evenkeel.yaml:10:14: api.tokens[1].name: must be 1 to 64 letters", "was 'a b'",
                 "api.tokens[1].token: must have exactly one of env, file and secretsManager",
-                "api.tokens[1].access: must be one of read, operate, was 'write'",
+                "api.tokens[1].access: must be one of read, operate, act, was 'write'",
                 "evenkeel.yaml:11:7: api.tokens[2].token: is missing; write {env: NAME}",
                 "evenkeel.yaml:12:14: api.tokens[3].name: must not be the name of another token, was 'ann'",
                 "api.tokens[3].acess: is not a key here. Allowed: name, token, access",

@@ -1,15 +1,25 @@
 package io.evenkeel.dashboard.api;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
  * The response to a request.
  *
- * @param body becomes JSON
+ * @param body becomes JSON, unless it is {@link Text} or {@link Events}
  * @param headers in addition to those that all responses have
  */
 record ApiResponse(int status, Object body, Map<String, String> headers) {
+
+    record Text(String contentType, String content) {}
+
+    /** Server-sent events. */
+    @FunctionalInterface
+    interface Events {
+        void writeTo(OutputStream out) throws IOException;
+    }
 
     static ApiResponse of(int status, Object body) {
         return new ApiResponse(status, body, Map.of());

@@ -1,9 +1,12 @@
 package io.evenkeel.dashboard.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.evenkeel.admin.status.Overview;
 import io.evenkeel.events.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,26 +17,32 @@ import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves the API over HTTP or HTTPS, with a virtual thread for each request. */
+/** Serves the API and the page over HTTP or HTTPS, with a virtual thread for each request. */
 public final class ApiServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
 
-    /** A client that never finishes a request, or opens too many connections, must not block others. */
-    private static final Map<String, String> LIMITS =
-            Map.of("sun.net.httpserver.maxReqTime", "20", "jdk.httpserver.maxConnections", "256");
+    /**
+     * A client that never finishes a request, or opens too many connections, must not block others. Small events must
+     * not wait in a buffer.
+     */
+    private static final Map<String, String> LIMITS = Map.of("sun.net.httpserver.maxReqTime", "20",
+            "jdk.httpserver.maxConnections", "256", "sun.net.httpserver.nodelay", "true");
     private static final int END_WITHIN_SECONDS = 1;
 
     private final ApiSettings settings;
     private final HttpServer server;
     private final ExecutorService threads;
     private final RequestHandler requests;
+    private final LiveFeed feed;
 
-    private ApiServer(ApiSettings settings, HttpServer server, ExecutorService threads, RequestHandler requests) {
+    private ApiServer(ApiSettings settings, HttpServer server, ExecutorService threads, RequestHandler requests,
+            LiveFeed feed) {
         this.settings = settings;
         this.server = server;
         this.threads = threads;
         this.requests = requests;
+        this.feed = feed;
     }
 
     /**
@@ -51,7 +60,9 @@ public final class ApiServer implements AutoCloseable {
         });
         var server = bind(settings);
         var threads = Executors.newVirtualThreadPerTaskExecutor();
-        var api = new ApiServer(settings, server, threads, new RequestHandler(tokens, new Endpoints(ports)));
+        var feed = LiveFeed.start(() -> FleetEndpoints.split(Overview.read(ports.fleet())), ports.fleet()::now);
+        var requests = new RequestHandler(tokens, new Sessions(tokens, ports.fleet()::now), new Endpoints(ports, feed));
+        var api = new ApiServer(settings, server, threads, requests, feed);
         server.setExecutor(threads);
         server.createContext("/", api::handle);
         server.start();
@@ -89,21 +100,35 @@ public final class ApiServer implements AutoCloseable {
         // Closing the body skips what is left of it. Otherwise the client might lose the response with the connection.
         try (exchange; var _ = exchange.getRequestBody()) {
             var response = requests.handle(exchange);
-            byte[] body = Json.bytes(response.body());
             var headers = exchange.getResponseHeaders();
-            headers.set("Content-Type", "application/json");
             headers.set("Cache-Control", "no-store");
+            BrowserRules.HEADERS.forEach(headers::set);
             response.headers().forEach(headers::set);
-            boolean head = exchange.getRequestMethod().equals("HEAD");
-            exchange.sendResponseHeaders(response.status(), head ? -1 : body.length);
-            if (!head) {
-                exchange.getResponseBody().write(body);
+            switch (response.body()) {
+                case ApiResponse.Events events -> {
+                    headers.set("Content-Type", "text/event-stream");
+                    exchange.sendResponseHeaders(response.status(), 0);
+                    events.writeTo(exchange.getResponseBody());
+                }
+                case ApiResponse.Text(var type, var text) ->
+                    send(exchange, response.status(), type, text.getBytes(UTF_8));
+                case Object value -> send(exchange, response.status(), "application/json", Json.bytes(value));
             }
+        }
+    }
+
+    private static void send(HttpExchange exchange, int status, String type, byte[] body) throws IOException {
+        exchange.getResponseHeaders().set("Content-Type", type);
+        boolean head = exchange.getRequestMethod().equals("HEAD");
+        exchange.sendResponseHeaders(status, head ? -1 : body.length);
+        if (!head) {
+            exchange.getResponseBody().write(body);
         }
     }
 
     @Override
     public void close() {
+        feed.close();
         server.stop(END_WITHIN_SECONDS);
         threads.shutdownNow();
     }

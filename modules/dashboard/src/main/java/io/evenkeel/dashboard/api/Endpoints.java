@@ -11,17 +11,17 @@ import io.evenkeel.dashboard.api.RequestInput.Given;
 import io.evenkeel.dashboard.api.RequestInput.Keys;
 import io.evenkeel.dashboard.api.RequestInput.Wrong;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The endpoints of the API. */
+/** The table of all endpoints, and those for alerts and silences. */
 final class Endpoints {
 
     private static final Logger LOG = LoggerFactory.getLogger(Endpoints.class);
@@ -33,7 +33,7 @@ final class Endpoints {
     private static final Keys INCIDENT = new Keys(List.of("incident", "reason"), List.of());
 
     private final ApiPorts ports;
-    private final Map<String, SortedMap<String, Endpoint>> paths;
+    private final Map<String, SortedMap<String, Endpoint>> paths = new LinkedHashMap<>();
 
     /**
      * One method of one path.
@@ -51,15 +51,20 @@ final class Endpoints {
         ApiResponse handle(ApiRequest call) throws InterruptedException;
     }
 
-    Endpoints(ApiPorts ports) {
+    Endpoints(ApiPorts ports, LiveFeed feed) {
         this.ports = ports;
-        paths = Map.of("/api/v1/alerts",
-                new TreeMap<>(Map.of("GET", new Endpoint(Permission.READ, false, this::alerts))), "/api/v1/silences",
-                new TreeMap<>(Map.of("GET", new Endpoint(Permission.READ, false, this::silences), "POST",
-                        new Endpoint(Permission.OPERATE, true, this::silence), "DELETE",
-                        new Endpoint(Permission.OPERATE, false, this::endSilence))),
-                "/api/v1/incidents/acknowledge",
-                new TreeMap<>(Map.of("POST", new Endpoint(Permission.OPERATE, true, this::acknowledge))));
+        add("GET", "alerts", new Endpoint(Permission.READ, false, this::alerts));
+        add("POST", "incidents/acknowledge", new Endpoint(Permission.OPERATE, true, this::acknowledge));
+        add("GET", "silences", new Endpoint(Permission.READ, false, this::silences));
+        add("POST", "silences", new Endpoint(Permission.OPERATE, true, this::silence));
+        add("DELETE", "silences", new Endpoint(Permission.OPERATE, false, this::endSilence));
+        Stream.of(new FleetEndpoints(ports, feed).routes(), new OrderEndpoints(ports.orders()).routes())
+                .flatMap(List::stream)
+                .forEach(route -> add(route.method(), route.path(), route.endpoint()));
+    }
+
+    private void add(String method, String path, Endpoint endpoint) {
+        paths.computeIfAbsent("/api/v1/" + path, _ -> new TreeMap<>()).put(method, endpoint);
     }
 
     /** The methods of a path; empty if there is no such path. */
@@ -67,8 +72,8 @@ final class Endpoints {
         return paths.getOrDefault(path, new TreeMap<>());
     }
 
-    SortedSet<String> paths() {
-        return new TreeSet<>(paths.keySet());
+    List<String> paths() {
+        return List.copyOf(paths.keySet());
     }
 
     ApiResponse ready() {

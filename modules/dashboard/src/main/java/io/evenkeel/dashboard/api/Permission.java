@@ -4,10 +4,12 @@ import java.util.Locale;
 
 /** What a token allows. Each level includes those before it. */
 public enum Permission {
-    /** See alerts and silences. */
+    /** See everything. */
     READ,
     /** Also acknowledge and silence. */
-    OPERATE;
+    OPERATE,
+    /** Also hold, release, approve, switch and use the brake. */
+    ACT;
 
     boolean includes(Permission needed) {
         return compareTo(needed) >= 0;

@@ -11,14 +11,15 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks token, path, method, permission and body of a request, in this order, and passes it to its endpoint. Load
- * balancers ask for {@code /ready} without a token.
+ * Checks token, path, method, permission and body of a request, in this order, and passes it to its endpoint. Only
+ * {@code /ready} and the {@link PageFiles} need neither a token nor a session.
  */
 final class RequestHandler {
 
@@ -29,21 +30,20 @@ final class RequestHandler {
     private static final Pattern JSON = Pattern.compile("application/json *(; *charset *= *\"?utf-8\"? *)?");
 
     private final Tokens tokens;
+    private final Sessions sessions;
     private final Endpoints endpoints;
 
-    RequestHandler(Tokens tokens, Endpoints endpoints) {
+    RequestHandler(Tokens tokens, Sessions sessions, Endpoints endpoints) {
         this.tokens = tokens;
+        this.sessions = sessions;
         this.endpoints = endpoints;
     }
 
     /** @throws IOException only if the connection is broken */
     ApiResponse handle(HttpExchange exchange) throws IOException {
         try {
-            if (exchange.getRequestURI().getPath().equals("/ready")) {
-                return endpoints.ready();
-            }
-            var caller = bearer(exchange).flatMap(tokens::owner);
-            return caller.isEmpty() ? unauthorized() : handle(exchange, caller.get());
+            var open = handlePublic(exchange);
+            return open.isPresent() ? open.get() : handleProtected(exchange);
         } catch (NotAcknowledgedException refused) {
             LOG.atWarn()
                     .addKeyValue("remote", remote(exchange))
@@ -69,6 +69,58 @@ final class RequestHandler {
         }
     }
 
+    private Optional<ApiResponse> handlePublic(HttpExchange exchange) {
+        String path = String.valueOf(exchange.getRequestURI().getPath());
+        if (path.equals("/ready")) {
+            return Optional.of(endpoints.ready());
+        }
+        if (!exchange.getRequestMethod().equals("GET")) {
+            return Optional.empty();
+        }
+        return switch (path) {
+            case "/openapi.json" -> Optional.of(PageFiles.openApi());
+            case "/", "/ui" -> Optional.of(ApiResponse.of(302, Map.of()).with("Location", "/ui/"))
+                    .filter(_ -> BrowserRules.header(exchange, "Accept").contains("text/html"));
+            default -> PageFiles.find(path).map(file -> BrowserRules.checkHost(exchange).orElse(file));
+        };
+    }
+
+    private ApiResponse handleProtected(HttpExchange exchange) throws IOException, InterruptedException {
+        var caller = authenticate(exchange);
+        if (caller.isEmpty()) {
+            return unauthorized();
+        }
+        var refusal = bearer(exchange).isPresent() ? Optional.<ApiResponse>empty() : BrowserRules.checkOrigin(exchange);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        return "/api/v1/session".equals(exchange.getRequestURI().getPath())
+                ? handleSession(exchange, caller.get())
+                : handle(exchange, caller.get());
+    }
+
+    private Optional<Token> authenticate(HttpExchange exchange) {
+        return bearer(exchange).map(tokens::owner)
+                .orElseGet(() -> sessions.owner(BrowserRules.header(exchange, "Cookie")));
+    }
+
+    /** Only a token opens a session. Otherwise a stolen cookie could renew itself for ever. */
+    private ApiResponse handleSession(HttpExchange exchange, Token caller) {
+        var who = ApiResponse.of(200, Map.of("name", caller.name(), "access", caller.access().label()));
+        return switch (exchange.getRequestMethod()) {
+            case "GET" -> who;
+            case "POST" -> bearer(exchange)
+                    .map(token -> who.with("Set-Cookie", sessions.open(token, BrowserRules.usesTls(exchange))))
+                    .orElseGet(RequestHandler::unauthorized);
+            case "DELETE" -> who.with("Set-Cookie", Sessions.end());
+            default -> methodNotAllowed("DELETE, GET, POST");
+        };
+    }
+
+    private static ApiResponse methodNotAllowed(String allowed) {
+        return ApiResponse.error(405, "method not allowed", "allowed: " + allowed).with("Allow", allowed);
+    }
+
     private static ApiResponse unauthorized() {
         return ApiResponse.error(401, "a valid token is required", "send the header Authorization: Bearer TOKEN")
                 .with("WWW-Authenticate", "Bearer");
@@ -82,8 +134,7 @@ final class RequestHandler {
         }
         var endpoint = methods.get(method);
         if (endpoint == null) {
-            String allowed = String.join(", ", methods.keySet());
-            return ApiResponse.error(405, "method not allowed", "allowed: " + allowed).with("Allow", allowed);
+            return methodNotAllowed(String.join(", ", methods.keySet()));
         }
         if (!caller.access().includes(endpoint.access())) {
             return ApiResponse.error(403, "this token has only access: " + caller.access().label(),
@@ -92,7 +143,7 @@ final class RequestHandler {
         return handle(exchange, caller, endpoint);
     }
 
-    private static ApiResponse handle(HttpExchange exchange, Token caller, Endpoint endpoint)
+    private ApiResponse handle(HttpExchange exchange, Token caller, Endpoint endpoint)
             throws IOException, InterruptedException {
         String text = "";
         if (endpoint.takesBody()) {
@@ -112,7 +163,9 @@ final class RequestHandler {
             }
         }
         String query = exchange.getRequestURI().getRawQuery();
-        return endpoint.handler().handle(new ApiRequest(caller, query == null ? "" : query, text, remote(exchange)));
+        return endpoint.handler()
+                .handle(new ApiRequest(caller, query == null ? "" : query, text, remote(exchange),
+                        () -> authenticate(exchange).isPresent()));
     }
 
     /** Empty if there is not exactly one well-formed token. */

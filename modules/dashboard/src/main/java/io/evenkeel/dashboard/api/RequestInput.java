@@ -43,6 +43,14 @@ sealed interface RequestInput {
 
     record Keys(List<String> required, List<String> optional) {
 
+        static Keys of(String... required) {
+            return new Keys(List.of(required), List.of());
+        }
+
+        Keys withOptional(String... keys) {
+            return new Keys(required, List.of(keys));
+        }
+
         private String all() {
             return String.join(", ", required) + (required.isEmpty() || optional.isEmpty() ? "" : ", ")
                     + String.join(", ", optional);

@@ -1,4 +1,4 @@
-/** The HTTP API: alerts, silences and acknowledgements. It reaches Kafka through ports only. */
+/** The HTTP API, and the server of the page. It reaches Kafka through ports only. */
 @NullMarked
 package io.evenkeel.dashboard.api;
 

@@ -11,6 +11,7 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Topics;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,8 @@ final class World {
     ApiPorts ports() {
         log.publish(TOPICS.targets(), NODE);
         var fleet = log.view("primary", "standby");
-        return new ApiPorts(fleet, new Orders(fleet, new History(TOPICS, log, () -> NOW), log, () -> NOW),
+        var history = new History(TOPICS, log, () -> NOW);
+        return new ApiPorts(fleet, history, new Orders(fleet, history, log, () -> NOW), _ -> Duration.ofSeconds(2),
                 () -> problems);
     }
 

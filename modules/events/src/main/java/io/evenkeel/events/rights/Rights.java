@@ -13,6 +13,7 @@ import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 
@@ -30,10 +31,9 @@ public final class Rights {
                     on(List.of(topics.probeResults(), topics.dataComparisons(), topics.clusterFacts()), WRITE,
                             DESCRIBE_CONFIGS),
                     beginning(GROUP, prefix + "agents.", READ));
-            case SERVE -> List.of(
-                    on(List.of(topics.alerts(), topics.standingOrders(), topics.notifications(), topics.decisions(),
-                            topics.healthProgress(), topics.targets()), READ),
-                    on(List.of(topics.standingOrders(), topics.oneTimeOrders()), WRITE));
+            case SERVE -> List.of(new Right(TOPIC, readByServe(topics), false, Set.of(READ)),
+                    on(List.of(topics.standingOrders(), topics.oneTimeOrders()), WRITE),
+                    new Right(GROUP, List.of(prefix + "decision"), false, Set.of(DESCRIBE)));
             case WRITER -> List.of(beginning(TOPIC, topics.writesPrefix(), CREATE, READ, DESCRIBE_CONFIGS),
                     on(List.of(topics.writeCheckpoints()), CREATE, READ, WRITE, DESCRIBE_CONFIGS),
                     on(List.of(topics.deadLetters(), topics.problems()), WRITE, DESCRIBE_CONFIGS),
@@ -47,6 +47,16 @@ public final class Rights {
             case READER -> List.of(on(List.of(topics.clusterStates(), topics.clusterTransitions(), topics.nodeStates(),
                     topics.nodeTransitions(), topics.alerts()), READ), beginning(GROUP, "reader-", READ));
         };
+    }
+
+    /** By name, because the prefix would include the documents that applications queue. */
+    private static List<String> readByServe(Topics topics) {
+        var events = Stream.of(topics.alerts(), topics.standingOrders(), topics.notifications(), topics.decisions(),
+                topics.healthProgress(), topics.targets(), topics.nodeStates(), topics.clusterStates(),
+                topics.nodeTransitions(), topics.clusterTransitions(), topics.failoverTransitions(),
+                topics.actionOutcomes(), topics.policies(), topics.decisionInputs());
+        var changelogs = Stream.of("decision-decision-state-changelog", "alert-notification-state-changelog");
+        return Stream.concat(events.map(TopicSpec::name), changelogs.map(topics.prefix()::concat)).toList();
     }
 
     private static Right beginning(ResourceType resource, String prefix, AclOperation... operations) {

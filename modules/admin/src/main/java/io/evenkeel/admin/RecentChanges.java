@@ -1,0 +1,109 @@
+package io.evenkeel.admin;
+
+import io.evenkeel.admin.log.EventLog;
+import io.evenkeel.admin.log.LogRecord;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/** Follows transitions, standing orders, policies and the ends of actions. Thread-safe. */
+final class RecentChanges {
+
+    private static final Duration PERIOD = Duration.ofHours(1);
+    private static final int MAX_CHANGES = 100;
+    /** Markers of transactions have offsets too. */
+    private static final long MAX_OFFSETS = 1_000;
+    /** Six more topics in each refresh of the dashboard would delay the states, which matter more. */
+    private static final Duration READ_INTERVAL = Duration.ofSeconds(2);
+    private static final Set<NodeState> PASSING = Set.of(NodeState.JOINING, NodeState.SUSPECT, NodeState.RECOVERING);
+
+    private final Topics topics;
+    private final EventLog log;
+    private final InstantSource clock;
+    private final Map<TopicSpec, Map<Integer, Long>> positions = new HashMap<>();
+    /** A set, because a read that has failed is repeated. */
+    private final SortedSet<Change> changes =
+            new TreeSet<>(Comparator.comparing(Change::at).reversed().thenComparing(Change::text));
+    private Instant readAt = Instant.EPOCH;
+
+    RecentChanges(Topics topics, EventLog log, InstantSource clock) {
+        this.topics = topics;
+        this.log = log;
+        this.clock = clock;
+    }
+
+    synchronized List<Change> list() {
+        var now = clock.instant();
+        if (Duration.between(readAt, now).abs().compareTo(READ_INTERVAL) >= 0) {
+            List.of(topics.nodeTransitions(), topics.clusterTransitions(), topics.failoverTransitions(),
+                    topics.decisions()).forEach(topic -> read(topic, RecentChanges::describeEvent));
+            read(topics.standingOrders(), RecentChanges::describeOrder);
+            read(topics.policies(), this::describePolicy);
+            readAt = now;
+        }
+        changes.removeIf(change -> change.at().isBefore(now.minus(PERIOD)));
+        return List.copyOf(changes);
+    }
+
+    private void read(TopicSpec topic, Function<LogRecord, Optional<String>> describe) {
+        log.readNew(topic, positions.computeIfAbsent(topic, _ -> new HashMap<>()), MAX_OFFSETS, record -> {
+            describe.apply(record).ifPresent(text -> changes.add(new Change(record.appendedAt(), text)));
+            if (changes.size() > MAX_CHANGES) {
+                changes.removeLast();
+            }
+        });
+    }
+
+    /** A policy has several records, with the keys {@code revision/part}. */
+    private Optional<String> describePolicy(LogRecord record) {
+        return Optional.of("policy " + record.key().split("/", 2)[0] + " was published")
+                .filter(text -> changes.stream().map(Change::text).noneMatch(text::equals));
+    }
+
+    private static Optional<String> describeEvent(LogRecord record) {
+        return record.event(Object.class).flatMap(event -> switch (event) {
+            case NodeTransition node when isNotable(node) -> Optional.of(node.node() + " became " + node.to());
+            case ClusterTransition cluster -> Optional.of(cluster.cluster() + " became " + cluster.to());
+            case FailoverTransition move when !move.isSwitching() ->
+                Optional.of(move.service() + " is served by " + move.active());
+            case Decision decision when decision.verdict() == Decision.Verdict.DONE ->
+                Optional.of(decision.subject() + ": " + decision.reason());
+            default -> Optional.empty();
+        });
+    }
+
+    private static boolean isNotable(NodeTransition node) {
+        return node.to() == NodeState.UP
+                ? node.from() != NodeState.JOINING && node.from() != NodeState.SUSPECT
+                : !PASSING.contains(node.to());
+    }
+
+    private static Optional<String> describeOrder(LogRecord record) {
+        String kind = record.key().split("/", 2)[0];
+        String subject = StandingOrder.subjectOf(record.key());
+        String name = "the " + kind + " on " + (subject.equals(StandingOrder.EVERYTHING) ? "everything" : subject);
+        if (record.isTombstone()) {
+            return Optional.of(name + " has ended");
+        }
+        return record.event(StandingOrder.class)
+                .map(order -> order.by() + (order.activeAt(order.setAt()) ? " set " : " released ") + name + ": "
+                        + order.reason());
+    }
+}

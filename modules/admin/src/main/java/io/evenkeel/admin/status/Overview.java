@@ -1,0 +1,123 @@
+package io.evenkeel.admin.status;
+
+import io.evenkeel.admin.Change;
+import io.evenkeel.admin.FleetView;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.decision.state.Fault;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.order.OrdersInForce;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.whatif.DecisionSnapshot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The status for the dashboard. It names only the nodes that are not up, so it stays small in a large fleet.
+ *
+ * @param blocked actions that a gate stops now
+ * @param changes of the last hour, newest first
+ */
+public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedAction> blocked, List<Service> services,
+        List<ActionRow> inProgress, List<Order> orders, List<Cluster> clusters, List<Change> changes) {
+
+    /** @param asOf up to when the pipeline has processed its input; null if unknown */
+    public record Summary(Headline headline, @Nullable Instant asOf, String policy) {}
+
+    /** @param approvable whether an approval ends one of the blocks */
+    public record BlockedAction(String incident, String subject, String action, List<GateName> gates,
+            boolean approvable) {
+
+        private static BlockedAction of(Fault fault) {
+            var gates = fault.judgement().blocks().stream().map(Fault.Block::gate).toList();
+            boolean gaveUp =
+                    gates.contains(GateName.ATTEMPTS) && fault.judgement().verdict() == Decision.Verdict.REFUSE;
+            return new BlockedAction(fault.incident(), fault.subject(), fault.action().label(), gates,
+                    gaveUp || gates.contains(GateName.APPROVAL));
+        }
+    }
+
+    /**
+     * @param armed false while failovers are a dry run
+     * @param lag of the cluster that clients do not get, in one line
+     */
+    public record Service(ServiceRow status, boolean armed, String lag) {
+
+        private static Service of(ServiceRow row, DecisionSnapshot decision) {
+            var service = decision.policies().decision().service(row.name()).orElseThrow();
+            var data = decision.state().comparisons().judge(service, new ClusterId(row.other()), decision.asOf());
+            return new Service(row, isArmed(decision, Decision.Action.FAIL_OVER, List.of(row.name(), row.active()),
+                    List.of(row.name(), row.active(), row.other())), data.detail());
+        }
+    }
+
+    /** @param until null if only a person can end it */
+    public record Order(String id, StandingOrder.Kind kind, String subject, String by, String reason, Instant setAt,
+            @Nullable Instant until, String releaseCommand) {
+
+        public static Order of(StandingOrder order) {
+            return new Order(order.id(), order.kind(), order.subject(), order.by(), order.reason(), order.setAt(),
+                    order.expiresAt().equals(Instant.MAX) ? null : order.expiresAt(), order.releaseCommand());
+        }
+    }
+
+    /** @param armed false while replacements are a dry run */
+    public record Cluster(String name, ClusterState state, boolean armed, List<Zone> zones) {
+
+        private static Cluster of(ClusterRow row, DecisionSnapshot decision) {
+            var zones = new ArrayList<Zone>();
+            row.nodes()
+                    .stream()
+                    .collect(Collectors.groupingBy(ClusterRow.Node::zone, TreeMap::new, Collectors.toList()))
+                    .forEach((name, nodes) -> zones.add(Zone.of(name, nodes)));
+            var names = List.of(row.name());
+            return new Cluster(row.name(), row.state(),
+                    isArmed(decision, Decision.Action.REPLACE_INSTANCE, names, names), zones);
+        }
+    }
+
+    /** @param notUp states by the name of the node */
+    public record Zone(String name, int up, SortedMap<String, NodeState> notUp) {
+
+        private static Zone of(String name, List<ClusterRow.Node> nodes) {
+            var notUp = new TreeMap<String, NodeState>();
+            nodes.stream()
+                    .filter(node -> node.state() != NodeState.UP)
+                    .forEach(node -> notUp.put(node.name(), node.state()));
+            return new Zone(name, nodes.size() - notUp.size(), notUp);
+        }
+    }
+
+    /** @throws io.evenkeel.admin.log.ReadFailedException if any part cannot be read */
+    public static Overview read(FleetView fleet) {
+        var changes = fleet.recentChanges();
+        var askedAt = fleet.now();
+        var decision = fleet.decision();
+        var status = FleetStatus.read(fleet, decision, askedAt);
+        var blocked = decision.state()
+                .faults()
+                .values()
+                .stream()
+                .map(BlockedAction::of)
+                .filter(action -> !action.gates().isEmpty())
+                .toList();
+        return new Overview(new Summary(status.headline(), status.age().asOf(), status.policy()), status.alerts(),
+                blocked, status.services().stream().map(row -> Service.of(row, decision)).toList(), status.inProgress(),
+                status.orders().stream().map(Order::of).toList(),
+                status.clusters().stream().map(row -> Cluster.of(row, decision)).toList(), changes);
+    }
+
+    private static boolean isArmed(DecisionSnapshot decision, Decision.Action action, List<String> armingNames,
+            List<String> subjects) {
+        var orders = new OrdersInForce(decision.state().standingOrders().values(), decision.asOf());
+        return (decision.policies().decision().armed() || orders.arming(action, armingNames).isPresent())
+                && orders.stopping(StandingOrder.Kind.DISARM, action, subjects).isEmpty();
+    }
+}

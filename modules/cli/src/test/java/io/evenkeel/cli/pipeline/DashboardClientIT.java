@@ -1,0 +1,158 @@
+package io.evenkeel.cli.pipeline;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.health.HealthInput;
+import io.evenkeel.core.probe.ClusterView;
+import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.probe.ProbeResult;
+import io.evenkeel.core.probe.ProbeSource;
+import io.evenkeel.core.probe.Proof;
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.lab.kafka.SharedKafka;
+import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.lab.process.FreePorts;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The page in Chromium, and the API against its OpenAPI document, on a real broker and pipeline. This class plays the
+ * agents. {@code dashboard.py} plays the operator, and leaves its screenshots in {@code target/dashboard}.
+ */
+final class DashboardClientIT {
+
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final Topics TOPICS = SharedKafka.topics();
+    /** Where .ci/install.sh installs Playwright, axe-core and Schemathesis. */
+    private static final Path PYTHON = Path.of(System.getProperty("user.home"), ".cache/evenkeel/browser/bin/python");
+    private static final List<String> CLUSTERS = List.of("search-east", "search-west", "logs");
+    private static final Vantage VANTAGE = new Vantage("vantage-a", "us-east-1a");
+    private static final ProbeResult.Timing TIMING =
+            new ProbeResult.Timing(Duration.ofMillis(3), Duration.ZERO, Duration.ofSeconds(2));
+
+    @TempDir
+    Path folder;
+
+    private final int port = FreePorts.find();
+    private long sequence;
+
+    @Test
+    void anOperatorHandlesAnIncidentInTheBrowser() throws Exception {
+        assertThat(PYTHON).as("Playwright is not installed: run .ci/install.sh").isExecutable();
+        try (var bench = new PipelineBench(folder.resolve("bench"), TOPICS, List.of());
+                var elasticsearch = new InstanceNodes();
+                var agent = new EventPublisher(bench.kafka(), "test", bench.serdes().serializer())) {
+            var run = startPipeline(bench, elasticsearch.seed());
+            var serve =
+                    bench.evenkeel("serve", List.of("serve", "--config", folder.resolve("bench/run.yaml").toString()));
+            await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
+            await().atMost(LIMIT).untilAsserted(() -> assertThat(serve.log()).content().contains("api started"));
+            CLUSTERS.forEach(cluster -> reportHealthy(agent, new ClusterId(cluster)));
+
+            browse(Map.of("a node dies",
+                    () -> report(agent, new NodeId(new ClusterId("search-east"), "data-2"),
+                            new ProbeResult.Outcome.Failure(FailureReason.CONNECT_REFUSED, "Connection refused")),
+                    "serve hangs", serve::pause, "serve continues", serve::resume));
+
+            assertThat(bench.aws().journal().calls()).extracting("action").contains("UpdateHealthCheck");
+            assertThat(serve.log()).content().doesNotContain("request failed", "failed to read the status");
+        }
+    }
+
+    /** @param events what the script can ask for, by printing a line */
+    private void browse(Map<String, Runnable> events) throws IOException, InterruptedException {
+        var script = new ProcessBuilder("timeout", String.valueOf(LIMIT.toSeconds()), PYTHON.toString(), "-u",
+                "src/test/python/dashboard.py", "http://127.0.0.1:" + port, folder.toString(), "target/dashboard")
+                .redirectErrorStream(true)
+                .start();
+        var output = new ArrayList<String>();
+        try (var lines = script.inputReader(UTF_8); var replies = new PrintWriter(script.outputWriter(UTF_8), true)) {
+            lines.lines().forEach(line -> {
+                output.add(line);
+                if (events.containsKey(line)) {
+                    events.get(line).run();
+                    replies.println("done");
+                }
+            });
+            assertThat(script.waitFor()).as("%s", String.join("\n", output)).isZero();
+        } finally {
+            script.destroy();
+        }
+    }
+
+    private ChildProcess startPipeline(PipelineBench bench, String seed) throws IOException {
+        String clusters = CLUSTERS.stream().map(id -> """
+                - id: %s
+                  seeds: ["%s"]
+                  canaryIndex: canary
+                  probe: {interval: 2s, timeout: 1s}
+                  health: {failureThreshold: 1, recoveryThreshold: 1, minimumHealthy: 0s, staleAfter: 30m}
+                """.formatted(id, seed).indent(2)).collect(Collectors.joining());
+        try (var route53 = bench.route53()) {
+            return bench.run("run", "{name: vantage-a, zone: us-east-1a}", clusters,
+                    """
+                            services: [{name: search, primary: search-east, standby: search-west, dns: {healthCheckId: %s}}]
+                            decision: {armed: true, approval: [replace], actAfter: 0s, standbyProof: 0s, failOverAfter: 0s,
+                                       facts: {use: off}}
+                            api:
+                              port: %d
+                              tokens: [{name: ann, token: {file: %s}, access: act}, {name: wall, token: {file: %s}, access: read}]
+                            """
+                            .formatted(PipelineBench.healthCheck(route53, "search"), port, token("ann"),
+                                    token("wall")));
+        }
+    }
+
+    private Path token(String name) throws IOException {
+        return Files.writeString(folder.resolve(name + ".token"), UUID.randomUUID().toString(), UTF_8);
+    }
+
+    private void reportHealthy(EventPublisher agent, ClusterId cluster) {
+        send(agent, TOPICS.targets(), new HealthInput.ClusterExpected(cluster, List.of(VANTAGE)));
+        String region = cluster.value().endsWith("west") ? "us-west-2" : "us-east-1";
+        for (int i = 0; i < 12; i++) {
+            String role = i < 9 ? "data" : "master";
+            var node = new NodeId(cluster, role + "-" + (i % 9 + 1));
+            send(agent, TOPICS.targets(), new NodeTarget(node, instance(node), "http://127.0.0.1:1",
+                    region + "abc".charAt(i % 3), List.of(role), "group", List.of(VANTAGE), NodeTarget.Phase.EXPECTED));
+            report(agent, node, new ProbeResult.Outcome.Success());
+        }
+        send(agent, TOPICS.probeResults(), new ProbeResult.ClusterProbed(cluster, source(),
+                new ClusterView(3, 3, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, ""), TIMING));
+    }
+
+    private void report(EventPublisher agent, NodeId node, ProbeResult.Outcome outcome) {
+        send(agent, TOPICS.probeResults(), new ProbeResult.NodeProbed(node, instance(node), source(),
+                ProbeResult.Purpose.SCHEDULED, outcome, TIMING));
+    }
+
+    private static String instance(NodeId node) {
+        return "i-%017x".formatted(node.toString().hashCode());
+    }
+
+    private ProbeSource source() {
+        return new ProbeSource(VANTAGE.name(), VANTAGE.zone(), "test", "boot", ++sequence);
+    }
+
+    private static void send(EventPublisher agent, TopicSpec topic, Object event) {
+        assertThat(agent.send(topic, event)).succeedsWithin(LIMIT);
+    }
+}

@@ -1,0 +1,221 @@
+"""The operator of DashboardClientIT.
+
+Arguments: the address of `evenkeel serve`, the folder with the tokens, and a folder for screenshots.
+"""
+
+import shutil
+import sys
+import time
+from contextlib import suppress
+from pathlib import Path
+
+import schemathesis
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import TimeoutError as PlaywrightTimeout
+from playwright.sync_api import expect, sync_playwright
+from schemathesis.specs.openapi import checks
+
+URL, TOKENS, SHOTS = sys.argv[1], Path(sys.argv[2]), Path(sys.argv[3])
+LIMIT_SECONDS = 120
+SIZES = {"desktop": {"width": 1360, "height": 860}, "phone": {"width": 390, "height": 844}}
+MARKUP = "<img src=x onerror=alert(1)>"
+SCHEMA = schemathesis.openapi.from_url(f"{URL}/openapi.json", timeout=LIMIT_SECONDS)
+CHECKS = [checks.status_code_conformance, checks.content_type_conformance, checks.response_schema_conformance]
+
+
+def token(name):
+    return (TOKENS / f"{name}.token").read_text()
+
+
+def api(method, path, **values):
+    """Calls the API as a colleague would, and checks the answer against the OpenAPI document."""
+    where = {"body": values, "media_type": "application/json"} if method == "POST" else {"query": values}
+    case = SCHEMA[f"/api/v1/{path}"][method].Case(**where)
+    headers = {"Authorization": f"Bearer {token('ann')}"}
+    # On a busy machine, a read of Kafka may time out.
+    while (answer := case.call_and_validate(headers=headers, checks=CHECKS, timeout=LIMIT_SECONDS)).status_code == 503:
+        time.sleep(1)
+    return answer
+
+
+def cause(event):
+    """Returns when DashboardClientIT has made it happen."""
+    print(event)
+    input()
+
+
+def region(page, name):
+    return page.get_by_role("region", name=name, exact=True)
+
+
+def inspect(page, name, *screens):
+    """Takes screenshots, and checks layout and accessibility."""
+    for device, scheme in screens:
+        size = SIZES[device]
+        page.set_viewport_size(size)
+        page.emulate_media(color_scheme=scheme)
+        page.locator("[role=status]").evaluate("notices => notices.hidden = true")
+        page.screenshot(path=SHOTS / f"{name}-{device}.png", full_page=True, caret="initial")
+        assert page.evaluate("document.documentElement.scrollWidth") <= size["width"], f"{name} is too wide"
+        found = Axe().run(page).response["violations"]
+        assert not [each for each in found if each["impact"] in ("serious", "critical")], found
+
+
+def order(place, verb, reason=None, confirm=None):
+    place.get_by_role("button", name=f"{verb}…").first.press("Enter")
+    submit(place.page.get_by_role("dialog"), verb, reason, confirm)
+
+
+def submit(dialog, verb, reason, confirm):
+    button = dialog.get_by_role("button", name=verb)
+    if reason:
+        dialog.get_by_label("Reason").fill(reason)
+    # On a busy machine, the gate input-lag comes and goes. The dialog then asks again.
+    for _ in range(LIMIT_SECONDS * 4):
+        if dialog.is_hidden():
+            return
+        with suppress(PlaywrightTimeout):
+            if confirm:
+                dialog.get_by_label("to confirm").fill(confirm, timeout=1000)
+            button.click(timeout=1000)
+        dialog.page.wait_for_timeout(250)
+    raise AssertionError(dialog.inner_text())
+
+
+def sign_in(page, text):
+    page.get_by_label("Token").fill(text)
+    page.keyboard.press("Enter")
+
+
+def go_home(page):
+    page.get_by_role("link", name="Overview").click()
+
+
+def a_reader_sees_everything_and_has_no_buttons(page):
+    page.goto(URL)
+    sign_in(page, "not-the-right-token")
+    expect(page.get_by_role("alert")).to_contain_text("not valid")
+    sign_in(page, token("wall"))
+    expect(region(page, "Fleet")).to_contain_text("36 of 36 nodes up")
+    expect(page.get_by_role("button")).to_have_text(["Sign out"])
+    page.get_by_role("button").click()
+    sign_in(page, token("ann"))
+    expect(region(page, "Services")).to_contain_text("1 of 1 could fail over now")
+    inspect(page, "calm", ("phone", "light"))
+    page.get_by_role("link", name="Gates").click()
+    expect(region(page, "Would a failover work now?")).to_contain_text("assumed: FAILED")
+    go_home(page)
+
+
+def a_switch_stops_if_the_situation_changes(page):
+    seen = api("GET", "switches/preview", service="search", to="standby").json()["version"]
+    page.get_by_role("button", name="Switch…").click()
+    dialog = page.get_by_role("dialog")
+    expect(dialog).to_contain_text("Writes may be lost")
+    expect(dialog.get_by_role("button", name="Switch")).to_be_disabled()
+    dialog.get_by_label("to confirm").fill("search")
+
+    api("POST", "holds", subject="search", reason="index rebuild", **{"for": "1h"})
+
+    expect(dialog).to_contain_text("ann holds search")
+    expect(dialog).to_contain_text("The situation has changed")
+    expect(dialog.get_by_label("to confirm")).to_be_empty()
+    assert api("POST", "switches", service="search", to="standby", version=seen, reason="r").status_code == 409
+    inspect(page, "switch", ("desktop", "dark"))
+    dialog.get_by_label("Override hold once").click()
+    submit(dialog, "Switch", "planned maintenance", "search")
+    expect(region(page, "Timeline")).to_contain_text("forced by ann")
+    go_home(page)
+    expect(region(page, "Services")).to_contain_text("search is served by search-west")
+    order(region(page, "Standing orders"), "Release")
+    order(region(page, "Services"), "Switch back", "maintenance is over", "search")
+    go_home(page)
+    expect(region(page, "Services")).to_contain_text("search is served by search-east")
+
+
+def a_dead_node_is_explained_and_its_replacement_approved(page):
+    api("POST", "holds", subject="logs", reason="rolling upgrade", **{"for": "2h"})
+    cause("a node dies")
+    incident = region(page, "Needs you").get_by_role("listitem").filter(has_text="blocked by: approval")
+    expect(incident).to_contain_text("a person must approve it")
+    inspect(page, "trouble", ("phone", "dark"), ("desktop", "light"))
+    order(incident, "Acknowledge")
+    expect(incident).to_contain_text("acknowledged by ann")
+
+    region(page, "Fleet").get_by_role("link", name="search-east").click()
+    expect(region(page, "us-east-1b")).to_contain_text("Connection refused")
+    page.get_by_role("button", name="Simulate").click()
+    expect(page.get_by_role("main")).to_contain_text("would be FAILED")
+    inspect(page, "cluster", ("phone", "light"))
+    go_home(page)
+
+    incident.get_by_role("link", name="Why").click()
+    page.reload()
+    expect(region(page, "Timeline")).to_contain_text("a person must approve it")
+    inspect(page, "incident", ("desktop", "dark"))
+    check_reading_calls()
+    order(region(page, "Incident"), "Silence", "known")
+    order(region(page, "Incident"), "Approve", "it is dead", "search-east/data-2")
+    expect(region(page, "Timeline")).to_contain_text("by ann: it is dead")
+    go_home(page)
+    expect(region(page, "Standing orders")).to_contain_text("SILENCE search-east/data-2")
+
+
+def check_reading_calls():
+    blocked = api("GET", "status").json()["blocked"][0]
+    calls = {
+        "alerts": {},
+        "cluster": {"name": "search-east"},
+        "incident": {"id": blocked["incident"]},
+        "approvals/preview": {"incident": blocked["incident"], "subject": blocked["subject"]},
+        "can-failover": {"service": "search"},
+        "what-if": {"subject": "zone:us-east-1b"},
+    }
+    for path, query in calls.items():
+        assert api("GET", path, **query).status_code == 200, path
+
+
+def markup_in_a_reason_stays_text(page):
+    order(region(page, "Services"), "Hold", MARKUP)
+    expect(region(page, "Standing orders")).to_contain_text(MARKUP)
+    order(page.get_by_role("banner"), "Stop everything", MARKUP)
+    expect(page.get_by_role("main")).to_contain_text(f"The brake is set by ann: {MARKUP}")
+    order(page.get_by_role("main"), "Release", "false alarm")
+    expect(region(page, "Last hour")).to_contain_text("ann released the brake")
+
+
+def old_data_turns_grey_and_recovers(page):
+    page.clock.install()
+    cause("serve hangs")
+    # A heartbeat that was already on its way sets the clock of the page back.
+    while "out of date" not in page.get_by_role("heading", level=1).inner_text():
+        page.clock.fast_forward(31_000)
+        page.wait_for_timeout(500)
+    expect(page.locator(".view")).to_have_css("filter", "grayscale(1)")
+    expect(page.get_by_role("button", name="Switch…")).to_be_disabled()
+    expect(page.get_by_role("button", name="Stop everything…")).to_be_enabled()
+    page.screenshot(path=SHOTS / "stale-desktop.png", caret="initial")
+    cause("serve continues")
+    expect(page.get_by_role("button", name="Switch…")).to_be_enabled()
+
+
+def main():
+    expect.set_options(timeout=LIMIT_SECONDS * 1000)
+    with sync_playwright() as playwright:
+        page = playwright.chromium.launch(executable_path=shutil.which("chromium")).new_page()
+        page.set_default_timeout(LIMIT_SECONDS * 1000)
+        errors = []
+        page.on("pageerror", lambda error: errors.append(error.stack))
+        try:
+            a_reader_sees_everything_and_has_no_buttons(page)
+            a_switch_stops_if_the_situation_changes(page)
+            a_dead_node_is_explained_and_its_replacement_approved(page)
+            markup_in_a_reason_stays_text(page)
+            old_data_turns_grey_and_recovers(page)
+        except Exception:
+            print(errors, page.locator("body").inner_text())
+            raise
+        assert not errors, errors
+
+
+main()

@@ -1,0 +1,56 @@
+package io.evenkeel.dashboard.api;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsExchange;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Protects a person's browser against other sites. A request with a token needs none of this: no other site has it. */
+final class BrowserRules {
+
+    /** Of every response. With Trusted Types, only the templates of lit-html can become HTML. */
+    static final Map<String, String> HEADERS = Map.of("Content-Security-Policy", """
+            default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self'; \
+            base-uri 'none'; form-action 'none'; frame-ancestors 'none'; \
+            require-trusted-types-for 'script'; trusted-types lit-html""", "X-Content-Type-Options", "nosniff",
+            "Referrer-Policy", "same-origin");
+
+    private static final String PAGE_HEADER = "X-Evenkeel-Page";
+    private static final Pattern LOOPBACK = Pattern.compile("(?i)(localhost|127(\\.\\d{1,3}){3}|\\[::1])(:\\d+)?");
+    private static final Set<String> OWN_SITE = Set.of("", "none", "same-origin");
+
+    private BrowserRules() {}
+
+    /** Refuses DNS rebinding. With TLS, the browser does that, because the certificate lacks the foreign name. */
+    static Optional<ApiResponse> checkHost(HttpExchange exchange) {
+        return exchange instanceof HttpsExchange || LOOPBACK.matcher(header(exchange, "Host")).matches()
+                ? Optional.empty()
+                : Optional.of(ApiResponse.error(403, "without TLS, the page is served only to localhost",
+                        "set api.tls, or let your proxy send the header Host: localhost"));
+    }
+
+    /**
+     * Refuses forged requests. Another origin can set a header only after a CORS preflight, which always fails here.
+     */
+    static Optional<ApiResponse> checkOrigin(HttpExchange exchange) {
+        boolean own = OWN_SITE.contains(header(exchange, "Sec-Fetch-Site"))
+                && (exchange.getRequestMethod().equals("GET") || !header(exchange, PAGE_HEADER).isEmpty());
+        return own
+                ? checkHost(exchange)
+                : Optional.of(ApiResponse.error(403, "only the page of Evenkeel may use a session",
+                        "send the header Authorization: Bearer TOKEN"));
+    }
+
+    /** Also if a proxy ends TLS. */
+    static boolean usesTls(HttpExchange exchange) {
+        return exchange instanceof HttpsExchange || header(exchange, "Origin").startsWith("https:");
+    }
+
+    /** Empty if it is missing. */
+    static String header(HttpExchange exchange, String name) {
+        return String.join("; ", exchange.getRequestHeaders().getOrDefault(name, List.of()));
+    }
+}

@@ -1,0 +1,96 @@
+package io.evenkeel.dashboard.api;
+
+import io.evenkeel.admin.status.ClusterDetail;
+import io.evenkeel.admin.status.Overview;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.decision.FailoverCheck;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.whatif.AssumedLoss;
+import io.evenkeel.core.whatif.WhatIf;
+import io.evenkeel.dashboard.api.RequestInput.Keys;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Answers the questions of {@code status}, {@code why}, {@code can-failover} and {@code what-if}. */
+record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
+
+    private static final Duration LOOK_AHEAD = Duration.ofMinutes(10);
+
+    record Incident(List<Alert> alerts, List<Decision> decisions) {}
+
+    record Failover(boolean possible, List<GateAnswer> gates, List<String> problems, List<String> notChecked) {}
+
+    /** @param version of the API; a page that was loaded for another one reloads itself */
+    record Hello(String version, String name, String access) {}
+
+    List<Route> routes() {
+        return List.of(Route.get("status", Keys.of(), (_, _) -> ApiResponse.of(200, Overview.read(ports.fleet()))),
+                Route.get("events", Keys.of(), (call, _) -> events(call)),
+                Route.get("cluster", Keys.of("name"), (_, given) -> cluster(given.text("name"))),
+                Route.get("incident", Keys.of("id"), (_, given) -> incident(given.text("id"))),
+                Route.get("can-failover", Keys.of("service"), (_, given) -> canFailOver(given.text("service"))),
+                Route.get("what-if", Keys.of("subject"), (_, given) -> whatIf(given.text("subject"))));
+    }
+
+    /** Splits an overview into the parts that the event stream sends separately. */
+    static Map<String, Object> split(Overview overview) {
+        var parts = new HashMap<String, Object>(Map.of("summary", overview.summary(), "alerts", overview.alerts(),
+                "blocked", overview.blocked(), "inProgress", overview.inProgress(), "orders", overview.orders(),
+                "changes", overview.changes()));
+        overview.services().forEach(service -> parts.put("service/" + service.status().name(), service));
+        overview.clusters().forEach(cluster -> parts.put("cluster/" + cluster.name(), cluster));
+        return parts;
+    }
+
+    private ApiResponse events(ApiRequest call) {
+        if (feed.isFull()) {
+            return ApiResponse.error(503, "too many event streams are open", "start another 'evenkeel serve'");
+        }
+        var hello = new Hello(PageFiles.API_VERSION, call.caller().name(), call.caller().access().label());
+        ApiResponse.Events events = out -> feed.stream(out, hello, call.stillValid());
+        // Without this header, nginx holds the events back.
+        return ApiResponse.of(200, events).with("X-Accel-Buffering", "no");
+    }
+
+    private ApiResponse cluster(String name) {
+        return ClusterDetail.read(ports.fleet(), name)
+                .map(cluster -> ApiResponse.of(200, cluster))
+                .orElseGet(() -> notFound("cluster", name));
+    }
+
+    private ApiResponse incident(String id) {
+        var incident = new Incident(ports.history().alerts(id), ports.history().decisions(id));
+        return incident.alerts().isEmpty() && incident.decisions().isEmpty()
+                ? notFound("incident", id)
+                : ApiResponse.of(200, incident);
+    }
+
+    private ApiResponse canFailOver(String name) {
+        var present = ports.fleet().decision();
+        var policy = present.policies().decision();
+        return policy.service(name)
+                .map(service -> FailoverCheck.of(present.state(), policy, service, present.asOf()))
+                .map(check -> new Failover(check.isYes(), check.decision().gates(), check.problems(),
+                        check.notChecked()))
+                .map(failover -> ApiResponse.of(200, failover))
+                .orElseGet(() -> notFound("service", name));
+    }
+
+    private ApiResponse whatIf(String subject) {
+        var present = ports.fleet().decision();
+        AssumedLoss loss;
+        try {
+            loss = AssumedLoss.of(subject, present.state());
+        } catch (IllegalArgumentException unknown) {
+            return ApiResponse.error(404, String.valueOf(unknown.getMessage()));
+        }
+        return ApiResponse.of(200, WhatIf.of(present, loss, ports.probeInterval(), LOOK_AHEAD).outlooks());
+    }
+
+    private static ApiResponse notFound(String kind, String name) {
+        return ApiResponse.error(404, "there is no " + kind + " '" + name + "'");
+    }
+}

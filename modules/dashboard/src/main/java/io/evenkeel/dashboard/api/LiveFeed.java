@@ -1,0 +1,173 @@
+package io.evenkeel.dashboard.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.events.json.Json;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the state of the fleet as server-sent events. One thread reads for all streams, and only while one is open.
+ * Each stream compares the newest state with the one that it sent last, so a slow client skips states and needs no
+ * queue.
+ */
+final class LiveFeed implements AutoCloseable {
+
+    /** The other connections of the server stay free for orders. */
+    static final int MAX_STREAMS = 100;
+
+    private static final Logger LOG = LoggerFactory.getLogger(LiveFeed.class);
+    private static final Duration PAUSE = Duration.ofMillis(300);
+    private static final Duration HEARTBEAT = Duration.ofSeconds(1);
+    private static final Reading NOTHING = new Reading(Map.of(), "");
+
+    private final Supplier<Map<String, Object>> source;
+    private final InstantSource clock;
+    private final Thread reader = Thread.ofPlatform().daemon().name("live-feed").unstarted(this::follow);
+    private volatile Reading newest = NOTHING;
+    private volatile boolean closed;
+    private int streams;
+
+    /**
+     * @param parts as JSON, of the last read that worked
+     * @param problem why the last read failed; empty if it worked
+     */
+    private record Reading(Map<String, String> parts, String problem) {}
+
+    record Heartbeat(Instant now, String problem) {}
+
+    private LiveFeed(Supplier<Map<String, Object>> source, InstantSource clock) {
+        this.source = source;
+        this.clock = clock;
+    }
+
+    /** @param source reads all parts of the state, by their names */
+    static LiveFeed start(Supplier<Map<String, Object>> source, InstantSource clock) {
+        var feed = new LiveFeed(source, clock);
+        feed.reader.start();
+        return feed;
+    }
+
+    synchronized boolean isFull() {
+        return streams >= MAX_STREAMS;
+    }
+
+    /** Writes events until the client leaves or loses its access. */
+    void stream(OutputStream out, Object hello, BooleanSupplier allowed) throws IOException {
+        addStreams(1);
+        try {
+            send(out, "hello", hello);
+            var sent = NOTHING.parts();
+            for (var reading = newest; !closed && allowed.getAsBoolean(); reading = awaitOther(reading)) {
+                send(out, "heartbeat", new Heartbeat(clock.instant(), reading.problem()));
+                var changed = difference(sent, reading.parts());
+                if (!changed.isEmpty()) {
+                    send(out, sent.isEmpty() ? "snapshot" : "change", changed);
+                    sent = reading.parts();
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            addStreams(-1);
+        }
+    }
+
+    private static Map<String, RawValue> difference(Map<String, String> before, Map<String, String> after) {
+        var changed = new TreeMap<String, RawValue>();
+        Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .filter(key -> !Objects.equals(before.get(key), after.get(key)))
+                .forEach(key -> changed.put(key, new RawValue(after.getOrDefault(key, "null"))));
+        return changed;
+    }
+
+    private static void send(OutputStream out, String event, Object data) throws IOException {
+        out.write(("event: " + event + "\ndata: " + json(data) + "\n\n").getBytes(UTF_8));
+        out.flush();
+    }
+
+    private static String json(Object value) throws JsonProcessingException {
+        return new String(Json.bytes(value), UTF_8);
+    }
+
+    private void follow() {
+        try {
+            while (!closed) {
+                awaitStream();
+                var reading = read();
+                publish(reading);
+                Thread.sleep(reading.problem().isEmpty() ? PAUSE : HEARTBEAT);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Reading read() {
+        try {
+            var parts = new HashMap<String, String>();
+            for (var part : source.get().entrySet()) {
+                parts.put(part.getKey(), json(part.getValue()));
+            }
+            return new Reading(parts, "");
+        } catch (ReadFailedException failed) {
+            return new Reading(newest.parts(), "Kafka cannot be read: " + failed.getMessage());
+        } catch (RuntimeException | JsonProcessingException bug) {
+            String problem = "Internal error. See the log of 'evenkeel serve'";
+            if (!closed && !newest.problem().equals(problem)) {
+                LOG.atError().setCause(bug).log("failed to read the status");
+            }
+            return new Reading(newest.parts(), problem);
+        }
+    }
+
+    private synchronized void addStreams(int number) {
+        streams += number;
+        notifyAll();
+    }
+
+    private synchronized void publish(Reading reading) {
+        newest = reading;
+        notifyAll();
+    }
+
+    private synchronized void awaitStream() throws InterruptedException {
+        while (streams == 0) {
+            // The next stream may open days later.
+            newest = NOTHING;
+            wait();
+        }
+    }
+
+    /** Returns the same reading when a heartbeat is due. */
+    private synchronized Reading awaitOther(Reading known) throws InterruptedException {
+        long deadline = System.nanoTime() + HEARTBEAT.toNanos();
+        while (!closed && newest.equals(known) && deadline - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+        }
+        return newest;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        reader.interrupt();
+        notifyAll();
+    }
+}

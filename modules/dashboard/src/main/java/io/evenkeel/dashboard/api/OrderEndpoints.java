@@ -1,0 +1,130 @@
+package io.evenkeel.dashboard.api;
+
+import io.evenkeel.admin.Author;
+import io.evenkeel.admin.OrderDraft;
+import io.evenkeel.admin.OrderRefusedException;
+import io.evenkeel.admin.Orders;
+import io.evenkeel.admin.Preview;
+import io.evenkeel.admin.status.Overview;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.order.DurationLimits;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.dashboard.api.RequestInput.Given;
+import io.evenkeel.dashboard.api.RequestInput.Keys;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Orders that stop or start actions. An approval and a switch must name the version of their preview. */
+record OrderEndpoints(Orders orders) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OrderEndpoints.class);
+
+    List<Route> routes() {
+        return List.of(act("POST", "holds", Keys.of("subject", "reason", "for"), this::hold),
+                act("DELETE", "holds", Keys.of("subject").withOptional("id"),
+                        (call, given) -> release(StandingOrder.Kind.HOLD, call, given)),
+                act("DELETE", "maintenance", Keys.of("subject").withOptional("id"),
+                        (call, given) -> release(StandingOrder.Kind.MAINTENANCE, call, given)),
+                act("POST", "brake", Keys.of("reason"), this::brake),
+                act("POST", "brake/release", Keys.of("reason"), this::releaseBrake),
+                Route.get("approvals/preview", Keys.of("incident", "subject"),
+                        (_, given) -> ApiResponse.of(200, Preview.ofApproval(decision(given)))),
+                act("POST", "approvals", Keys.of("incident", "subject", "version", "reason").withOptional("for"),
+                        this::approve),
+                Route.get("switches/preview", Keys.of("service", "to").withOptional("force"),
+                        (call, given) -> ApiResponse.of(200, Preview.ofSwitch(draft(call, given)))),
+                act("POST", "switches", Keys.of("service", "to", "version", "reason").withOptional("force", "within"),
+                        this::startSwitch));
+    }
+
+    private static Route act(String method, String path, Keys keys, Route.Action action) {
+        return new Route(method, path, Permission.ACT, keys, (call, given) -> {
+            var response = action.run(call, given);
+            LOG.atInfo()
+                    .addKeyValue("by", call.caller().name())
+                    .addKeyValue("remote", call.remote())
+                    .addKeyValue("request", method + " " + path)
+                    .addKeyValue("parameters", given.texts())
+                    .addKeyValue("status", response.status())
+                    .log("order handled");
+            return response;
+        });
+    }
+
+    private ApiResponse hold(ApiRequest call, Given given) throws InterruptedException {
+        var order = orders.hold(given.text("subject"), duration(given, "for", ""), author(call, given));
+        return ApiResponse.of(201, Overview.Order.of(order));
+    }
+
+    private ApiResponse release(StandingOrder.Kind kind, ApiRequest call, Given given) throws InterruptedException {
+        var released = orders.release(kind, given.text("subject"), call.caller().name(), given.text("id", ""));
+        return ApiResponse.of(200, released.ended().stream().map(Overview.Order::of).toList());
+    }
+
+    private ApiResponse brake(ApiRequest call, Given given) throws InterruptedException {
+        return ApiResponse.of(201, Overview.Order.of(orders.brake(author(call, given))));
+    }
+
+    private ApiResponse releaseBrake(ApiRequest call, Given given) throws InterruptedException {
+        orders.releaseBrake(author(call, given));
+        return ApiResponse.of(200, Map.of("status", "released"));
+    }
+
+    private Decision decision(Given given) {
+        return orders.newestDecision(given.text("incident"), given.text("subject"));
+    }
+
+    private ApiResponse approve(ApiRequest call, Given given) throws InterruptedException {
+        var decision = decision(given);
+        var conflict = findConflict(Preview.ofApproval(decision), given);
+        if (conflict.isPresent()) {
+            return conflict.get();
+        }
+        orders.approveAsSeen(decision, duration(given, "for", "30m"), author(call, given));
+        return ApiResponse.of(202, Map.of("incident", decision.incident()));
+    }
+
+    private OrderDraft draft(ApiRequest call, Given given) {
+        var forced =
+                Stream.of(given.text("force", "").split(",", -1)).filter(gate -> !gate.isEmpty()).sorted().toList();
+        return orders.draftSwitch(given.text("service"), given.text("to"), forced, duration(given, "within", "2m"),
+                new Author(call.caller().name(), given.text("reason", "preview")));
+    }
+
+    private ApiResponse startSwitch(ApiRequest call, Given given) throws InterruptedException {
+        var draft = draft(call, given);
+        var conflict = findConflict(Preview.ofSwitch(draft), given);
+        if (conflict.isPresent()) {
+            return conflict.get();
+        }
+        orders.start(draft);
+        return ApiResponse.of(202, Map.of("incident", draft.incident()));
+    }
+
+    private static Optional<ApiResponse> findConflict(Preview now, Given given) {
+        if (!now.version().equals(given.text("version"))) {
+            return Optional.of(ApiResponse.error(409, "the situation has changed, so nothing was done",
+                    "check the new preview, and confirm again"));
+        }
+        return now.allowed()
+                ? Optional.empty()
+                : Optional.of(ApiResponse.error(409, "this is not possible now", "the preview says why"));
+    }
+
+    private static Duration duration(Given given, String key, String fallback) {
+        try {
+            return DurationLimits.of(given.text(key, fallback));
+        } catch (IllegalArgumentException refused) {
+            throw new OrderRefusedException(key + ": " + refused.getMessage());
+        }
+    }
+
+    private static Author author(ApiRequest call, Given given) {
+        return new Author(call.caller().name(), given.text("reason"));
+    }
+}

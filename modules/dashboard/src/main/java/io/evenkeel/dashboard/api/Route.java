@@ -1,0 +1,47 @@
+package io.evenkeel.dashboard.api;
+
+import io.evenkeel.admin.OrderRefusedException;
+import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.dashboard.api.Endpoints.Endpoint;
+import io.evenkeel.dashboard.api.RequestInput.Given;
+import io.evenkeel.dashboard.api.RequestInput.Keys;
+import io.evenkeel.dashboard.api.RequestInput.Wrong;
+
+/**
+ * An endpoint with its parameters. Those of a POST are in the body, all others in the query.
+ *
+ * @param path below {@code /api/v1/}
+ */
+record Route(String method, String path, Permission access, Keys keys, Action action) {
+
+    @FunctionalInterface
+    interface Action {
+        ApiResponse run(ApiRequest call, Given given) throws InterruptedException;
+    }
+
+    static Route get(String path, Keys keys, Action action) {
+        return new Route("GET", path, Permission.READ, keys, action);
+    }
+
+    Endpoint endpoint() {
+        return new Endpoint(access, takesBody(), this::handle);
+    }
+
+    private boolean takesBody() {
+        return method.equals("POST");
+    }
+
+    private ApiResponse handle(ApiRequest call) throws InterruptedException {
+        var input = takesBody() ? RequestInput.ofJson(call.body(), keys) : RequestInput.ofQuery(call.query(), keys);
+        try {
+            return switch (input) {
+                case Wrong wrong -> ApiResponse.error(400, wrong.error(), wrong.hint());
+                case Given given -> action.run(call, given);
+            };
+        } catch (OrderRefusedException refused) {
+            return ApiResponse.error(400, String.valueOf(refused.getMessage()));
+        } catch (ReadFailedException failed) {
+            return ApiResponse.error(503, "Kafka cannot be read now: " + failed.getMessage(), "try again");
+        }
+    }
+}

@@ -1,0 +1,72 @@
+// The buttons. Each describes its order for views/dialog.js.
+import { html, nothing } from './lit.js';
+import { isStale, may } from './state.js';
+import { openDialog } from './views/dialog.js';
+
+const quote = (word) => (/^[\w@/.,:=+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+
+/** The command line for the parameters of an order. */
+const command = (...words) => (parameters) => {
+  const options = ['for', 'force'].filter((key) => parameters[key]).flatMap((key) => [`--${key}`, parameters[key]]);
+  return ['evenkeel', ...words, ...options, '--reason', parameters.reason || 'TEXT'].map(quote).join(' ');
+};
+
+/** An order that `starts` something needs current data. One that stops something can always be tried. */
+const button = (level, order) => may(level)
+  ? html`<button class=${order.style ?? nothing} ?disabled=${order.starts && isStale()}
+      @click=${() => openDialog({ method: 'POST', ...order })}>${order.verb}…</button>`
+  : nothing;
+
+export const acknowledge = ({ incident, title }) => button('operate', {
+  verb: 'Acknowledge', title: 'Acknowledge this incident', reason: 'I am looking at it',
+  text: `${title}. Reminders stop, and no action starts.`,
+  path: 'incidents/acknowledge', parameters: { incident }, command: command('acknowledge', incident),
+  done: 'The incident is acknowledged.',
+});
+
+export const silence = (subject) => button('operate', {
+  verb: 'Silence', title: `Silence ${subject}`, duration: '2h',
+  text: `Evenkeel sends no alert about ${subject}, not even a page. It still acts.`,
+  path: 'silences', parameters: { subject }, command: command('silence', subject), done: `${subject} is silenced.`,
+});
+
+export const hold = (subject) => button('act', {
+  verb: 'Hold', title: `Hold ${subject}`, duration: '2h',
+  text: `Evenkeel starts no action on ${subject}. Probes and alerts continue.`,
+  path: 'holds', parameters: { subject }, command: command('hold', subject), done: `${subject} is on hold.`,
+});
+
+export const brake = () => button('act', {
+  verb: 'Stop everything', title: 'Set the brake', style: 'danger',
+  text: 'Evenkeel starts no action anywhere until a person releases the brake. Probes and alerts continue.',
+  path: 'brake', command: command('brake'), done: 'The brake is set.',
+});
+
+export function release({ kind, subject, id, by, reason, releaseCommand }) {
+  const request = {
+    HOLD: { method: 'DELETE', path: 'holds', parameters: { subject, id } },
+    MAINTENANCE: { method: 'DELETE', path: 'maintenance', parameters: { subject, id } },
+    SILENCE: { method: 'DELETE', path: 'silences', parameters: { subject, by } },
+    BRAKE: { path: 'brake/release' },
+  }[kind];
+  const starts = kind !== 'SILENCE';
+  return request && button(starts ? 'act' : 'operate', {
+    verb: 'Release', title: `Release the ${kind.toLowerCase()} on ${subject === '*' ? 'everything' : subject}`, starts,
+    text: `${by} set it: ${reason}. ${starts ? 'Actions that it blocks may start.' : 'Alerts are sent again.'}`,
+    ...request, command: () => releaseCommand, done: `The ${kind.toLowerCase()} is released.`,
+  });
+}
+
+export const approve = ({ incident, subject, action }) => button('act', {
+  verb: 'Approve', title: `Approve: ${action} ${subject}`, style: 'primary', starts: true, confirm: subject,
+  text: 'Evenkeel acts once, if all other gates pass within 30 minutes.',
+  path: 'approvals', parameters: { incident, subject },
+  command: command('approve', incident, ...(action === 'failover' ? [subject] : [])), done: 'The action is approved.',
+});
+
+export const switchOver = ({ name, active, other, onPrimary }) => button('act', {
+  verb: onPrimary ? 'Switch' : 'Switch back', title: `Switch ${name} to ${other}`, starts: true, confirm: name,
+  text: `All clients of ${name} move from ${active} to ${other}.`,
+  path: 'switches', parameters: { service: name, to: other }, command: command('switch', name, '--to', other),
+  done: 'The switch is ordered.',
+});

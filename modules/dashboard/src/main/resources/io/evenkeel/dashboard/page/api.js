@@ -1,0 +1,33 @@
+const TIMEOUT_MS = 30_000;
+const POLL_MS = 1_500;
+
+/** Calls the API. An error has a message for people, and the HTTP status if there was an answer. */
+export async function call(method, path, parameters = {}, headers = {}) {
+  const post = method === 'POST';
+  const response = await fetch(`/api/v1/${path}${post ? '' : `?${new URLSearchParams(parameters)}`}`, {
+    method,
+    headers: { 'Content-Type': 'application/json', 'X-Evenkeel-Page': '1', ...headers },
+    body: post ? JSON.stringify(parameters) : undefined,
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+  }).catch(() => {
+    throw new Error(`The server does not answer.${method === 'GET' ? '' : ' It may still have received this.'}`);
+  });
+  if (response.ok) return response.json();
+  const { error = `HTTP ${response.status}`, hint } = await response.json().catch(() => ({}));
+  throw Object.assign(new Error(hint ? `${error}: ${hint}` : error), { status: response.status });
+}
+
+/** Passes {value} or {error} to the listener again and again, until the returned function is called. */
+export function poll(path, parameters, listener) {
+  let stopped = false;
+  (async () => {
+    while (!stopped) {
+      if (!document.hidden) {
+        const result = await call('GET', path, parameters).then((value) => ({ value }), (error) => ({ error }));
+        if (!stopped) listener(result);
+      }
+      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    }
+  })();
+  return () => (stopped = true);
+}

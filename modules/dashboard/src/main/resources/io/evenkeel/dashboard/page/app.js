@@ -1,0 +1,68 @@
+// The stream changes the state, and each change renders the view that the address names.
+import { poll } from './api.js';
+import { html, nothing, render } from './lit.js';
+import { isStale, needsAttention, state, update } from './state.js';
+import { connect } from './stream.js';
+import { changes } from './views/changes.js';
+import { cluster } from './views/cluster.js';
+import { fleet } from './views/fleet.js';
+import { headline, topBar } from './views/header.js';
+import { incident } from './views/incident.js';
+import { incidents } from './views/incidents.js';
+import { orders } from './views/orders.js';
+import { progress } from './views/progress.js';
+import { service } from './views/service.js';
+import { services } from './views/services.js';
+import { signIn } from './views/sign-in.js';
+
+const DETAILS = {
+  incident: { view: incident, path: 'incident', key: 'id' },
+  cluster: { view: cluster, path: 'cluster', key: 'name' },
+  service: { view: service, path: 'can-failover', key: 'service' },
+};
+
+let view, stopPolling;
+
+const overview = () => state.parts.summary && html`
+  <div class="columns">
+    <div>${incidents()}${services()}${fleet()}</div>
+    <div>${progress()}${orders()}${changes()}</div>
+  </div>`;
+
+function navigate() {
+  stopPolling?.();
+  view = overview;
+  const [, kind, encoded] = location.hash.match(/^#\/(incident|cluster|service)\/((?:[^%]|%\w\w)+)$/) ?? [];
+  if (kind) {
+    const { view: detail, path, key } = DETAILS[kind];
+    const name = decodeURIComponent(encoded);
+    view = () => html`<nav><a href="#/">Overview</a> / ${kind} ${name}</nav>${detail(name)}`;
+    stopPolling = poll(path, { [key]: name }, (result) => update({ detail: { value: state.detail.value, ...result } }));
+  }
+  update({ detail: {}, prediction: null, pinnedIncidents: null });
+  document.querySelector('main')?.focus();
+  scrollTo(0, 0);
+}
+
+function page() {
+  if (state.user === null) return signIn();
+  if (!state.user) return html`<main><p class="muted">${state.problem || 'Connecting…'}</p></main>`;
+  return html`
+    ${topBar()}
+    <main tabindex="-1">${headline()}<div class="view ${isStale() ? 'stale' : ''}">${view()}</div></main>
+    <div role="status">${state.notice ? html`<p class="notice">${state.notice}</p>` : nothing}</div>`;
+}
+
+function draw() {
+  const count = isStale() ? 0 : state.parts.alerts.filter(needsAttention).length;
+  document.title = count ? `(${count}) Evenkeel` : 'Evenkeel';
+  render(page(), document.getElementById('page'));
+}
+
+addEventListener('statechange', draw);
+addEventListener('hashchange', navigate);
+document.addEventListener('visibilitychange', connect);
+// The age must grow when nothing arrives.
+setInterval(update, 1_000);
+navigate();
+connect();

@@ -1,0 +1,54 @@
+import { call } from './api.js';
+import { state, update } from './state.js';
+
+const RETRY_MS = 2_000;
+const SILENT_MS = 15_000;
+
+let source, timer, loadedVersion;
+
+export function connect() {
+  disconnect();
+  // A browser opens six connections to a server. Streams of hidden tabs would leave none for the brake.
+  if (document.hidden) return;
+  source = new EventSource('/api/v1/events');
+  source.onerror = recover;
+  expectEvent();
+  on('hello', ({ version, ...user }) => {
+    if (version !== (loadedVersion ??= version)) location.reload();
+    update({ user });
+  });
+  on('snapshot', (parts) => update({ parts }));
+  on('change', (parts) => update({ parts: { ...state.parts, ...parts } }));
+  on('heartbeat', ({ now, problem }) => update({ problem, clockOffset: Date.parse(now) - Date.now() }));
+}
+
+export function forgetSession() {
+  disconnect();
+  update({ user: null, parts: {}, detail: {}, problem: '' });
+}
+
+function on(name, listener) {
+  source.addEventListener(name, (event) => {
+    expectEvent();
+    listener(JSON.parse(event.data));
+  });
+}
+
+/** EventSource does not notice a server that hangs. */
+function expectEvent() {
+  clearTimeout(timer);
+  timer = setTimeout(recover, SILENT_MS);
+}
+
+function disconnect() {
+  clearTimeout(timer);
+  source?.close();
+}
+
+function recover() {
+  disconnect();
+  update({ problem: 'The connection to the server is lost' });
+  timer = setTimeout(connect, RETRY_MS);
+  // EventSource does not say why it has failed.
+  call('GET', 'session').catch((error) => error.status === 401 && forgetSession());
+}

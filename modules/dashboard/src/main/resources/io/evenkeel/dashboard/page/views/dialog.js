@@ -1,0 +1,134 @@
+import { call, poll } from '../api.js';
+import { html, nothing, render } from '../lit.js';
+import { isStale, state, update } from '../state.js';
+import { gates } from './gates.js';
+import { address, warning } from './widgets.js';
+
+const NOTICE_MS = 5_000;
+
+/** Asks for an order of actions.js. One with `confirm` shows its preview, and the person must type that name. */
+export const openDialog = (order) => new OrderDialog(order).open();
+
+class OrderDialog {
+  element = document.createElement('dialog');
+  forced = new Set();
+
+  constructor(order) {
+    this.order = order;
+  }
+
+  open() {
+    this.element.setAttribute('aria-labelledby', 'dialog-title');
+    this.element.onclose = () => {
+      this.stopPolling?.();
+      removeEventListener('statechange', this.draw);
+      this.element.remove();
+    };
+    addEventListener('statechange', this.draw);
+    if (this.order.confirm) this.followPreview();
+    this.draw();
+    document.body.appendChild(this.element).showModal();
+  }
+
+  field(name) {
+    return this.element.querySelector(`input[name=${name}]`);
+  }
+
+  subject() {
+    return { ...this.order.parameters, ...(this.forced.size && { force: [...this.forced].join() }) };
+  }
+
+  parameters() {
+    const typed = ['reason', 'for'].filter((name) => this.field(name)).map((name) => [name, this.field(name).value]);
+    return { ...this.subject(), ...Object.fromEntries(typed), ...(this.version && { version: this.version }) };
+  }
+
+  followPreview() {
+    this.stopPolling?.();
+    this.version = null;
+    this.stopPolling = poll(`${this.order.path}/preview`, this.subject(), ({ value, error }) => {
+      this.previewError = error?.message;
+      if (value) {
+        if (this.version && this.version !== value.version && !this.sending) this.askAgain();
+        if (!this.sending) Object.assign(this, { preview: value, version: value.version });
+      }
+      this.draw();
+    });
+  }
+
+  askAgain() {
+    this.changed = true;
+    this.field('confirm').value = '';
+  }
+
+  toggleForce(gate) {
+    if (!this.forced.delete(gate)) this.forced.add(gate);
+    this.field('confirm').value = '';
+    this.followPreview();
+    this.draw();
+  }
+
+  isReady() {
+    const { confirm, starts } = this.order;
+    const confirmed = this.version && this.preview.allowed && this.field('confirm').value === confirm;
+    return !this.sending && !(starts && isStale()) && (!confirm || confirmed);
+  }
+
+  submit = async (event) => {
+    event.preventDefault();
+    const { method, path, confirm, done } = this.order;
+    Object.assign(this, { sending: true, error: '' });
+    this.draw();
+    try {
+      const { incident } = await call(method, path, this.parameters());
+      this.element.close();
+      update({ notice: done });
+      setTimeout(() => state.notice === done && update({ notice: '' }), NOTICE_MS);
+      if (confirm) location.hash = address('incident', incident);
+    } catch (error) {
+      if (error.status === 409) this.askAgain();
+      else this.error = error.message;
+      // A person who has closed the dialog must not believe that the brake is set.
+      if (!this.element.open) update({ notice: `${this.order.title} has FAILED: ${error.message}` });
+      this.sending = false;
+      this.draw();
+    }
+  };
+
+  previewView() {
+    if (!this.preview) return html`<p class="muted">Checking the gates…</p>`;
+    const { forceable, steps, warnings } = this.preview;
+    const override = ({ gate, answer }) => forceable.includes(gate) && (answer !== 'YES' || this.forced.has(gate))
+      ? html`<label class="check"><input type="checkbox" .checked=${this.forced.has(gate)}
+          @change=${() => this.toggleForce(gate)}> Override ${gate} once</label>`
+      : nothing;
+    return html`
+      <div class="scroll" tabindex="0" role="group" aria-label="Gates">${gates(this.preview.gates, override)}</div>
+      ${steps.length ? html`<p><b>Steps:</b> ${steps.join(' → ')}</p>` : nothing}
+      ${warnings.map(warning)}`;
+  }
+
+  draw = () => {
+    const { title, text, verb, method, confirm, reason = '', duration, command, starts } = this.order;
+    render(html`
+      <form @submit=${this.submit} @input=${this.draw} autocomplete="off">
+        <h2 id="dialog-title">${title}</h2>
+        <p class="muted">${text}</p>
+        ${confirm && this.previewView()}
+        ${this.changed && html`
+          <p class="callout bad" role="alert"><b>The situation has changed.</b> Check the gates, and confirm again.</p>`}
+        ${warning(starts && isStale() && 'The data is out of date, so you cannot give this order.')}
+        <div class="fields">
+          ${method === 'POST' ? html`<label>Reason <input name="reason" required value=${reason}></label>` : nothing}
+          ${duration && html`<label>Duration <input name="for" required value=${duration}></label>`}
+          ${confirm && html`<label>Type ${confirm} to confirm <input name="confirm" autocapitalize="off"></label>`}
+        </div>
+        <code>${command({ reason, for: duration, ...this.parameters() })}</code>
+        ${warning(this.error || this.previewError)}
+        <div class="buttons end">
+          <button type="button" @click=${() => this.element.close()}>${this.sending ? 'Close' : 'Cancel'}</button>
+          <button class="primary" ?disabled=${!this.isReady()}>${this.sending ? 'Sending…' : verb}</button>
+        </div>
+      </form>`, this.element);
+  };
+}

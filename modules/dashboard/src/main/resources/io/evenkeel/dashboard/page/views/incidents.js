@@ -1,0 +1,54 @@
+import { acknowledge, approve, hold, silence } from '../actions.js';
+import { html, nothing, repeat } from '../lit.js';
+import { needsAttention, state, update } from '../state.js';
+import { address, ago, badge, card, count, empty, folded, link } from './widgets.js';
+
+const subjectOf = (incident) => incident.slice(0, incident.lastIndexOf('@'));
+
+/** An alert keeps the id of its first symptom, so the time in the ids may differ. */
+export const blockedActions = (incident) =>
+  (state.parts.blocked ?? []).filter((action) => subjectOf(action.incident) === subjectOf(incident));
+
+export const approvals = (incident) => blockedActions(incident).filter((action) => action.approvable).map(approve);
+
+/** The alert of a node silences only that node, so that its cluster can still page. */
+function silenced({ incident, cluster }) {
+  const nodes = (state.parts[`cluster/${cluster}`]?.zones ?? []).flatMap((zone) => Object.keys(zone.notUp));
+  return nodes.map((node) => `${cluster}/${node}`).find((node) => node === subjectOf(incident)) ?? cluster;
+}
+
+export const alertButtons = (alert) => html`
+  ${alert.acknowledgedBy ? nothing : acknowledge(alert)}
+  ${alert.cluster && html`${silence(silenced(alert))}${hold(alert.cluster)}`}`;
+
+export const acknowledgement = ({ acknowledgedBy }) =>
+  acknowledgedBy ? `acknowledged by ${acknowledgedBy}` : 'not acknowledged';
+
+const item = (alert) => html`
+  <li>
+    <h3>${badge(alert.severity)} ${alert.title}</h3>
+    <p class="muted">Began ${ago(alert.since)} · ${acknowledgement(alert)}</p>
+    ${blockedActions(alert.incident).map(({ action, subject, gates }) =>
+      html`<p>The action “${action} ${subject}” is blocked by: <b>${gates.join(', ')}</b></p>`)}
+    <div class="buttons">
+      ${approvals(alert.incident)}<a class="button" href=${address('incident', alert.incident)}>Why</a>
+      ${alertButtons(alert)}
+    </div>
+  </li>`;
+
+const quietList = (alerts) => html`<ul class="list">${alerts.map(({ incident, title, suppressed }) =>
+  html`<li>${link('incident', incident, title)}<p class="muted">${suppressed || 'for information'}</p></li>`)}</ul>`;
+
+export function incidents() {
+  const open = state.parts.alerts.filter(needsAttention);
+  const quiet = state.parts.alerts.filter((alert) => !needsAttention(alert));
+  // While the pointer is here, new incidents go to the end, so that they push no button away.
+  const isNew = (alert) => !state.pinnedIncidents?.includes(alert.incident);
+  const pin = () => update({ pinnedIncidents: open.map((alert) => alert.incident) });
+  return card('Needs you', html`
+    ${open.length ? html`
+      <ul class="list" @pointerenter=${pin} @pointerleave=${() => update({ pinnedIncidents: null })}>
+        ${repeat(open.toSorted((a, b) => isNew(a) - isNew(b)), (alert) => alert.incident, item)}
+      </ul>` : empty('No incident needs attention.')}
+    ${folded(`${count(quiet.length, 'alert')} suppressed or for information`, quiet, quietList)}`);
+}

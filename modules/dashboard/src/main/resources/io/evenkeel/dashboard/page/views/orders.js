@@ -1,0 +1,23 @@
+import { release } from '../actions.js';
+import { html, repeat } from '../lit.js';
+import { state } from '../state.js';
+import { ahead, badge, card, count, empty, folded } from './widgets.js';
+
+const item = (order) => html`
+  <li>
+    <div class="row">
+      <h3>${badge(order.kind)} ${order.subject === '*' ? 'everything' : order.subject}</h3>${release(order)}
+    </div>
+    <p>${order.reason}</p>
+    <p class="muted">By ${order.by} · ${order.until ? html`ends ${ahead(order.until)}` : 'until a person ends it'}</p>
+  </li>`;
+
+const list = (items) => html`<ul class="list">${repeat(items, ({ kind, subject, id }) => kind + subject + id, item)}</ul>`;
+
+export function orders() {
+  const arming = state.parts.orders.filter(({ kind }) => kind === 'ARM');
+  const others = state.parts.orders.filter(({ kind }) => kind !== 'ARM');
+  return card('Standing orders', html`
+    ${others.length ? list(others) : empty('No hold, silence or brake.')}
+    ${folded(`${count(arming.length, 'order')} to arm`, arming, list)}`);
+}

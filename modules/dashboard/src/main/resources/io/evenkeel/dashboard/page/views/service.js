@@ -1,0 +1,15 @@
+import { html } from '../lit.js';
+import { state } from '../state.js';
+import { gates } from './gates.js';
+import { picture } from './services.js';
+import { badge, card, empty, loaded, warning } from './widgets.js';
+
+export function service(name) {
+  const known = state.parts[`service/${name}`];
+  return html`
+    ${known && card('Service', picture(known))}
+    ${loaded((check) => card('Would a failover work now?', html`
+      ${check.problems.map(warning)}
+      ${gates(check.gates)}
+      ${check.notChecked.map((text) => empty(`Not checked: ${text}`))}`, badge(check.possible ? 'YES' : 'NO')))}`;
+}

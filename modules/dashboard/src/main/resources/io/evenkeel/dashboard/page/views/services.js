@@ -1,0 +1,62 @@
+import { hold, switchOver } from '../actions.js';
+import { html, nothing, repeat } from '../lit.js';
+import { all, state } from '../state.js';
+import { nodeStates } from './fleet.js';
+import { address, ahead, badge, card, count, folded, link, tone } from './widgets.js';
+
+/** With more services than this, only those that are not normal get a picture. */
+const FEW = 2;
+
+const zoneView = (zone) => html`
+  <div>
+    <p class="muted">${zone.name || 'no zone'}</p>
+    <div class="nodes">${nodeStates(zone).map((each) => html`<i class=${tone(each)} title=${each}></i>`)}</div>
+    <p>${zone.up} of ${nodeStates(zone).length} up</p>
+  </div>`;
+
+function side(name, role, active) {
+  const { state: health = 'UNKNOWN', zones = [] } = state.parts[`cluster/${name}`] ?? {};
+  return html`
+    <div class="side ${role} ${active ? 'active' : ''}">
+      <div class="wire"><span>${active ? 'active' : 'not active'}</span></div>
+      <div class="box">
+        <div class="row"><p><b>${link('cluster', name)}</b> <span class="muted">${role}</span></p>${badge(health)}</div>
+        <div class="zones">${zones.map(zoneView)}</div>
+      </div>
+    </div>`;
+}
+
+export function picture({ status, lag }) {
+  const { name, active, other, onPrimary, failover } = status;
+  return html`
+    <div class="row">
+      <h3>${name} is served by ${active}</h3>
+      <div class="buttons">
+        <a class="button" href=${address('service', name)}>Gates</a>${hold(name)}${switchOver(status)}
+      </div>
+    </div>
+    <div class="picture">
+      <p class="clients">Clients</p>
+      ${side(onPrimary ? active : other, 'primary', onPrimary)}${side(onPrimary ? other : active, 'standby', !onPrimary)}
+    </div>
+    <dl>
+      <dt>Failover now</dt>
+      <dd>${badge(failover.readiness)} ${failover.reason}
+        ${failover.notBefore && html`(may change ${ahead(failover.notBefore)})`}</dd>
+      <dt>Lag</dt>
+      <dd>${lag}</dd>
+    </dl>`;
+}
+
+export function services() {
+  const every = all('service');
+  const isCalm = ({ status }) => status.onPrimary && status.state === 'HEALTHY' && status.failover.readiness !== 'BLOCKED';
+  const calm = every.length > FEW ? every.filter(isCalm) : [];
+  const shown = every.filter((each) => !calm.includes(each));
+  const ready = every.filter(({ status }) => status.failover.readiness === 'READY').length;
+  const line = ({ status }) => html`<li class="row">${link('service', status.name)}${badge(status.failover.readiness)}</li>`;
+  return every.length ? card('Services', html`
+    <ul class="list">${repeat(shown, ({ status }) => status.name, (each) => html`<li>${picture(each)}</li>`)}</ul>
+    ${folded(`${count(calm.length, 'service')} on a healthy primary`, calm, () => html`<ul class="list">${calm.map(line)}</ul>`)}`,
+  html`<span class="muted">${ready} of ${every.length} could fail over now</span>`) : nothing;
+}

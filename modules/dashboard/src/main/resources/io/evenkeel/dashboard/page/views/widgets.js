@@ -1,0 +1,41 @@
+import { html, nothing } from '../lit.js';
+import { now, state } from '../state.js';
+
+const TONES = {
+  good: ['OK', 'HEALTHY', 'UP', 'READY', 'YES', 'DONE', 'CLOSED', 'RESOLVED'],
+  warn: ['WARN', 'DEGRADED', 'SUSPECT', 'RECOVERING', 'FLAPPING', 'UNREACHABLE', 'WAIT', 'BLOCKED', 'HOLD', 'FAILING'],
+  bad: ['PAGE', 'FAILED', 'OVERLOADED', 'QUORUM_LOST', 'DOWN', 'CONFIRMED_DOWN', 'NO', 'REFUSE', 'OVERDUE', 'BRAKE'],
+  busy: ['ACT', 'IN_PROGRESS', 'JOINING', 'DRAINING'],
+};
+
+export const tone = (word) => Object.keys(TONES).find((name) => TONES[name].includes(word)) ?? 'neutral';
+export const badge = (word, text = word.replace('_', ' ')) => html`<span class="badge ${tone(word)}">${text}</span>`;
+export const address = (kind, name) => `#/${kind}/${encodeURIComponent(name)}`;
+export const link = (kind, name, text = name) => html`<a href=${address(kind, name)}>${text}</a>`;
+export const count = (number, noun) => `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
+export const empty = (text) => html`<p class="muted">${text}</p>`;
+export const warning = (text) => (text ? html`<p class="callout warn" role="alert">${text}</p>` : nothing);
+
+export const card = (title, body, aside) =>
+  html`<section class="card" aria-label=${title}><header><h2>${title}</h2>${aside}</header>${body}</section>`;
+
+export const folded = (summary, items, view) =>
+  items.length ? html`<details><summary>${summary}</summary>${view(items)}</details>` : nothing;
+
+/** Shows the detail of the open view. After an error, it keeps the last one in grey. */
+export function loaded(view) {
+  const { value, error } = state.detail;
+  if (!value) return error ? warning(error.message) : empty('Loading…');
+  return html`${warning(error?.message)}<div class="view ${error ? 'stale' : ''}">${view(value)}</div>`;
+}
+
+function span(millis) {
+  const seconds = Math.max(0, millis / 1_000);
+  const [size, unit] = [[86_400, 'd'], [3_600, 'h'], [60, 'min']].find(([each]) => seconds >= 2 * each) ?? [1, 's'];
+  return `${Math.round(seconds / size)} ${unit}`;
+}
+
+const time = (at, text) => html`<time datetime=${at} title="${at.slice(0, 19).replace('T', ' ')} UTC">${text}</time>`;
+export const ago = (at) => time(at, `${span(now() - Date.parse(at))} ago`);
+export const ahead = (at) => time(at, `in ${span(Date.parse(at) - now())}`);
+export const clock = (at) => time(at, `${at.slice(11, 19)} UTC`);
