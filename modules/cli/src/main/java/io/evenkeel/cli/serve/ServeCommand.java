@@ -23,6 +23,7 @@ import io.evenkeel.probe.ProbePace;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.apache.kafka.common.resource.ResourceType;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,10 +53,7 @@ public final class ServeCommand implements Callable<Integer> {
         try (var signal = new ShutdownSignal();
                 var session = AdminSessions.open(read, READ_TIMEOUT);
                 var _ = new AccessWatch(kafka, Rights.of(Role.SERVE, topics),
-                        List.of(topics.alerts().name(), topics.standingOrders().name(), topics.notifications().name(),
-                                topics.decisions().name(), topics.healthProgress().name(),
-                                topics.oneTimeOrders().name(), topics.targets().name()),
-                        List.of(), readiness).start();
+                        names(topics, ResourceType.TOPIC), names(topics, ResourceType.GROUP), readiness).start();
                 var _ = ApiServer.start(read.api().settings(), tokens, new ApiPorts(session.fleet(), session.history(),
                         session.orders(), cluster -> probeInterval(read, cluster), readiness::reasons))) {
             while (!signal.await(FOLLOW_INTERVAL)) {
@@ -66,7 +64,12 @@ public final class ServeCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static Duration probeInterval(EvenkeelConfig read, ClusterId id) {
+    /** The rights of this role name each topic and group that it uses. */
+private static List<String> names(Topics topics, ResourceType type) {
+return Rights.of(Role.SERVE, topics).stream().filter(right -> right.resource() == type).flatMap(right -> right.names().stream()).distinct().toList();
+}
+
+private static Duration probeInterval(EvenkeelConfig read, ClusterId id) {
         return read.clusters()
                 .stream()
                 .filter(cluster -> cluster.id().equals(id))
