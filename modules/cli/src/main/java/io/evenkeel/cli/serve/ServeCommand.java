@@ -52,8 +52,8 @@ public final class ServeCommand implements Callable<Integer> {
         readiness.started();
         try (var signal = new ShutdownSignal();
                 var session = AdminSessions.open(read, READ_TIMEOUT);
-                var _ = new AccessWatch(kafka, Rights.of(Role.SERVE, topics),
-                        names(topics, ResourceType.TOPIC), names(topics, ResourceType.GROUP), readiness).start();
+                var _ = new AccessWatch(kafka, Rights.of(Role.SERVE, topics), names(topics, ResourceType.TOPIC),
+                        names(topics, ResourceType.GROUP), readiness).start();
                 var _ = ApiServer.start(read.api().settings(), tokens, new ApiPorts(session.fleet(), session.history(),
                         session.orders(), cluster -> probeInterval(read, cluster), readiness::reasons))) {
             while (!signal.await(FOLLOW_INTERVAL)) {
@@ -65,11 +65,16 @@ public final class ServeCommand implements Callable<Integer> {
     }
 
     /** The rights of this role name each topic and group that it uses. */
-private static List<String> names(Topics topics, ResourceType type) {
-return Rights.of(Role.SERVE, topics).stream().filter(right -> right.resource() == type).flatMap(right -> right.names().stream()).distinct().toList();
-}
+    private static List<String> names(Topics topics, ResourceType type) {
+        return Rights.of(Role.SERVE, topics)
+                .stream()
+                .filter(right -> right.resource() == type)
+                .flatMap(right -> right.names().stream())
+                .distinct()
+                .toList();
+    }
 
-private static Duration probeInterval(EvenkeelConfig read, ClusterId id) {
+    private static Duration probeInterval(EvenkeelConfig read, ClusterId id) {
         return read.clusters()
                 .stream()
                 .filter(cluster -> cluster.id().equals(id))

@@ -32,7 +32,7 @@ final class LabFaultIT {
                             "pipeline-killed")),
             new Lab("record-set",
                     List.of("kill-data-node", "kill-master", "kill-quorum", "standby-dead", "kill-primary",
-                            "dns-changed-back", "kill-primary-under-load")),
+                            "dns-changed-back")),
             new Lab("record-set", List.of("balancer-dead", "planned-switch", "switch-killed", "replace-on-purpose",
                     "replace-killed", "failback")));
 

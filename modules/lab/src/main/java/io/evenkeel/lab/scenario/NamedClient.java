@@ -20,7 +20,7 @@ final class NamedClient {
 
     private NamedClient() {}
 
-    static ElasticsearchClient open(Lab lab) {
+    private static ElasticsearchClient open(Lab lab) {
         var resolver = new ByLab(new LabResolver(lab.dns().address()));
         var low = Rest5Client.builder(new HttpHost("http", LabPlan.DNS_NAME, lab.httpPort()))
                 .setConnectionConfigCallback(connection -> connection.setConnectTimeout(Timeout.ofSeconds(30)))
