@@ -31,7 +31,7 @@ final class ActionStepsFaultIT {
     }
 
     @Test
-    void whatAKilledProcessLeavesAtAnyStepComesToOneEffectAndOneEnd() throws Exception {
+    void aProcessKilledAtAnyStepLeavesOneEffectAndOneOutcome() throws Exception {
         try (var held = new HeldRequests(world, "killed")) {
             var victim = world.process("killed", held.worlds());
             held.drive();

@@ -71,7 +71,8 @@ final class SecuredKafkaFaultIT {
     private static List<Right> missing(KafkaSettings settings, Role role, Topics topics) throws InterruptedException {
         try (var admin = Admin.create(settings.admin("test"))) {
             return new RightsCheck(admin, topics.all().stream().map(TopicSpec::name).toList(),
-                    List.of(topics.prefix() + "actions", topics.prefix() + "agents.a"))
+                    List.of(topics.prefix() + "actions", topics.prefix() + "agents.a",
+                            topics.prefix() + "writes.search.products.a"))
                     .missing(Rights.of(role, topics));
         }
     }
