@@ -1,0 +1,134 @@
+locals {
+  # By zone.
+  master_names = { for zone in keys(var.subnets) : zone => "master-${zone}" }
+
+  user_data = {
+    cluster         = var.name
+    seed_hosts      = [for interface in aws_network_interface.master : interface.private_ip]
+    node_name       = null
+    initial_masters = []
+  }
+}
+
+# A new master keeps the address of the old one, so the seed hosts of all nodes stay valid.
+resource "aws_network_interface" "master" {
+  for_each = var.subnets
+
+  subnet_id       = each.value
+  security_groups = [aws_security_group.nodes.id]
+}
+
+resource "aws_instance" "master" {
+  for_each = local.master_names
+
+  ami                     = var.ami
+  instance_type           = var.master_instance_type
+  iam_instance_profile    = var.instance_profile
+  disable_api_termination = true
+  tags                    = { Name = "${var.name}-${each.value}" }
+
+  user_data = templatefile("${path.module}/user-data.sh.tftpl", merge(local.user_data, {
+    roles           = ["master"]
+    node_name       = each.value
+    initial_masters = var.bootstrap ? values(local.master_names) : []
+  }))
+
+  primary_network_interface {
+    network_interface_id = aws_network_interface.master[each.key].id
+  }
+
+  root_block_device {
+    volume_type = "gp3"
+    volume_size = 50
+    encrypted   = true
+  }
+
+  metadata_options {
+    http_tokens = "required"
+  }
+
+  lifecycle {
+    # Each of these changes would stop all three masters at once.
+    ignore_changes = [ami, instance_type, user_data]
+    # Refuses the plan. The termination protection would only stop an apply halfway.
+    prevent_destroy = true
+  }
+}
+
+data "aws_ami" "this" {
+  include_deprecated = true
+
+  filter {
+    name   = "image-id"
+    values = [var.ami]
+  }
+}
+
+resource "aws_launch_template" "this" {
+  for_each = var.groups
+
+  name                   = "${var.name}-${each.key}"
+  image_id               = var.ami
+  instance_type          = each.value.instance_type
+  vpc_security_group_ids = [aws_security_group.nodes.id]
+
+  user_data = base64encode(templatefile("${path.module}/user-data.sh.tftpl", merge(local.user_data, {
+    roles = each.value.roles
+  })))
+
+  dynamic "iam_instance_profile" {
+    for_each = var.instance_profile[*]
+
+    content {
+      name = iam_instance_profile.value
+    }
+  }
+
+  block_device_mappings {
+    device_name = data.aws_ami.this.root_device_name
+
+    ebs {
+      volume_type = "gp3"
+      volume_size = each.value.disk_gib
+      encrypted   = true
+    }
+  }
+
+  metadata_options {
+    http_tokens = "required"
+  }
+
+  tag_specifications {
+    resource_type = "instance"
+    tags          = { Name = "${var.name}-${each.key}" }
+  }
+}
+
+resource "aws_autoscaling_group" "this" {
+  for_each = var.groups
+
+  name                = "${var.name}-${each.key}"
+  min_size            = each.value.min_size
+  max_size            = each.value.max_size
+  vpc_zone_identifier = values(var.subnets)
+  target_group_arns   = each.value.load_balanced ? [aws_lb_target_group.this.arn] : []
+
+  # ELB health checks and rebalancing would terminate running nodes without Evenkeel's gates.
+  health_check_type   = "EC2"
+  suspended_processes = ["AZRebalance"]
+
+  # A timeout would taint the group, and prevent_destroy would then block the next apply.
+  wait_for_capacity_timeout = "0"
+
+  launch_template {
+    id      = aws_launch_template.this[each.key].id
+    version = aws_launch_template.this[each.key].latest_version
+  }
+
+  lifecycle {
+    # An apply must not resume what an operator has suspended during an incident.
+    ignore_changes = [suspended_processes]
+    # The data is on the disks of the instances.
+    prevent_destroy = true
+  }
+}

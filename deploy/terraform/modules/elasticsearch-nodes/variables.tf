@@ -1,0 +1,77 @@
+variable "name" {
+  description = "The cluster.name. The names of all resources begin with it."
+  type        = string
+
+  validation {
+    condition     = can(regex("^[a-z][a-z0-9-]{0,30}[a-z0-9]$", var.name))
+    error_message = "name must have 2 to 32 lower-case letters, digits and hyphens, because it also names the load balancer."
+  }
+}
+
+variable "ami" {
+  description = "An image with Elasticsearch. docs/start/terraform.md lists what it must contain."
+  type        = string
+}
+
+variable "vpc_id" {
+  description = "The VPC of the subnets."
+  type        = string
+}
+
+variable "subnets" {
+  description = "Three private subnets: the id for each Availability Zone."
+  type        = map(string)
+
+  validation {
+    condition     = length(var.subnets) == 3
+    error_message = "subnets must have three zones, so that the masters keep their quorum if one zone fails."
+  }
+}
+
+variable "client_cidrs" {
+  description = "The networks that may reach port 9200 of the load balancer and of each node. Include that of Evenkeel."
+  type        = list(string)
+}
+
+variable "bootstrap" {
+  description = "Whether new masters may form a new, empty cluster. Use true for the first apply, and false after it."
+  type        = bool
+}
+
+variable "master_instance_type" {
+  description = "The instance type of new masters."
+  type        = string
+  default     = "m7i.large"
+}
+
+variable "groups" {
+  description = "The Auto Scaling groups, by name. The load balancer sends requests to those with load_balanced."
+  type = map(object({
+    roles         = list(string)
+    instance_type = string
+    min_size      = optional(number, 3)
+    max_size      = optional(number, 6)
+    disk_gib      = optional(number, 50)
+    load_balanced = optional(bool, true)
+  }))
+  default = {
+    data   = { roles = ["data"], instance_type = "r7i.xlarge", disk_gib = 200 }
+    ingest = { roles = ["ingest"], instance_type = "m7i.large", load_balanced = false }
+  }
+
+  validation {
+    condition     = alltrue([for group in var.groups : !contains(group.roles, "master")])
+    error_message = "No group may have the role master, because Auto Scaling could terminate a majority of the masters."
+  }
+
+  validation {
+    condition     = anytrue([for group in var.groups : group.load_balanced])
+    error_message = "At least one group must be load_balanced."
+  }
+}
+
+variable "instance_profile" {
+  description = "The name of an instance profile for all nodes, for example to get certificates or to write snapshots."
+  type        = string
+  default     = null
+}

@@ -1,0 +1,19 @@
+output "evenkeel_yaml" {
+  description = "The file that new machines get. Use it for commands too."
+  value       = yamlencode(local.configuration)
+}
+
+output "machines" {
+  description = "The instance id and the address of each machine."
+  value       = { for name, machine in aws_instance.this : name => { id = machine.id, address = machine.private_ip } }
+}
+
+output "roles" {
+  description = "The name of the role of each process. Attach your policies for Amazon MSK, KMS or Session Manager."
+  value       = { for process, role in aws_iam_role.this : process => role.name }
+}
+
+output "event_bus" {
+  description = "The name of the bus that receives every change of every alert. Add your rules to it."
+  value       = aws_cloudwatch_event_bus.this.name
+}

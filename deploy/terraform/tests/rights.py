@@ -1,0 +1,47 @@
+"""Compares the AWS calls in Evenkeel's source with the roles in the simulated account. Usage: rights.py MODULES"""
+
+import re
+import sys
+from pathlib import Path
+
+import botocore.session
+from account import client
+
+# run may make every call. The other processes use only these classes.
+CLASSES = {
+    "run": ".*",
+    "agent": "AwsAutoScalingGroups|Ec2Machines|SecretsManager",
+    "serve": "SecretsManager",
+}
+IAM_PREFIXES = {"eventbridge": "events"}
+SESSION = botocore.session.get_session()
+
+
+def find_calls(source):
+    """Finds the methods that have the name of an operation of a service that the source imports."""
+    methods = set(re.findall(r"(?:\.|::)([a-z]\w+?)(?:Paginator)?\b", source))
+    for package in set(re.findall(r"awssdk\.services\.(\w+)\.", source)):
+        service = IAM_PREFIXES.get(package, package)
+        for operation in SESSION.get_service_model(service).operation_names:
+            if operation[0].lower() + operation[1:] in methods:
+                yield f"{service}:{operation}"
+    if "StsAssumeRoleCredentialsProvider" in source:
+        yield "sts:AssumeRole"
+
+
+def compare(modules):
+    files = [file for file in modules.glob("*/src/main/**/*.java") if not file.is_relative_to(modules / "lab")]
+    for process, classes in CLASSES.items():
+        sources = [file.read_text("utf-8") for file in files if re.fullmatch(classes, file.stem)]
+        called = {call for source in sources for call in find_calls(source)}
+        policy = client("iam").get_role_policy(RoleName=f"evenkeel-{process}", PolicyName="evenkeel")
+        allowed = {action for statement in policy["PolicyDocument"]["Statement"] for action in statement["Action"]}
+        print(f"{process}: {len(called)} calls")
+        for call in sorted(called - allowed):
+            yield f"{process} calls {call}. Allow it in modules/evenkeel/roles.tf."
+        for call in sorted(allowed - called):
+            yield f"{process} never calls {call}. Remove it from modules/evenkeel/roles.tf."
+
+
+if __name__ == "__main__":
+    sys.exit("\n".join(compare(Path(sys.argv[1]))) or 0)
