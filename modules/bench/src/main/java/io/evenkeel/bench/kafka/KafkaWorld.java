@@ -9,14 +9,21 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicBootstrap;
 import io.evenkeel.events.kafka.TopicReader;
+import io.evenkeel.lab.elasticsearch.ElasticsearchDistribution;
+import io.evenkeel.lab.elasticsearch.ElasticsearchHealth;
+import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
+import io.evenkeel.lab.elasticsearch.ElasticsearchNodeSpec;
 import io.evenkeel.lab.kafka.KafkaBroker;
 import io.evenkeel.lab.process.ChildCommand;
 import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.lab.process.FreePorts;
 import io.evenkeel.lab.process.LabProcesses;
 import io.evenkeel.lab.process.LogTail;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +93,15 @@ final class KafkaWorld implements AutoCloseable {
 
     Path folder() {
         return folder;
+    }
+
+    /** Starts a cluster of one node, and waits until it is green. */
+    URI startElasticsearch(Path home) {
+        var spec = ElasticsearchNodeSpec.alone("bench", "bench", "127.0.0.1", FreePorts.find(), FreePorts.find(), "a");
+        var node = new ElasticsearchNode(spec, ElasticsearchDistribution.unpack(home, folder), processes);
+        node.start();
+        ElasticsearchHealth.awaitGreen(List.of(node), Duration.ofMinutes(5), _ -> {});
+        return node.url();
     }
 
     long brokerPid() {

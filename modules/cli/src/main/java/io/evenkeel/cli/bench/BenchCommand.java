@@ -10,6 +10,7 @@ import io.evenkeel.bench.kafka.IdleBench;
 import io.evenkeel.bench.kafka.MemoryBench;
 import io.evenkeel.bench.kafka.TakeoverBench;
 import io.evenkeel.bench.kafka.TopologyBench;
+import io.evenkeel.bench.kafka.WritesBench;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.OwnCommandLine;
 import java.util.Iterator;
@@ -31,8 +32,9 @@ import picocli.CommandLine.Spec;
         evenkeel bench idle --check""")
 public final class BenchCommand implements Callable<Integer> {
 
-    private static final List<Bench> BENCHES = List.of(new MemoryBench(), new TopologyBench(), new TakeoverBench(),
-            new DetectionBench(), new AgentBench(), new AlertsBench(), new IdleBench());
+    private static final List<Bench> BENCHES =
+            List.of(new MemoryBench(), new TopologyBench(), new TakeoverBench(), new DetectionBench(), new AgentBench(),
+                    new AlertsBench(), new IdleBench(), new WritesBench(OwnCommandLine::home));
 
     @Spec
     private CommandSpec spec;

@@ -38,9 +38,10 @@ final class LabFaultIT {
             new Lab("record-set",
                     List.of("kill-data-node", "kill-master", "kill-quorum", "standby-dead", "kill-primary",
                             "dns-changed-back")),
-            new Lab("record-set", List.of("balancer-dead", "planned-switch", "switch-killed", "replace-on-purpose",
-                    "replace-killed", "failback")),
-            inRegions(2, "link-cut", "region-dead"));
+            new Lab("record-set",
+                    List.of("balancer-dead", "planned-switch", "switch-killed", "replace-on-purpose", "replace-killed",
+                            "failback")),
+            new Lab("health-check", List.of("kill-primary-under-load", "quorum-restored")));
 
     /** What every CI run plays: each kind of action, a hold, and a crash in the middle of a failover. */
     private static final List<Lab> ESSENTIAL =

@@ -74,7 +74,7 @@ final class ClusterScenarios {
         awaitMoved(stage, List.of(stage.lab().standby().spec().host()));
     }
 
-    private static void goBack(Stage stage) throws InterruptedException {
+    static void goBack(Stage stage) throws InterruptedException {
         stage.act("primary restarted, traffic moved back", stage.lab()::restore);
         stage.await("on the primary again", FailoverTransition.class, t -> t.isStableOn(LabPlan.PRIMARY),
                 FailoverTransition::reason, ACTED_WITHIN);

@@ -29,7 +29,7 @@ final class NamedClient {
 
     private NamedClient() {}
 
-    private static Rest5Client open(Lab lab) {
+    static Rest5Client open(Lab lab) {
         var resolver = new ByLab(new LabResolver(lab.dns().address()));
         return Rest5Client.builder(new HttpHost(lab.engine().scheme(), LabPlan.DNS_NAME, lab.httpPort()))
                 .setSSLContext(NodeLogin.tls())

@@ -4,11 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.CommandResult;
 import io.evenkeel.lab.Indices;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPlan;
+import io.evenkeel.lab.elasticsearch.ElasticsearchHealth;
+import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
@@ -17,7 +21,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Scenarios in which a person switches a service or replaces a node. */
+/** Scenarios in which a person switches a service, restores a cluster or replaces a node. */
 final class OrderScenarios {
 
     private static final Duration STEP_WITHIN = Duration.ofMinutes(3);
@@ -39,14 +43,60 @@ final class OrderScenarios {
         try (client) {
             stage.await("orders were written to the standby", () -> client.acknowledged() >= 10, STEP_WITHIN);
         }
-        stage.act("the primary returns", lab::restartPrimary);
-        awaitOutput("a failback is refused: catch-up", "--force catch-up", switchTo(LabPlan.PRIMARY));
-        stage.act("replication runs again", lab.copier()::resume);
-        move(LabPlan.PRIMARY);
+        try (var products = new ProductClient(lab)) {
+            stage.act("products are queued", () -> products.change(200));
+            stage.await("the standby has them", () -> products.isApplied(lab.standby().url()), STEP_WITHIN);
+            stage.act("the writer hangs", lab.writer()::pause);
+            stage.act("the primary returns", lab::restartPrimary);
+            awaitOutput("a failback is refused: orders", "primary is behind standby: orders",
+                    switchTo(LabPlan.PRIMARY));
+            stage.act("orders are replicated again", lab.copier()::resume);
+            awaitOutput("a failback is refused: products", "primary/products is 250 writes and",
+                    switchTo(LabPlan.PRIMARY));
+            awaitOutput("status shows the lag", "250 documents", List.of("status"));
+            stage.act("the writer catches up", lab.writer()::resume);
+            move(LabPlan.PRIMARY);
+            stage.require("the primary has all products", () -> products.isApplied(lab.primaryUrl()));
+        }
         stage.require("the primary has all orders", () -> client.countLost(lab.primaryUrl()) == 0);
         unblock();
         awaitSuccess("the cool-down has ended", List.of("can-failover"));
         ClusterScenarios.failOver(stage);
+    }
+
+    /** Follows the runbook of ClusterQuorumLost. */
+    void quorumRestored() throws InterruptedException {
+        try (var products = new ProductClient(lab)) {
+            products.change(200);
+            stage.await("the primary has the products", () -> products.isApplied(lab.primaryUrl()), STEP_WITHIN);
+            stage.act("a snapshot is taken", () -> Indices.takeSnapshot(lab.primaryUrl()));
+            lab.copier().pause();
+            stage.fault("two masters lose their disks",
+                    () -> lab.masters().subList(0, 2).forEach(ElasticsearchNode::loseDisk));
+            stage.await("detected: primary QUORUM_LOST", ClusterTransition.class,
+                    transition -> transition.to() == ClusterState.QUORUM_LOST, ClusterTransition::reason, STEP_WITHIN);
+            stage.act("more products are queued", () -> products.change(200));
+            move(LabPlan.STANDBY);
+
+            stage.act("a new, empty cluster is built", this::rebuildPrimary);
+            awaitOutput("a failback is refused", "primary/products needs restore", switchTo(LabPlan.PRIMARY));
+            var restore = List.of("restore", LabPlan.PRIMARY.value(), "--repository", LabPlan.REPOSITORY, "--yes");
+            requireSuccess(restore, lab.command(restore));
+            stage.await("the primary has every product", () -> products.isApplied(lab.primaryUrl()), STEP_WITHIN);
+        }
+        awaitSuccess("the new cluster is accepted", List.of("accept", LabPlan.PRIMARY.value()));
+        lab.copier().resume();
+        move(LabPlan.PRIMARY);
+        unblock();
+        awaitSuccess("the service is protected again", List.of("can-failover"));
+    }
+
+    private void rebuildPrimary() {
+        var nodes = lab.primaryNodes();
+        nodes.parallelStream().forEach(ElasticsearchNode::loseDisk);
+        nodes.forEach(ElasticsearchNode::start);
+        ElasticsearchHealth.awaitGreen(nodes, STEP_WITHIN, _ -> {});
+        Indices.registerRepository(lab.primaryUrl());
     }
 
     void plannedSwitch() throws InterruptedException {
@@ -55,7 +105,7 @@ final class OrderScenarios {
         var staying = new OrderClient(() -> oldAddress);
         try (following; staying) {
             stage.await("two clients write", () -> staying.acknowledged() >= 10, STEP_WITHIN);
-            move(LabPlan.STANDBY);
+            moveWhileWritesAreQueued();
             int written = following.acknowledged();
             int rejected = staying.failed();
             stage.await("the standby takes writes", () -> following.acknowledged() > written + 10, STEP_WITHIN);
@@ -67,6 +117,21 @@ final class OrderScenarios {
         stage.require("no acknowledged write is lost", () -> lost == 0);
         unblock();
         search();
+    }
+
+    private void moveWhileWritesAreQueued() throws InterruptedException {
+        try (var products = new ProductClient(lab); var writes = new Load(5, products::write)) {
+            stage.await("a client queues products", () -> writes.ok() > 0, STEP_WITHIN);
+            var earlier = products.acknowledged();
+            move(LabPlan.STANDBY);
+            stage.require("earlier products are searchable",
+                    () -> products.search(lab.standby().url()).containsAll(earlier));
+            stage.reach("queued writes", writes.finish());
+            stage.await(
+                    "both clusters have every product", () -> writes.failed() == 0
+                            && products.isApplied(lab.primaryUrl()) && products.isApplied(lab.standby().url()),
+                    STEP_WITHIN);
+        }
     }
 
     /** The way back has all steps of a switch, because the primary is still blocked. */

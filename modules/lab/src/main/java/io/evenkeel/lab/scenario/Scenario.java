@@ -11,8 +11,12 @@ import java.util.Set;
 public enum Scenario {
     KILL_DATA_NODE("kill-data-node", "kill -9 a data node: detected, replaced, green again"),
     KILL_PRIMARY("kill-primary", "kill -9 every primary node: traffic moves to the standby"),
+    KILL_PRIMARY_UNDER_LOAD("kill-primary-under-load",
+            "the same while applications search and write: no write is lost"),
     KILL_MASTER("kill-master", "kill -9 one of three masters: an alert, no action"),
     KILL_QUORUM("kill-quorum", "kill -9 two of three masters: a page with the arithmetic, DNS unchanged"),
+    QUORUM_RESTORED("quorum-restored",
+            "two of three masters lose their disks: restore brings every document into a new cluster"),
     RED_INDEX("red-index", "an unassignable primary shard: DEGRADED, no failover"),
     HOLD("hold", "a held cluster loses a node: no action until it is released"),
     TWO_NODES_AT_ONCE("two-nodes-at-once",
@@ -86,8 +90,10 @@ public enum Scenario {
         switch (this) {
             case KILL_DATA_NODE -> NodeScenarios.killDataNode(stage);
             case KILL_PRIMARY -> ClusterScenarios.killPrimary(stage);
+            case KILL_PRIMARY_UNDER_LOAD -> new LoadScenario(stage).play();
             case KILL_MASTER -> NodeScenarios.killMaster(stage);
             case KILL_QUORUM -> ClusterScenarios.killQuorum(stage);
+            case QUORUM_RESTORED -> new OrderScenarios(stage).quorumRestored();
             case RED_INDEX -> ClusterScenarios.redIndex(stage);
             case HOLD -> NodeScenarios.hold(stage);
             case TWO_NODES_AT_ONCE -> StormScenarios.twoNodesAtOnce(stage);
