@@ -77,6 +77,7 @@ public final class Lab implements AutoCloseable {
     private final LoadBalancer balancer;
     private final Copier copier;
     private final LabRegions regions;
+    private final KafkaBroker broker;
     private final LabDashboard dashboard = LabDashboard.choose();
 
     private Lab(LabOptions options) {
@@ -97,6 +98,7 @@ public final class Lab implements AutoCloseable {
             options.progress().accept("starting Kafka, a schema registry, 3 masters, 2 data nodes and a standby");
             primary.masters().forEach(ElasticsearchNode::start);
             standby.start();
+            broker = new KafkaBroker(processes);
             var secured = options.secured() ? started(new SecuredKafka(processes, BROKERS)) : null;
             bootstrapServers = secured == null ? startBroker() : secured.bootstrapServers();
             var kafka = secured == null ? Map.of("bootstrap.servers", bootstrapServers) : logins(secured);
@@ -188,7 +190,6 @@ public final class Lab implements AutoCloseable {
     }
 
     private String startBroker() {
-        var broker = new KafkaBroker(processes);
         broker.start();
         return broker.bootstrapServers();
     }
@@ -355,6 +356,11 @@ public final class Lab implements AutoCloseable {
 
     public LabRegions regions() {
         return regions;
+    }
+
+    /** It does not run in a lab with a secured Kafka. */
+    public KafkaBroker broker() {
+        return broker;
     }
 
     /** @param there false if AWS cannot launch any data node from now on */

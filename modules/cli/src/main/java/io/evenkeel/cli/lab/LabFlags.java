@@ -48,7 +48,7 @@ final class LabFlags {
             strategy = LabDnsStrategy.CLOUDWATCH_ALARM;
         }
         for (var scenario : scenarios) {
-            var obstacle = scenario.obstacle(strategy(), layout());
+            var obstacle = scenario.obstacle(strategy(), layout(), secured);
             if (obstacle.isPresent()) {
                 throw new IllegalArgumentException("the scenario " + scenario.title() + " " + obstacle.get());
             }

@@ -41,7 +41,8 @@ final class LabFaultIT {
             new Lab("record-set",
                     List.of("balancer-dead", "planned-switch", "switch-killed", "replace-on-purpose", "replace-killed",
                             "failback")),
-            new Lab("health-check", List.of("kill-primary-under-load", "quorum-restored")));
+            new Lab("health-check", List.of("kill-primary-under-load", "quorum-restored")),
+            inRegions(3, "link-cut", "region-dead", "kafka-gone", "evenkeel-dead"));
 
     /** What every CI run plays: each kind of action, a hold, and a crash in the middle of a failover. */
     private static final List<Lab> ESSENTIAL =
@@ -56,7 +57,8 @@ final class LabFaultIT {
                 .map(engine -> new Lab("health-check", List.of("kill-data-node", "kill-primary"), engine, 1));
         return System.getenv("EVENKEEL_FULL_TESTS") == null
                 ? ESSENTIAL.stream()
-                : Stream.concat(LABS.stream(), otherEngines);
+                : Stream.of(LABS.stream(), Stream.of(inRegions(2, "link-cut", "region-dead")), otherEngines)
+                        .flatMap(labs -> labs);
     }
 
     @Test

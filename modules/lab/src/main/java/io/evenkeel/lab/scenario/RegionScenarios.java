@@ -11,6 +11,7 @@ import io.evenkeel.lab.AlarmSwitch;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabLayout;
 import io.evenkeel.lab.LabPlan;
+import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
@@ -68,6 +69,42 @@ final class RegionScenarios {
         }
     }
 
+    /** Route 53 moves traffic, and a {@code run} that has never seen Kafka keeps it from moving back. */
+    void kafkaGone() throws InterruptedException {
+        try (var moves = begin("kill -9 Kafka", lab.broker()::kill9)) {
+            stage.act("kill -9 run", lab.pipeline()::kill9);
+            stage.act("another run was started", lab::startPipeline);
+            settle(moves, 0, LabPlan.PRIMARY);
+            hangPrimary();
+            awaitMove(moves, 1, LabPlan.STANDBY);
+            awaitPublished(0);
+            resumePrimary();
+            stay(moves, 1, LabPlan.STANDBY, FOLLOWED_AFTER);
+            stage.act("Kafka returns", lab.broker()::start);
+            awaitFailedOver();
+            stay(moves, 1, LabPlan.STANDBY, FOLLOWED_AFTER);
+        }
+    }
+
+    /** Route 53 alone also fails back, unless a person has published a 0. */
+    void evenkeelDead() throws InterruptedException {
+        try (var moves = begin("kill -9 run", lab.pipeline()::kill9)) {
+            hangPrimary();
+            awaitMove(moves, 1, LabPlan.STANDBY);
+            resumePrimary();
+            awaitMove(moves, 2, LabPlan.PRIMARY);
+            hangPrimary();
+            awaitMove(moves, 3, LabPlan.STANDBY);
+            stage.act("a person runs switch --direct", () -> stage.command("switch", LabPlan.SERVICE.value(), "--to",
+                    LabPlan.STANDBY.value(), "--direct", "--yes", "--reason", "lab"));
+            resumePrimary();
+            stay(moves, 3, LabPlan.STANDBY, FOLLOWED_AFTER);
+            stage.act("another run was started", lab::startPipeline);
+            awaitFailedOver();
+            stay(moves, 3, LabPlan.STANDBY, FOLLOWED_AFTER);
+        }
+    }
+
     /** Causes the fault once Evenkeel, and not Route 53, holds the traffic on the primary. */
     private Moves begin(String name, Runnable fault) {
         lab.awaitMetricOnPrimary();
@@ -78,6 +115,16 @@ final class RegionScenarios {
 
     private boolean hasThirdRegion() {
         return lab.regions().layout() == LabLayout.THREE_REGIONS;
+    }
+
+    private void hangPrimary() {
+        stage.act("every primary node hangs",
+                () -> lab.primaryNodes().parallelStream().forEach(ElasticsearchNode::pause));
+    }
+
+    private void resumePrimary() throws InterruptedException {
+        stage.act("the primary returns", () -> lab.primaryNodes().parallelStream().forEach(ElasticsearchNode::resume));
+        awaitEndpointHealthy();
     }
 
     private void awaitEndpointHealthy() throws InterruptedException {

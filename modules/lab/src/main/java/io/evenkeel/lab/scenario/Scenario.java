@@ -35,7 +35,10 @@ public enum Scenario {
     REPLACE_KILLED("replace-killed", "kill -9 run at each step of a replacement: no exclusion stays"),
     PIPELINE_KILLED("pipeline-killed", "kill -9 run in the middle of a failover: another one completes it, once"),
     REGION_DEAD("region-dead", "the primary's Region dies and returns: traffic moves once, and no node is replaced"),
-    LINK_CUT("link-cut", "the link between two Regions is cut: a page, and traffic stays");
+    LINK_CUT("link-cut", "the link between two Regions is cut: a page, and traffic stays"),
+    KAFKA_GONE("kafka-gone", "Kafka dies, then the primary: Route 53 moves traffic once, and Evenkeel adopts that"),
+    EVENKEEL_DEAD("evenkeel-dead",
+            "run dies, then the primary: Route 53 moves traffic both ways, until a person pins it");
 
     private final String title;
     private final String summary;
@@ -55,11 +58,11 @@ public enum Scenario {
 
     /** Whether it plays only with the strategy cloudwatch-alarm. */
     public boolean needsAlarm() {
-        return Set.of(REGION_DEAD, LINK_CUT).contains(this);
+        return Set.of(REGION_DEAD, LINK_CUT, KAFKA_GONE, EVENKEEL_DEAD).contains(this);
     }
 
     /** Why it cannot play in such a lab, as the end of a sentence. Empty if it can. */
-    public Optional<String> obstacle(LabDnsStrategy strategy, LabLayout layout) {
+    public Optional<String> obstacle(LabDnsStrategy strategy, LabLayout layout, boolean secured) {
         boolean alarm = strategy == LabDnsStrategy.CLOUDWATCH_ALARM;
         if (needsAlarm() && !alarm) {
             return Optional.of("needs --dns-strategy cloudwatch-alarm");
@@ -70,7 +73,7 @@ public enum Scenario {
         if (layout == LabLayout.ONE_REGION && Set.of(REGION_DEAD, LINK_CUT).contains(this)) {
             return Optional.of("needs --regions 2 or 3");
         }
-        return Optional.empty();
+        return this == KAFKA_GONE && secured ? Optional.of("needs a lab without --secured") : Optional.empty();
     }
 
     public static List<String> titles() {
@@ -111,6 +114,8 @@ public enum Scenario {
             case PIPELINE_KILLED -> ClusterScenarios.pipelineKilled(stage);
             case REGION_DEAD -> new RegionScenarios(stage).regionDead();
             case LINK_CUT -> new RegionScenarios(stage).linkCut();
+            case KAFKA_GONE -> new RegionScenarios(stage).kafkaGone();
+            case EVENKEEL_DEAD -> new RegionScenarios(stage).evenkeelDead();
         }
     }
 }
