@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Installs Terraform, its AWS provider (1.3 GiB) and moto. Then tests the modules on moto.
+# Installs Terraform, its AWS provider (1.3 GiB) and moto. Then tests the modules on moto and in the lab.
 . "$(dirname "$0")/install.sh"
 
 missing=()
 need jq jq
+need dig bind9-dnsutils
 [ "${#missing[@]}" -eq 0 ] || apt_install "${missing[@]}"
 
 python=$HOME/.cache/evenkeel/moto
@@ -20,3 +21,4 @@ if command -v micromamba >/dev/null; then
 fi
 
 deploy/terraform/check.sh
+deploy/terraform/failover.sh

@@ -26,7 +26,7 @@ start_moto() {
 }
 
 # Evenkeel itself reads Route 53. It exits with 1 here, because no cluster runs.
-# The side of search is a metric, which moto does not evaluate.
+# The side of search is a metric, which moto does not evaluate. failover.sh tests it in the lab.
 expect_traffic_on() {
   "$evenkeel" check-config --config evenkeel.yaml --live --output json >live.json 2>"$log" || true
   cat live.json >>"$log"

@@ -1,4 +1,4 @@
-# Sourced by check.sh. Copies the modules to $work, and hides any real AWS account.
+# Sourced by check.sh and failover.sh. Copies the modules to $work, and hides any real AWS account.
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -21,5 +21,5 @@ unset "${!AWS_@}" "${!TF_VAR_@}" "${!TF_CLI_ARGS@}" TF_DATA_DIR TF_WORKSPACE
 export AWS_CONFIG_FILE=/dev/null AWS_SHARED_CREDENTIALS_FILE=/dev/null AWS_EC2_METADATA_DISABLED=true
 export AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test AWS_REGION=us-west-2 AWS_DEFAULT_REGION=us-west-2
 export TF_IN_AUTOMATION=1 TF_INPUT=0 TF_CLI_ARGS=-no-color CHECKPOINT_DISABLE=1
-tar -C "$here" -c --exclude='.terraform*' modules \
+tar -C "$here" -c --exclude='.terraform*' modules tests/lab/main.tf \
   examples/two-regions/{main.tf,outputs.tf,variables.tf,versions.tf,terraform.tfvars.example} | tar -C "$work" -x
