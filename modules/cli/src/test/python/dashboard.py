@@ -3,6 +3,7 @@
 Arguments: the address of `evenkeel serve`, the folder with the tokens, and a folder for screenshots.
 """
 
+import os
 import shutil
 import sys
 import time
@@ -18,6 +19,7 @@ from schemathesis.specs.openapi import checks
 URL, TOKENS, SHOTS = sys.argv[1], Path(sys.argv[2]), Path(sys.argv[3])
 LIMIT_SECONDS = 120
 SIZES = {"desktop": {"width": 1360, "height": 860}, "phone": {"width": 390, "height": 844}}
+FULL = "EVENKEEL_FULL_TESTS" in os.environ
 MARKUP = "<img src=x onerror=alert(1)>"
 SCHEMA = schemathesis.openapi.from_url(f"{URL}/openapi.json", timeout=LIMIT_SECONDS)
 CHECKS = [checks.status_code_conformance, checks.content_type_conformance, checks.response_schema_conformance]
@@ -49,13 +51,14 @@ def region(page, name):
 
 
 def inspect(page, name, *screens):
-    """Takes screenshots, and checks layout and accessibility."""
-    for device, scheme in screens:
+    """Takes screenshots, and checks layout and accessibility. The full tests try every screen."""
+    others = [(device, scheme) for device in SIZES for scheme in ("light", "dark") if (device, scheme) not in screens]
+    for device, scheme in [*others, *screens] if FULL else screens:
         size = SIZES[device]
         page.set_viewport_size(size)
         page.emulate_media(color_scheme=scheme)
         page.locator("[role=status]").evaluate("notices => notices.hidden = true")
-        page.screenshot(path=SHOTS / f"{name}-{device}.png", full_page=True, caret="initial")
+        page.screenshot(path=SHOTS / f"{name}-{device}-{scheme}.png", full_page=True, caret="initial")
         assert page.evaluate("document.documentElement.scrollWidth") <= size["width"], f"{name} is too wide"
         found = Axe().run(page).response["violations"]
         assert not [each for each in found if each["impact"] in ("serious", "critical")], found
@@ -186,6 +189,17 @@ def markup_in_a_reason_stays_text(page):
     expect(region(page, "Last hour")).to_contain_text("ann released the brake")
 
 
+def the_last_picture_stays_while_kafka_is_away(page):
+    headline = page.get_by_role("heading", level=1)
+    cause("Kafka dies")
+    expect(headline).to_contain_text("UNKNOWN")
+    expect(page.get_by_role("main")).to_contain_text("create the file BRAKE")
+    expect(region(page, "Services")).to_contain_text("search is served by search-east")
+    page.screenshot(path=SHOTS / "no-kafka-desktop.png", caret="initial")
+    cause("Kafka returns")
+    expect(headline).not_to_contain_text("UNKNOWN")
+
+
 def old_data_turns_grey_and_recovers(page):
     page.clock.install()
     cause("serve hangs")
@@ -213,6 +227,8 @@ def main():
             a_switch_stops_if_the_situation_changes(page)
             a_dead_node_is_explained_and_its_replacement_approved(page)
             markup_in_a_reason_stays_text(page)
+            if FULL:
+                the_last_picture_stays_while_kafka_is_away(page)
             old_data_turns_grey_and_recovers(page)
         except Exception:
             print(errors, page.locator("body").inner_text())

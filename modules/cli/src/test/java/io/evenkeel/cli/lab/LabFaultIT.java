@@ -53,8 +53,9 @@ final class LabFaultIT {
     }
 
     static Stream<Lab> labs() {
-        var otherEngines = Stream.of(Engine.ELASTICSEARCH_8)
-                .map(engine -> new Lab("health-check", List.of("kill-data-node", "kill-primary"), engine, 1));
+        var otherEngines = Stream.of(Engine.values())
+                .filter(engine -> engine != Engine.ELASTICSEARCH_9)
+                .map(engine -> new Lab("health-check", List.of("kill-data-node", "kill-primary"), engine));
         return System.getenv("EVENKEEL_FULL_TESTS") == null
                 ? ESSENTIAL.stream()
                 : Stream.of(LABS.stream(), Stream.of(inRegions(2, "link-cut", "region-dead")), otherEngines)

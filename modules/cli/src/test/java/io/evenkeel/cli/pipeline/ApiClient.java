@@ -15,6 +15,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** An HTTP client for {@code evenkeel serve}. */
 final class ApiClient implements AutoCloseable {
@@ -42,6 +43,13 @@ final class ApiClient implements AutoCloseable {
 
     JsonNode get(int status, String path) throws IOException, InterruptedException {
         return send(status, request(path));
+    }
+
+    /** The lines of an answer that does not end. Close the stream. */
+    Stream<String> lines(String path) throws IOException, InterruptedException {
+        return http.send(
+                HttpRequest.newBuilder(URI.create(base + path)).header("Authorization", "Bearer " + token).build(),
+                BodyHandlers.ofLines()).body();
     }
 
     JsonNode post(int status, String path, String body) throws IOException, InterruptedException {

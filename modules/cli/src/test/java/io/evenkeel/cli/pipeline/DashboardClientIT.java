@@ -17,7 +17,6 @@ import io.evenkeel.core.probe.Proof;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
-import io.evenkeel.lab.kafka.SharedKafka;
 import io.evenkeel.lab.process.ChildProcess;
 import io.evenkeel.lab.process.FreePorts;
 import java.io.IOException;
@@ -40,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class DashboardClientIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics();
     /** Where .ci/install.sh installs Playwright, axe-core and Schemathesis. */
     private static final Path PYTHON = Path.of(System.getProperty("user.home"), ".cache/evenkeel/browser/bin/python");
     private static final List<String> CLUSTERS = List.of("search-east", "search-west", "logs");
@@ -57,9 +56,10 @@ final class DashboardClientIT {
     @Test
     void anOperatorHandlesAnIncidentInTheBrowser() throws Exception {
         assertThat(PYTHON).as("Playwright is not installed: run .ci/install.sh").isExecutable();
-        try (var bench = new PipelineBench(folder.resolve("bench"), TOPICS, List.of());
+        try (var bench = PipelineBench.withoutBroker(folder.resolve("bench"), List.of());
                 var elasticsearch = new InstanceNodes();
                 var agent = new EventPublisher(bench.kafka(), "test", bench.serdes().serializer())) {
+            bench.startBroker();
             var run = startPipeline(bench, elasticsearch.seed());
             var serve =
                     bench.evenkeel("serve", List.of("serve", "--config", folder.resolve("bench/run.yaml").toString()));
@@ -70,7 +70,8 @@ final class DashboardClientIT {
             browse(Map.of("a node dies",
                     () -> report(agent, new NodeId(new ClusterId("search-east"), "data-2"),
                             new ProbeResult.Outcome.Failure(FailureReason.CONNECT_REFUSED, "Connection refused")),
-                    "serve hangs", serve::pause, "serve continues", serve::resume));
+                    "serve hangs", serve::pause, "serve continues", serve::resume, "Kafka dies", bench::killBroker,
+                    "Kafka returns", bench::startBroker));
 
             assertThat(bench.aws().journal().calls()).extracting("action").contains("UpdateHealthCheck");
             assertThat(serve.log()).content().doesNotContain("request failed", "failed to read the status");

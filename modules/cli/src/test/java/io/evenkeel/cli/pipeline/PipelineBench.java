@@ -104,6 +104,10 @@ final class PipelineBench implements AutoCloseable {
         Objects.requireNonNull(ownBroker).start();
     }
 
+    void killBroker() {
+        Objects.requireNonNull(ownBroker).kill9();
+    }
+
     SchemaRegistry registry() {
         return registry;
     }

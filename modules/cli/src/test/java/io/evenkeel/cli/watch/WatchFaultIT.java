@@ -4,12 +4,15 @@ import static io.evenkeel.cli.watch.WatchTest.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.evenkeel.cli.config.ConfigFile;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.lab.ApiKey;
 import io.evenkeel.lab.Indices;
 import io.evenkeel.lab.elasticsearch.ElasticsearchDistribution;
 import io.evenkeel.lab.elasticsearch.ElasticsearchHealth;
 import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
 import io.evenkeel.lab.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.lab.elasticsearch.Engine;
 import io.evenkeel.lab.elasticsearch.NodeLogin;
 import io.evenkeel.lab.process.ChildCommand;
 import io.evenkeel.lab.process.ChildProcess;
@@ -31,6 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /** {@code evenkeel watch} on real clusters. {@code EVENKEEL_LAUNCHER} tests that of an unpacked archive instead. */
 final class WatchFaultIT {
@@ -99,6 +103,51 @@ final class WatchFaultIT {
         assertThat(temporary).isEmptyDirectory();
     }
 
+    @Test
+    @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".*")
+    void itExplainsASecuredClusterWhoseNodesHaveAllRoles() throws Exception {
+        var distribution = ElasticsearchDistribution.unpack(HOME, processes.folder(), Engine.ELASTICSEARCH_8, HOSTS);
+        var nodes = Stream.of(0, 1, 2).map(i -> new ElasticsearchNode(oneOfThree(i), distribution, processes)).toList();
+        nodes.forEach(ElasticsearchNode::start);
+        ElasticsearchHealth.awaitGreen(nodes, LIMIT, _ -> {});
+        String url = nodes.getFirst().url().toString();
+        Indices.fill(URI.create(url), 1);
+        String ca = "--ca-certificate=" + distribution.certificate();
+        String key = keyOption("key", ApiKey.AGENT.create(URI.create(url)));
+
+        assertThat(refusal(url, key)).contains("not from a trusted CA", "--ca-certificate");
+        assertThat(refusal(url, ca)).contains("needs a login");
+        assertThat(refusal(url, ca, keyOption("wrong", "d3Jvbmc6a2V5"))).contains("refuses the login");
+        assertThat(refusal(url, ca, keyOption("weak", ApiKey.WRITER.create(URI.create(url))))).contains("'monitor'");
+        assertThat(refusal(url.replace("https", "http"), key)).contains("try https://");
+
+        assertThat(finished(launch(url, ca, key, "--once")))
+                .contains("is HEALTHY: 3 of 3 nodes are up",
+                        "zone zone-a: no master could be elected: 1 of 3 masters up", "use dedicated masters")
+                .doesNotContain("zone zone-b:", "node node-0:", "Whether searches find data");
+
+        String printed =
+                finished(launch(url, ca, "--user", NodeLogin.USER, "--canary-index", "products", "--print-config"));
+        assertThat(printed).doesNotContain(NodeLogin.PASSWORD);
+        var cluster =
+                ConfigFile.parse("printed", printed.substring(printed.indexOf("# Written"))).clusters().getFirst();
+        assertThat(cluster.nodes()).hasSize(3);
+        assertThat(cluster.canaryIndex()).isEqualTo("products");
+        assertThat(temporary).isEmptyDirectory();
+    }
+
+    /** Two of the three are in one zone. */
+    private ElasticsearchNodeSpec oneOfThree(int i) {
+        return new ElasticsearchNodeSpec("node-" + i, "shop", HOSTS.get(i), httpPort, transportPort,
+                List.of("master", "data", "ingest"), i < 2 ? "zone-a" : "zone-b", Map.of(),
+                HOSTS.stream().map(host -> host + ":" + transportPort).toList(), List.of("node-0", "node-1", "node-2"),
+                ElasticsearchNodeSpec.DEFAULT_HEAP_MB, Map.of());
+    }
+
+    private String keyOption(String name, String key) throws IOException {
+        return "--api-key-file=" + Files.writeString(processes.folder().resolve(name), key);
+    }
+
     private static HttpRequest.Builder request(String url, String token) {
         return HttpRequest.newBuilder(URI.create(url))
                 .header("Authorization", "Bearer " + token)
@@ -120,5 +169,13 @@ final class WatchFaultIT {
         await().atMost(LIMIT).until(() -> !watch.isAlive() || Files.readString(watch.log()).contains(text));
         assertThat(watch.log()).content().contains(text);
         return Files.readString(watch.log());
+    }
+
+    private static String finished(ChildProcess watch) throws IOException {
+        assertThat(watch.await(LIMIT)).isTrue();
+        String output = Files.readString(watch.log());
+        System.out.println(output);
+        assertThat(watch.onExit().join()).as(output).isZero();
+        return output;
     }
 }
