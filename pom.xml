@@ -27,6 +27,7 @@
     <module>modules/channels</module>
     <module>modules/admin</module>
     <module>modules/dashboard</module>
+    <module>modules/drills</module>
     <module>modules/embedded</module>
     <module>modules/lab-plugin</module>
     <module>modules/lab</module>
@@ -92,6 +93,7 @@
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-channels</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-dashboard</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-drills</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-embedded</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-lab-plugin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-lab</artifactId><version>${project.version}</version></dependency>

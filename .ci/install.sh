@@ -18,6 +18,7 @@ need kcat kcat
 # OpenSearch 2 does not run on JDK 25. Only the full tests start it.
 [ -z "${EVENKEEL_FULL_TESTS:-}" ] || compgen -G '/usr/lib/jvm/*-17-*' >/dev/null || missing+=(openjdk-17-jre-headless)
 [ -x /usr/sbin/haproxy ] || need haproxy haproxy
+[ -x /usr/sbin/nft ] || need nft nftables
 need chromium chromium
 need aws awscli
 need python3 python3

@@ -20,6 +20,7 @@
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-probe</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-topology</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-actions</artifactId></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-drills</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-embedded</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-lab</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-bench</artifactId></dependency>

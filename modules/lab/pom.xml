@@ -17,10 +17,11 @@
   <dependencies>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-events</artifactId></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-drills</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-embedded</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-probe</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-topology</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-actions</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-actions</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-client</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-channels</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>

@@ -8,8 +8,9 @@ import botocore.session
 from account import client
 
 # The classes that the process of each role uses. A new class counts for run, so no call is left unchecked.
+# Only drills use InstanceTermination, with the credentials of a person.
 CLASSES = {
-    "evenkeel-run": "(?!NodeHealthMetric).*",
+    "evenkeel-run": "(?!NodeHealthMetric|InstanceTermination).*",
     "evenkeel-agent": "AwsAutoScalingGroups|Ec2Machines|SecretsManager",
     "evenkeel-serve": "SecretsManager",
     "search-primary-node": "NodeHealthMetric|SecretsManager",

@@ -1,6 +1,6 @@
-"""The operator of DashboardClientIT.
+"""The operator of DashboardClientIT and LabClientIT.
 
-Arguments: the address of `evenkeel serve`, the folder with the tokens, and a folder for screenshots.
+Arguments: the address of `evenkeel serve`, the folder with the tokens, a folder for screenshots, and the story.
 """
 
 import os
@@ -41,7 +41,7 @@ def api(method, path, **values):
 
 
 def cause(event):
-    """Returns when DashboardClientIT has made it happen."""
+    """Returns when the Java test has made it happen."""
     print(event)
     input()
 
@@ -60,8 +60,12 @@ def inspect(page, name, *screens):
         page.locator("[role=status]").evaluate("notices => notices.hidden = true")
         page.screenshot(path=SHOTS / f"{name}-{device}-{scheme}.png", full_page=True, caret="initial")
         assert page.evaluate("document.documentElement.scrollWidth") <= size["width"], f"{name} is too wide"
-        found = Axe().run(page).response["violations"]
-        assert not [each for each in found if each["impact"] in ("serious", "critical")], found
+        check_accessibility(page)
+
+
+def check_accessibility(page):
+    found = Axe().run(page).response["violations"]
+    assert not [each for each in found if each["impact"] in ("serious", "critical")], found
 
 
 def order(place, verb, reason=None, confirm=None):
@@ -189,12 +193,12 @@ def markup_in_a_reason_stays_text(page):
     expect(region(page, "Last hour")).to_contain_text("ann released the brake")
 
 
-def the_last_picture_stays_while_kafka_is_away(page):
+def the_last_picture_stays_while_kafka_is_away(page, active):
     headline = page.get_by_role("heading", level=1)
     cause("Kafka dies")
     expect(headline).to_contain_text("UNKNOWN")
     expect(page.get_by_role("main")).to_contain_text("create the file BRAKE")
-    expect(region(page, "Services")).to_contain_text("search is served by search-east")
+    expect(region(page, "Services")).to_contain_text(f"search is served by {active}")
     page.screenshot(path=SHOTS / "no-kafka-desktop.png", caret="initial")
     cause("Kafka returns")
     expect(headline).not_to_contain_text("UNKNOWN")
@@ -215,6 +219,47 @@ def old_data_turns_grey_and_recovers(page):
     expect(page.get_by_role("button", name="Switch…")).to_be_enabled()
 
 
+def the_report_of_a_drill_needs_no_other_file(page):
+    requests = []
+    page.on("request", lambda request: requests.append(request.url))
+    page.goto((TOKENS / "report.html").as_uri())
+    expect(page.locator("header")).to_contain_text("PASSED")
+    expect(page.get_by_role("img")).to_have_count(2)
+    for device, size in SIZES.items():
+        page.set_viewport_size(size)
+        page.screenshot(path=SHOTS / f"report-{device}.png", full_page=True, caret="initial")
+        assert page.evaluate("document.documentElement.scrollWidth") <= size["width"], "the report is too wide"
+    check_accessibility(page)
+    assert page.pdf(path=SHOTS / "report.pdf").count(b"/Type /Page\n") in (1, 2, 3)
+    assert len(requests) == 1, requests
+
+
+def pipeline_story(page):
+    a_reader_sees_everything_and_has_no_buttons(page)
+    a_switch_stops_if_the_situation_changes(page)
+    a_dead_node_is_explained_and_its_replacement_approved(page)
+    markup_in_a_reason_stays_text(page)
+    old_data_turns_grey_and_recovers(page)
+
+
+def lab_story(page):
+    the_report_of_a_drill_needs_no_other_file(page)
+    page.goto(f"{URL}/ui/#token={token('dashboard')}")
+    services = region(page, "Services")
+    expect(services).to_contain_text("terminate-instance")
+    inspect(page, "lab-calm", ("desktop", "light"))
+    cause("a node dies")
+    expect(region(page, "Needs you")).to_contain_text("primary/master-3")
+    inspect(page, "lab-trouble", ("desktop", "light"))
+    cause("the node returns")
+    for verb, active in ("Switch", "standby"), ("Switch back", "primary"):
+        order(services, verb, "planned maintenance", "search")
+        expect(region(page, "Timeline")).to_contain_text(f"clients reach {active}")
+        go_home(page)
+        expect(services).to_contain_text(f"search is served by {active}")
+    the_last_picture_stays_while_kafka_is_away(page, "primary")
+
+
 def main():
     expect.set_options(timeout=LIMIT_SECONDS * 1000)
     with sync_playwright() as playwright:
@@ -223,13 +268,7 @@ def main():
         errors = []
         page.on("pageerror", lambda error: errors.append(error.stack))
         try:
-            a_reader_sees_everything_and_has_no_buttons(page)
-            a_switch_stops_if_the_situation_changes(page)
-            a_dead_node_is_explained_and_its_replacement_approved(page)
-            markup_in_a_reason_stays_text(page)
-            if FULL:
-                the_last_picture_stays_while_kafka_is_away(page)
-            old_data_turns_grey_and_recovers(page)
+            {"pipeline": pipeline_story, "lab": lab_story}[sys.argv[4]](page)
         except Exception:
             print(errors, page.locator("body").inner_text())
             raise

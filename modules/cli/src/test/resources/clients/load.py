@@ -55,6 +55,8 @@ class Load(threading.Thread):
                 callers.submit(self.count)
                 due += 1 / self.per_second
             self.ended_at = time.monotonic()
+            # On a busy machine, calls wait for a thread. They were never made, and are not counted.
+            callers.shutdown(cancel_futures=True)
 
     def count(self):
         try:

@@ -88,13 +88,16 @@ public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLook
     /** A failure is a problem of the name only if the cluster itself works. */
     private boolean searchByName(ClusterId cluster, String recordName, Set<String> answer, List<String> problems)
             throws InterruptedException {
-        // Any label matches a wildcard, and certificates have no final dot.
-        String host = recordName.replaceFirst("^(\\*|\\\\052)", "evenkeel").replaceFirst("\\.$", "");
-        var failure = clusters.searchByName(cluster, host, answer, timeout);
+        var failure = clusters.searchByName(cluster, hostOf(recordName), answer, timeout);
         if (failure.isPresent() && search(cluster).isEmpty()) {
             problems.add(failure.get() + ". If clients use another scheme or port, set the endpoint of " + cluster);
         }
         return failure.isEmpty();
+    }
+
+    /** A host name for a record. Any label matches a wildcard, and certificates have no final dot. */
+    public static String hostOf(String recordName) {
+        return recordName.replaceFirst("^(\\*|\\\\052)", "evenkeel").replaceFirst("\\.$", "");
     }
 
     private Set<String> addresses(String name, List<String> problems) {

@@ -14,6 +14,7 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.health.event.ClusterStatus;
@@ -130,6 +131,14 @@ public final class FleetView {
 
     private static Optional<StandingOrder> order(LogRecord record) {
         return record.event(StandingOrder.class).or(() -> StandingOrder.unreadable(record.key(), record.appendedAt()));
+    }
+
+    /** The newest record of each run of a drill, the oldest run first. */
+    public List<DrillRun> drills() {
+        return table(topics.drills()).events(DrillRun.class)
+                .stream()
+                .sorted(Comparator.comparing(DrillRun::startedAt))
+                .toList();
     }
 
     /** The nodes that agents have found, retired ones included. */

@@ -22,9 +22,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What happened in the past. An incident's id contains the time at which it began, so a lookup seeks to that time and
@@ -51,7 +53,7 @@ public final class History {
         return parse(text).isPresent();
     }
 
-    static Optional<IncidentId> parse(String incident) {
+    public static Optional<IncidentId> parse(String incident) {
         return IncidentId.parse(NUMBER.matcher(incident).replaceFirst(""));
     }
 
@@ -118,6 +120,31 @@ public final class History {
         log.readPeriod(topics.alertDeliveries(), 0, from, null, (record, _) -> record.event(Delivery.class)
                 .ifPresent(delivery -> newest.merge(delivery.channel(), delivery, later)));
         return newest;
+    }
+
+    /** The transitions, decisions, outcomes, alerts and notifications of a period, oldest first. */
+    public List<PastEvent> events(Instant from, Instant to) {
+        var events = new ArrayList<PastEvent>();
+        for (var topic : List.of(topics.nodeTransitions(), topics.clusterTransitions(), topics.decisions(),
+                topics.actionOutcomes(), topics.failoverTransitions(), topics.alerts(), topics.notifications())) {
+            readPartitions(topic, from, to, record -> record.event(Object.class)
+                    .ifPresent(event -> events.add(new PastEvent(record.appendedAt(), event))));
+        }
+        events.sort(Comparator.comparing(PastEvent::at));
+        return events;
+    }
+
+    /** The ids of the writes that were queued on this topic since then. An id repeats if it was queued twice. */
+    public List<String> queuedIds(TopicSpec writes, Instant from) {
+        var ids = new ArrayList<String>();
+        readPartitions(writes, from.minus(CLOCK_SKEW), null, record -> ids.add(record.key()));
+        return ids;
+    }
+
+    private void readPartitions(TopicSpec topic, Instant from, @Nullable Instant to, Consumer<LogRecord> listener) {
+        for (int partition = 0; partition < topic.partitions(); partition++) {
+            log.readPeriod(topic, partition, from, to, (record, _) -> listener.accept(record));
+        }
     }
 
     /** @param clusters ids of the clusters whose inputs are wanted; empty for all */

@@ -10,6 +10,7 @@ import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.OperationOptions;
 import io.evenkeel.core.order.StandingOrder;
@@ -242,6 +243,11 @@ public final class Orders {
     /** DECISION asks the gates again. Its answer and each step are decisions of the order's incident. */
     public void start(OrderDraft draft) throws InterruptedException {
         log.give(draft.order());
+    }
+
+    /** Returns the time at which Kafka has stored it. */
+    public Instant store(DrillRun run) throws InterruptedException {
+        return log.store(run);
     }
 
     /** Returns one line about the incident. */

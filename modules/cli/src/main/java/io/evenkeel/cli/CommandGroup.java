@@ -4,6 +4,8 @@ import io.evenkeel.cli.agent.AgentCommand;
 import io.evenkeel.cli.agent.NodeHealthCommand;
 import io.evenkeel.cli.alerts.AlertsCommand;
 import io.evenkeel.cli.bench.BenchCommand;
+import io.evenkeel.cli.drill.DrillCommand;
+import io.evenkeel.cli.drill.ReportCommand;
 import io.evenkeel.cli.explain.ReplayCommand;
 import io.evenkeel.cli.explain.WhyCommand;
 import io.evenkeel.cli.lab.LabCommand;
@@ -42,13 +44,13 @@ import java.util.Set;
 
 /** The commands, as {@code evenkeel --help} groups them. */
 enum CommandGroup {
-    LOOK("Look", "status", "alerts", "why", "can-failover", "what-if", "orders"),
+    LOOK("Look", "status", "alerts", "why", "can-failover", "what-if", "orders", "report"),
     DECIDE("Decide", "switch", "replace", "acknowledge", "approve", "resume", "accept", "silence", "arm", "disarm",
             "retire", "restore"),
     STOP("Stop", "hold", "maintenance", "brake", "release"),
     RUN("Run", "run", "agent", "node-health", "writer", "serve", "check-config", "publish-policy", "doctor", "rights",
             "topics"),
-    TRY("Try out", "watch", "lab", "simulate", "replay", "bench");
+    TRY("Try out", "watch", "drill", "lab", "simulate", "replay", "bench");
 
     /** Only in a checkout: a release leaves out these commands and their libraries. */
     private static final Set<String> FROM_SOURCE = Set.of("lab", "simulate", "bench");
@@ -115,6 +117,8 @@ enum CommandGroup {
             case "rights" -> RightsCommand.class;
             case "topics" -> TopicsCommand.class;
             case "watch" -> WatchCommand.class;
+            case "drill" -> DrillCommand.class;
+            case "report" -> ReportCommand.class;
             case "lab" -> LabCommand.class;
             case "simulate" -> SimulateCommand.class;
             case "replay" -> ReplayCommand.class;

@@ -17,7 +17,15 @@ public final class ShutdownSignal implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicBoolean awaited = new AtomicBoolean();
 
+    private final Duration closedWithin;
+
     public ShutdownSignal() {
+        this(CLOSED_WITHIN);
+    }
+
+    /** @param closedWithin how long the JVM waits for {@link #close} */
+    public ShutdownSignal(Duration closedWithin) {
+        this.closedWithin = closedWithin;
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::letMainClose));
     }
 
@@ -29,7 +37,7 @@ public final class ShutdownSignal implements AutoCloseable {
             return;
         }
         try {
-            var _ = closed.await(CLOSED_WITHIN.toSeconds(), TimeUnit.SECONDS);
+            var _ = closed.await(closedWithin.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -45,6 +53,12 @@ public final class ShutdownSignal implements AutoCloseable {
     public boolean await(Duration timeout) throws InterruptedException {
         awaited.set(true);
         return end.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** For a process that polls. From the first call on, the JVM waits for {@link #close}. */
+    public boolean isRaised() {
+        awaited.set(true);
+        return end.getCount() == 0;
     }
 
     /** Stops the process from within. */

@@ -128,7 +128,7 @@ class ArchitectureTest {
     static final ArchRule METRICS_STAY_AT_THE_EDGES = noClasses().that()
             .resideOutsideOfPackages("io.evenkeel.topology.metrics..", "io.evenkeel.topology.run..",
                     "io.evenkeel.cli.writer..", "io.evenkeel.cli.run..", "io.evenkeel.cli.agent..",
-                    "io.evenkeel.cli.process..", "io.evenkeel.client..")
+                    "io.evenkeel.cli.process..", "io.evenkeel.client..", "io.evenkeel.drills.load..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.micrometer..");

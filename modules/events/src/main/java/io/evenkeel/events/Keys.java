@@ -9,6 +9,7 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.QueueReading;
@@ -56,6 +57,7 @@ public final class Keys {
             case ActionOutcome outcome -> outcome(outcome.request().serialKey(), outcome.request().id());
             case Alert alert -> alert.key();
             case ProblemReported problem -> problem.key();
+            case DrillRun run -> run.id();
             case Notification notification -> notification.incident();
             case Delivery delivery -> delivery.incident();
             case StandingOrder order -> order.key();

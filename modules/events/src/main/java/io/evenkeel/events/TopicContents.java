@@ -8,6 +8,7 @@ import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.health.HealthInput;
@@ -25,7 +26,7 @@ import java.util.Set;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
-/** Which records belong on the topics that the rules read. Anything else is a dead letter, whoever has written it. */
+/** Which records belong on the topics that the rules read. Anything else is a dead letter. */
 public final class TopicContents {
 
     /** Key, value and headers, uncompressed. A broker takes 1,048,588 bytes by default, and a copy has more headers. */
@@ -51,6 +52,7 @@ public final class TopicContents {
         put(topics.serviceStates(), ServiceStatus.class);
         put(topics.alertDeliveries(), Delivery.class);
         put(topics.problems(), ProblemReported.class);
+        put(topics.drills(), DrillRun.class);
         // Only run writes to it. A copy is checked against the topic that it came from.
         put(topics.decisionInputs(), Object.class);
     }

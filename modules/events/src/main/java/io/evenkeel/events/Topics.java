@@ -156,6 +156,11 @@ public record Topics(String prefix) {
         return kept("one-time-orders", 1, 30);
     }
 
+    /** The runs of drills. Key: the id of the run. */
+    public TopicSpec drills() {
+        return compacted("drills", 1, 0);
+    }
+
     /** Records that could not be processed, as they were received. Headers say where they came from. */
     public TopicSpec deadLetters() {
         return kept("dead-letters", SPREAD, 30);
@@ -184,7 +189,7 @@ public record Topics(String prefix) {
                 clusterTransitions(), nodeStates(), clusterStates(), vantageTransitions(), vantageStates(),
                 healthProgress(), failoverTransitions(), serviceStates(), decisionInputs(), decisions(),
                 actionRequests(), actionOutcomes(), problems(), alerts(), notifications(), alertDeliveries(),
-                standingOrders(), oneTimeOrders(), deadLetters());
+                standingOrders(), oneTimeOrders(), drills(), deadLetters());
     }
 
     /**

@@ -51,8 +51,8 @@ public record AlarmSwitch(String primaryCheck, String standbyCheck, String prima
         String last = check(route53, "last", onAlarm(InsufficientDataHealthStatus.LAST_KNOWN_STATUS, false));
         String fresh = check(route53, "fresh", onAlarm(InsufficientDataHealthStatus.UNHEALTHY, false));
         String moved = check(route53, "moved", onAlarm(InsufficientDataHealthStatus.LAST_KNOWN_STATUS, true));
-        String primary = check(route53, "primary-endpoint", onEndpoint(primaryHealth));
-        String standby = check(route53, "standby-endpoint", onEndpoint(standbyHealth));
+        String primary = endpointCheck(route53, "primary-endpoint", primaryHealth);
+        String standby = endpointCheck(route53, "standby-endpoint", standbyHealth);
         return new AlarmSwitch(check(route53, "primary", atLeast(2, List.of(last, fresh, primary))),
                 check(route53, "standby", atLeast(1, List.of(moved, standby))), primary);
     }
@@ -71,6 +71,10 @@ public record AlarmSwitch(String primaryCheck, String standbyCheck, String prima
                 .map(CallJournal.Call::parameters)
                 .filter(call -> METRIC.equals(call.get("MetricData.1.MetricName")))
                 .anyMatch(call -> Double.parseDouble(call.getOrDefault("MetricData.1.Value", "NaN")) == value);
+    }
+
+    static String endpointCheck(Route53Client route53, String name, URI health) {
+        return check(route53, name, onEndpoint(health));
     }
 
     private static String check(Route53Client route53, String name, Consumer<HealthCheckConfig.Builder> config) {

@@ -8,16 +8,16 @@ public enum ApiKey {
     /** From first-steps.md, standby.md and writes.md. */
     AGENT("""
             {"cluster": ["monitor", "monitor_snapshot"], "indices": [{"names": ["evenkeel-canary"], "privileges": ["read"]},
-              {"names": ["orders"], "privileges": ["read", "view_index_metadata"]},
-              {"names": ["products*"], "privileges": ["monitor", "view_index_metadata"]}]}"""),
+              {"names": ["orders", "evenkeel-drill"], "privileges": ["read", "view_index_metadata"]},
+              {"names": ["products*", "evenkeel-drill-queued"], "privileges": ["monitor", "view_index_metadata"]}]}"""),
     /** From switch.md. */
     ADMIN("""
             {"cluster": ["manage"], "indices": [{"names": ["*"], "privileges": ["monitor"]},
-              {"names": ["orders"], "privileges": ["manage", "read"]},
-              {"names": ["products*"], "privileges": ["maintenance"]}]}"""),
+              {"names": ["orders", "evenkeel-drill"], "privileges": ["manage", "read"]},
+              {"names": ["products*", "evenkeel-drill-queued"], "privileges": ["maintenance"]}]}"""),
     /** From writes.md. */
     WRITER("""
-            {"indices": [{"names": ["products*"],
+            {"indices": [{"names": ["products*", "evenkeel-drill-queued"],
               "privileges": ["write", "monitor", "view_index_metadata", "maintenance"]}]}""");
 
     private final String role;

@@ -23,11 +23,10 @@ import software.amazon.awssdk.services.sns.SnsClient;
 /** Creates in the lab's AWS what a user creates before Evenkeel runs: zone, health check, records, topic, event bus. */
 final class AwsProvision {
 
-    private static final long TTL_SECONDS = 5;
-
     private final URI endpoint;
     private final String region;
     private final int healthPort;
+    private final long ttlSeconds;
     private final RRType type;
     private final List<String> primary;
     private final String standby;
@@ -36,17 +35,19 @@ final class AwsProvision {
      * @param region of the topic and the event bus
      * @param healthPort of {@code /health} on both sides
      */
-    AwsProvision(URI endpoint, String region, int healthPort) {
-        this(endpoint, region, healthPort, RRType.A, List.of(LabPlan.balancerHost()), LabPlan.standbyHost());
+    AwsProvision(URI endpoint, String region, int healthPort, boolean realTimes) {
+        this(endpoint, region, healthPort, realTimes ? 60 : 5, RRType.A, List.of(LabPlan.balancerHost()),
+                LabPlan.standbyHost());
     }
 
     /** @param type of the records that lead to {@code primary} or {@code standby} */
     AwsProvision(URI endpoint, RRType type, List<String> primary, String standby) {
-        this(endpoint, LabPlan.REGION, 8080, type, primary, standby);
+        this(endpoint, LabPlan.REGION, 8080, 5, type, primary, standby);
     }
 
-    private AwsProvision(URI endpoint, String region, int healthPort, RRType type, List<String> primary,
-            String standby) {
+    private AwsProvision(URI endpoint, String region, int healthPort, long ttlSeconds, RRType type,
+            List<String> primary, String standby) {
+        this.ttlSeconds = ttlSeconds;
         this.region = region;
         this.healthPort = healthPort;
         this.endpoint = endpoint;
@@ -104,12 +105,26 @@ final class AwsProvision {
                 }
                 case CLOUDWATCH_ALARM -> createAlarmSwitch(route53);
             };
-            route53.changeResourceRecordSets(request -> request.hostedZoneId(zone)
-                    .changeBatch(batch -> batch.changes(routing.records()
-                            .stream()
-                            .map(set -> Change.builder().action(ChangeAction.CREATE).resourceRecordSet(set).build())
-                            .toList())));
+            create(route53, zone, routing.records());
             return new Made(zone.substring(zone.lastIndexOf('/') + 1), routing.healthCheckId(), topicArn);
+        }
+    }
+
+    private static void create(Route53Client route53, String zone, List<ResourceRecordSet> records) {
+        var changes = records.stream()
+                .map(set -> Change.builder().action(ChangeAction.CREATE).resourceRecordSet(set).build())
+                .toList();
+        route53.changeResourceRecordSets(
+                request -> request.hostedZoneId(zone).changeBatch(batch -> batch.changes(changes)));
+    }
+
+    /** Creates {@link LabPlan#PLAIN_NAME}, as a team does that has no Evenkeel. */
+    void addPlainName(Made made) {
+        try (var route53 = client(Route53Client.builder().httpClientBuilder(UrlConnectionHttpClient.builder()))) {
+            var pair = failoverPair(AlarmSwitch.endpointCheck(route53, "plain-primary", health(primary.getFirst())),
+                    AlarmSwitch.endpointCheck(route53, "plain-standby", health(standby)));
+            create(route53, made.hostedZoneId(),
+                    pair.stream().map(set -> set.toBuilder().name(LabPlan.PLAIN_NAME).build()).toList());
         }
     }
 
@@ -174,7 +189,7 @@ final class AwsProvision {
         return ResourceRecordSet.builder()
                 .name(LabPlan.DNS_NAME)
                 .type(type)
-                .ttl(TTL_SECONDS)
+                .ttl(ttlSeconds)
                 .resourceRecords(
                         addresses.stream().map(address -> ResourceRecord.builder().value(address).build()).toList())
                 .build();

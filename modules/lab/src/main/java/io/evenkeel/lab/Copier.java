@@ -7,6 +7,7 @@ import io.evenkeel.lab.process.LabException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -16,19 +17,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Plays a team's own replication. Each second it copies the orders that one cluster has and the other lacks. It sees
- * the newest 10,000 orders, and copies no updates or deletions. Thread-safe.
+ * Plays a team's own replication. Each second it copies the documents that one cluster has and the other lacks. It sees
+ * the newest 10,000 of each index, and copies no updates or deletions. Thread-safe.
  */
 public final class Copier implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Copier.class);
-    private static final String INDEX = "/" + LabPlan.ORDERS_INDEX;
 
     public enum Direction {
         /** From the cluster that the name of the service leads to. */
         FROM_ACTIVE, TO_STANDBY, TO_PRIMARY
     }
 
+    private final String name;
+    private final List<String> indices;
     private final Supplier<URI> primary;
     private final URI standby;
     private final LabResolver resolver;
@@ -37,8 +39,13 @@ public final class Copier implements AutoCloseable {
     private Direction direction = Direction.FROM_ACTIVE;
     private boolean paused;
 
-    /** @param primary returns a living node */
-    Copier(Supplier<URI> primary, URI standby, LabResolver resolver) {
+    /**
+     * @param name the DNS name that says which cluster is active
+     * @param primary returns a living node
+     */
+    Copier(String name, List<String> indices, Supplier<URI> primary, URI standby, LabResolver resolver) {
+        this.name = name;
+        this.indices = indices;
         this.primary = primary;
         this.standby = standby;
         this.resolver = resolver;
@@ -71,14 +78,12 @@ public final class Copier implements AutoCloseable {
                 copy(primary.get(), standby);
             }
         } catch (LabException | UncheckedIOException e) {
-            LOG.atDebug().setCause(e).log("orders were not copied, retrying");
+            LOG.atDebug().setCause(e).log("documents were not copied, retrying");
         }
     }
 
     private boolean isStandbyActive() {
-        return resolver.resolve(LabPlan.DNS_NAME)
-                .stream()
-                .anyMatch(address -> address.getHostAddress().equals(standby.getHost()));
+        return resolver.resolve(name).stream().anyMatch(address -> address.getHostAddress().equals(standby.getHost()));
     }
 
     /** Copies once in both directions, as a person does who repairs the data after a failover. */
@@ -87,22 +92,37 @@ public final class Copier implements AutoCloseable {
         copy(primary.get(), standby);
     }
 
-    private static void copy(URI from, URI to) {
-        var lacking = readOrders(from);
-        lacking.keySet().removeAll(readOrders(to).keySet());
+    private void copy(URI from, URI to) {
+        // The count and the newest document are cheap to read, and mostly equal.
+        indices.stream()
+                .filter(index -> !search(from, index, 1).equals(search(to, index, 1)))
+                .forEach(index -> copy(index, from, to));
+    }
+
+    private static void copy(String index, URI from, URI to) {
+        var lacking = read(from, index);
+        lacking.keySet().removeAll(read(to, index).keySet());
         if (!lacking.isEmpty()) {
             var bulk = new StringBuilder();
-            lacking.forEach((id, order) -> bulk.append("{\"index\": {\"_id\": " + id + "}}\n" + order + "\n"));
-            Indices.call(to, "POST", INDEX + "/_bulk?refresh=true&timeout=2s", bulk.toString());
+            lacking.forEach((id, source) -> bulk.append("{\"index\": {\"_id\": " + id + "}}\n" + source + "\n"));
+            Indices.call(to, "POST", "/" + index + "/_bulk?refresh=true&timeout=2s", bulk.toString());
         }
     }
 
-    private static Map<JsonNode, JsonNode> readOrders(URI node) {
-        var orders = new HashMap<JsonNode, JsonNode>();
-        String found =
-                Indices.call(node, "GET", INDEX + "/_search?size=10000&sort=" + LabPlan.TIME_FIELD + ":desc", "");
-        Json.tree(found).at("/hits/hits").forEach(hit -> orders.put(hit.path("_id"), hit.path("_source")));
-        return orders;
+    private static Map<JsonNode, JsonNode> read(URI node, String index) {
+        var documents = new HashMap<JsonNode, JsonNode>();
+        search(node, index, 10_000).path("hits").forEach(hit -> documents.put(hit.path("_id"), hit.path("_source")));
+        return documents;
+    }
+
+    private static JsonNode search(URI node, String index, int size) {
+        return Json
+                .tree(Indices
+                        .call(node, "GET",
+                                "/" + index + "/_search?filter_path=hits.total,hits.hits._id,hits.hits._source&size="
+                                        + size + "&sort=" + LabPlan.TIME_FIELD + ":desc",
+                                ""))
+                .path("hits");
     }
 
     @Override

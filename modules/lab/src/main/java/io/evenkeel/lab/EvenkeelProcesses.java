@@ -149,9 +149,13 @@ final class EvenkeelProcesses {
         }
     }
 
+    ChildProcess startCommand(List<String> arguments) {
+        return start("command-" + commands.incrementAndGet(), Role.OPERATOR, List.of(), arguments);
+    }
+
     /** Runs a command until it ends. */
     CommandResult run(List<String> arguments) {
-        var child = start("command-" + commands.incrementAndGet(), Role.OPERATOR, List.of(), arguments);
+        var child = startCommand(arguments);
         if (!child.await(COMMAND_WITHIN)) {
             throw new LabException("evenkeel " + String.join(" ", arguments) + " did not end within "
                     + COMMAND_WITHIN.toMinutes() + " min; see " + child.log());

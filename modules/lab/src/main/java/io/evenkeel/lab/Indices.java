@@ -14,24 +14,28 @@ import java.util.List;
 /** The indices in the lab's clusters. */
 public final class Indices {
 
-    private static final List<String> ALL = List.of(LabPlan.CANARY_INDEX, LabPlan.PRODUCTS_INDEX, LabPlan.ORDERS_INDEX);
+    private static final List<String> ALL = List.of(LabPlan.CANARY_INDEX, LabPlan.PRODUCTS_INDEX, LabPlan.ORDERS_INDEX,
+            LabPlan.DRILL_INDEX, LabPlan.QUEUED_DRILL_INDEX);
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
 
     private Indices() {}
 
     /** The canary index, a few products to search for, and a first order. */
     public static void fill(URI node, int replicas) {
-        for (String index : ALL) {
-            // Allocate the shards of a lost node at once. The default waits a minute for the node to return.
-            call(node, "PUT", "/" + index, """
-                    {"settings": {"number_of_shards": 1, "number_of_replicas": %d,
-                     "index.unassigned.node_left.delayed_timeout": "1s"}}""".formatted(replicas));
-        }
+        ALL.forEach(index -> create(node, index, replicas));
         call(node, "PUT", "/" + LabPlan.CANARY_INDEX + "/_doc/1?refresh=true", "{\"canary\": true}");
         writeOrder(node, "first", Instant.parse("2026-01-01T00:00:00Z"));
         for (int i = 1; i <= 5; i++) {
             call(node, "PUT", "/products/_doc/" + i + "?refresh=true", "{\"name\": \"product " + i + "\"}");
         }
+    }
+
+    static void create(URI node, String index, int replicas) {
+        // Allocate the shards of a lost node at once. The default waits a minute for the node to return.
+        call(node, "PUT", "/" + index, """
+                {"settings": {"number_of_shards": 1, "number_of_replicas": %d,
+                              "index.unassigned.node_left.delayed_timeout": "1s"},
+                 "mappings": {"properties": {"%s": {"type": "date"}}}}""".formatted(replicas, LabPlan.TIME_FIELD));
     }
 
     /** Gives a cluster the lab's snapshot repository. */

@@ -52,7 +52,7 @@ public final class Lab implements AutoCloseable {
     /** Of a secured Kafka. */
     private static final int BROKERS = 3;
     private static final Duration GREEN_WITHIN = Duration.ofMinutes(5);
-    private static final Duration HEALTHY_WITHIN = Duration.ofMinutes(3);
+    private static final Duration HEALTHY_WITHIN = Duration.ofMinutes(5);
 
     private final LabOptions options;
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -105,12 +105,11 @@ public final class Lab implements AutoCloseable {
             registry = started(new SchemaRegistry(folder.resolve("schema-registry.json")));
             registry.start();
             receiver = started(new LabReceiver());
-            aws = started(
-                    AwsEndpoint.start(AwsEndpointSettings.defaults().withListener(line -> log("aws", line)), primary));
+            aws = started(AwsEndpoint.start(awsSettings(), primary));
             dns = started(DnsServer.start(aws.publishedZones(), 0));
             var instances = aws.defineGroup(new AutoScalingGroupSpec(LabPlan.DATA_GROUP, 2, 4, 2,
                     LabPlan.ZONES.subList(0, 2), Duration.ZERO, Map.of("evenkeel-cluster", LabPlan.PRIMARY.value())));
-            provision = new AwsProvision(aws.uri(), options.layout().home(), ports.health());
+            provision = new AwsProvision(aws.uri(), options.layout().home(), ports.health(), options.realTimes());
             made = provision.make(options.strategy(), receiver.snsEndpoint());
             balancer =
                     started(new LoadBalancer(LabPlan.balancerHost(), ports.http(), this::livingUrls, network::drops));
@@ -128,13 +127,17 @@ public final class Lab implements AutoCloseable {
                 access.createKeys(LabPlan.PRIMARY, primaryUrl());
                 access.createKeys(LabPlan.STANDBY, standby.url());
             }
-            if (usesAlarm()) {
+            if (usesAlarm() || options.realTimes()) {
                 serveHealth(network);
+            }
+            if (options.realTimes()) {
+                addPlainName();
             }
             if (startsLate) {
                 own.startPipeline();
             }
-            copier = started(new Copier(this::primaryUrl, standby.url(), new LabResolver(dns.address())));
+            copier = startCopier(LabPlan.DNS_NAME, LabPlan.ORDERS_INDEX, LabPlan.DRILL_INDEX);
+            started(new LabFaults(primary, regions, processes));
             serdes = started(new EventSerdes(Map.of("schema.registry.url", registry.url().toString())));
             events = started(followEvents());
             view = new LabView(events);
@@ -167,6 +170,11 @@ public final class Lab implements AutoCloseable {
         return part;
     }
 
+    private AwsEndpointSettings awsSettings() {
+        var settings = AwsEndpointSettings.defaults().withListener(line -> log("aws", line));
+        return options.realTimes() ? settings.withHealthCheckSpeedup(1) : settings;
+    }
+
     private boolean usesAlarm() {
         return options.strategy() == LabDnsStrategy.CLOUDWATCH_ALARM;
     }
@@ -178,6 +186,20 @@ public final class Lab implements AutoCloseable {
         started(new BalancerHealth(standby.url(), ports.health(), _ -> false));
         await("Route 53 did not see the primary healthy", HEALTHY_WITHIN,
                 () -> isPrimaryEndpointHealthy() ? List.of() : List.of("/health fails"));
+    }
+
+    private void addPlainName() {
+        provision.addPlainName(made);
+        Indices.create(primaryUrl(), LabPlan.COMPARED_DRILL_INDEX, 1);
+        Indices.create(standby.url(), LabPlan.COMPARED_DRILL_INDEX, 0);
+        // One way, as cross-cluster replication is. Evenkeel does not move back by itself, so only this name suffers
+        // from it.
+        startCopier(LabPlan.PLAIN_NAME, LabPlan.COMPARED_DRILL_INDEX).resume(Copier.Direction.TO_STANDBY);
+    }
+
+    private Copier startCopier(String name, String... indices) {
+        return started(
+                new Copier(name, List.of(indices), this::primaryUrl, standby.url(), new LabResolver(dns.address())));
     }
 
     /** An agent serves the health of the master in its zone, or else of the standby. */
@@ -215,7 +237,7 @@ public final class Lab implements AutoCloseable {
     private Path writeConfig(Map<String, String> kafka, ClusterAccess access) throws IOException {
         return new LabConfig(kafka, replicas(), registry.url(), ports.http(), options.strategy(), options.layout(),
                 made, dns.address().getHostString() + ":" + dns.address().getPort(), receiver, folder, access,
-                dashboard).write();
+                dashboard, aws.uri(), options.realTimes()).write();
     }
 
     private void awaitGreen(CompletableFuture<Void> instances) {
@@ -486,6 +508,11 @@ public final class Lab implements AutoCloseable {
     /** Runs an {@code evenkeel} command until it ends. */
     public CommandResult command(List<String> arguments) {
         return own.run(arguments);
+    }
+
+    /** Starts an {@code evenkeel} command, and returns at once. */
+    public ChildProcess startCommand(List<String> arguments) {
+        return own.startCommand(arguments);
     }
 
     /** The addresses of all parts, also as environment variables. */

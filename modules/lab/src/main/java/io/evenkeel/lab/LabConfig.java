@@ -3,6 +3,8 @@ package io.evenkeel.lab;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.time.Durations;
+import io.evenkeel.lab.elasticsearch.NodeLogin;
 import io.evenkeel.lab.kafka.SecuredListener;
 import java.io.IOException;
 import java.net.URI;
@@ -17,12 +19,13 @@ import java.util.stream.IntStream;
 /** The configuration file that the lab writes for Evenkeel's processes. */
 record LabConfig(Map<String, String> kafka, int replicas, URI registry, int httpPort, LabDnsStrategy strategy,
         LabLayout layout, AwsProvision.Made aws, String resolver, LabReceiver receiver, Path folder,
-        ClusterAccess access, LabDashboard dashboard) {
+        ClusterAccess access, LabDashboard dashboard, URI awsEndpoint, boolean realTimes) {
 
     Path write() throws IOException {
         secret(folder.resolve("pager.key"), LabPager.ROUTING_KEY);
         secret(folder.resolve("chat.url"), receiver.chatUrl().toString());
         secret(folder.resolve("dashboard.token"), dashboard.token());
+        secret(folder.resolve("drill.password"), NodeLogin.PASSWORD);
         secret(folder.resolve("deadman.url"), receiver.deadManUrl().toString());
         return Files.writeString(folder.resolve("evenkeel.yaml"), text(), UTF_8);
     }
@@ -34,8 +37,9 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
     }
 
     private String text() {
+        String queueLag = fast(", maxLag: 20s");
         return """
-                # Written by evenkeel lab: short times, armed. Everything else is as in production.
+                # Written by evenkeel lab: armed, and with short times unless --real-times is given.
                 kafka:
                   bootstrapServers: %s%s
                   replicationFactor: %d
@@ -54,32 +58,27 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                     nodes:
                 %s
                     autoScalingGroups: [%s]
-                    canaryIndex: %s
-                    probe: %s
-                    health: {failureThreshold: 3, recoveryThreshold: 2, minimumHealthy: 2s, staleAfter: 10s, startupGrace: 60s, flapping: {halfLife: 10s}}
+                    canaryIndex: %s%s
                   - id: standby%s
                     clusterName: %s
                     seeds: [%s]
                     nodes:
                       - {name: standby-1, url: "%s", zone: us-west-2a, roles: [master, data, ingest]}
-                    canaryIndex: %s
-                    probe: %s
-                    health: {failureThreshold: 3, recoveryThreshold: 2, minimumHealthy: 2s, staleAfter: 10s, startupGrace: 60s, flapping: {halfLife: 10s}}
+                    canaryIndex: %s%s
                 services:
                   - name: search
                     primary: primary
                     standby: standby
                     dns: %s
-                    catchUp: {indices: [%s], timeField: %s, maxLag: %ds}
+                    catchUp: {indices: [%s, %s], timeField: %s%s}
                 writer:
-                  indices: [{service: search, name: products, partitions: 3, maxLag: 20s}]
+                  indices:
+                    - {service: search, name: products, partitions: 3%s}
+                    - {service: search, name: %s, partitions: 1%s}
                   clusters: %s
                   metrics: {port: 0}
                 decision:
-                  armed: true
-                  actAfter: %ds
-                  failOverAfter: 6s
-                  standbyProof: 5s
+                  armed: true%s
                   coolDown: 1m
                   replaceWithin: 5m
                   retryAfter: 5s
@@ -104,28 +103,42 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                   eventChannels: [sns, bus]
                   links: [{text: Dashboard, url: "%s/ui/#/incident/{incident}"}]
                 api: {port: %d, tokens: [{name: lab, token: {file: %s}, access: act}]}
+                drills:
+                  clusters: [primary, standby]
+                  simulatedAws: %s
+                  user: %s
+                  password: {file: %s}
+                  faults:
+                %s
                 agent:
                   discoveryInterval: 2s
                   references: ["%s", "tcp://%s"]
                 metrics: {port: 0}
-                """
-                .formatted(bootstrapServers(), region("\n  region: %s", layout.home()), replicas,
-                        folder.resolve("state"), SecuredListener.properties(kafka), registry, vantages(),
-                        awsRegion(LabPlan.REGION) + access.clusterSettings(LabPlan.PRIMARY),
-                        url(LabPlan.balancerHost()), PrimaryCluster.NAME, seeds(), masters(), LabPlan.DATA_GROUP,
-                        LabPlan.CANARY_INDEX, pace(),
-                        awsRegion(LabPlan.STANDBY_REGION) + access.clusterSettings(LabPlan.STANDBY), Lab.STANDBY_NAME,
-                        standbyUrl(), standbyUrl(), LabPlan.CANARY_INDEX, pace(), dns(), LabPlan.ORDERS_INDEX,
-                        LabPlan.TIME_FIELD, LabPlan.MAX_LAG.toSeconds(), access.writerSettings(),
-                        LabPlan.ACT_AFTER.toSeconds(), folder, receiver.pagerUrl(), folder.resolve("pager.key"),
-                        folder.resolve("chat.url"), folder.resolve("deadman.url"), aws.topicArn(), LabPlan.EVENT_BUS,
-                        dashboard.url(), dashboard.port(), folder.resolve("dashboard.token"), registry,
-                        bootstrapServers().split(",", 2)[0]);
+                """.formatted(bootstrapServers(), region("\n  region: %s", layout.home()), replicas,
+                folder.resolve("state"), SecuredListener.properties(kafka), registry, vantages(),
+                awsRegion(LabPlan.REGION) + access.clusterSettings(LabPlan.PRIMARY), url(LabPlan.balancerHost()),
+                PrimaryCluster.NAME, seeds(), masters(), LabPlan.DATA_GROUP, LabPlan.CANARY_INDEX, pace(),
+                awsRegion(LabPlan.STANDBY_REGION) + access.clusterSettings(LabPlan.STANDBY), Lab.STANDBY_NAME,
+                standbyUrl(), standbyUrl(), LabPlan.CANARY_INDEX, pace(), dns(), LabPlan.ORDERS_INDEX,
+                LabPlan.DRILL_INDEX, LabPlan.TIME_FIELD, fast(", maxLag: " + Durations.text(LabPlan.MAX_LAG)), queueLag,
+                LabPlan.QUEUED_DRILL_INDEX, queueLag, access.writerSettings(),
+                fast("\n  actAfter: " + Durations.text(LabPlan.ACT_AFTER)
+                        + "\n  failOverAfter: 6s\n  standbyProof: 5s"),
+                folder, receiver.pagerUrl(), folder.resolve("pager.key"), folder.resolve("chat.url"),
+                folder.resolve("deadman.url"), aws.topicArn(), LabPlan.EVENT_BUS, dashboard.url(), dashboard.port(),
+                folder.resolve("dashboard.token"), awsEndpoint, NodeLogin.USER, folder.resolve("drill.password"),
+                LabFaults.settings(folder), registry, bootstrapServers().split(",", 2)[0]);
     }
 
     /** On a busy machine, a TLS handshake alone can take a second. */
     private String pace() {
-        return access.isSecured() ? "{interval: 4s, timeout: 3500ms}" : "{interval: 2s, timeout: 1s}";
+        return fast("\n    probe: "
+                + (access.isSecured() ? "{interval: 4s, timeout: 3500ms}" : "{interval: 2s, timeout: 1s}")
+                + "\n    health: {failureThreshold: 3, recoveryThreshold: 2, minimumHealthy: 2s, staleAfter: 10s, startupGrace: 60s, flapping: {halfLife: 10s}}");
+    }
+
+    private String fast(String settings) {
+        return realTimes ? "" : settings;
     }
 
     private String bootstrapServers() {

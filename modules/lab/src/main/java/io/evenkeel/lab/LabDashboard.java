@@ -14,7 +14,7 @@ record LabDashboard(int port, String token) {
         return "http://127.0.0.1:" + port;
     }
 
-    /** Signs in whoever opens it. */
+    /** Signs in the person who opens it. */
     String signInUrl() {
         return url() + "/ui/#token=" + token;
     }

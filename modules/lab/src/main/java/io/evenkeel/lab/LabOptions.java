@@ -14,11 +14,12 @@ import java.util.function.Consumer;
  * @param layout the Regions of Evenkeel and its agents
  * @param engine what both clusters run
  * @param secured whether Kafka has three brokers, TLS, a login for each role and the least rights
+ * @param realTimes Evenkeel's default times and those of Route 53, instead of short ones
  * @param progress receives a line for each step of the start
  * @param log receives a line for each event after the start
  */
 public record LabOptions(Path home, List<String> evenkeel, LabDnsStrategy strategy, LabLayout layout, Engine engine,
-        boolean secured, Consumer<String> progress, Consumer<String> log) {
+        boolean secured, boolean realTimes, Consumer<String> progress, Consumer<String> log) {
     public LabOptions {
         evenkeel = List.copyOf(evenkeel);
     }

@@ -17,6 +17,8 @@ public final class LabPlan {
 
     public static final String DNS_ZONE = "evenkeel.test";
     public static final String DNS_NAME = "search.evenkeel.test";
+    /** With real times: a second name for the same clusters, which only Route 53's own health checks move. */
+    public static final String PLAIN_NAME = "plain.evenkeel.test";
     public static final String DATA_GROUP = "lab-data";
     public static final String TOPIC = "evenkeel-events";
     public static final String EVENT_BUS = "evenkeel";
@@ -25,6 +27,10 @@ public final class LabPlan {
     public static final String ORDERS_INDEX = "orders";
     /** The queued index. */
     public static final String PRODUCTS_INDEX = "products";
+    /** The indices of drills: for direct writes, for queued ones, and for the client of {@link #PLAIN_NAME}. */
+    public static final String DRILL_INDEX = "evenkeel-drill";
+    static final String QUEUED_DRILL_INDEX = "evenkeel-drill-queued";
+    static final String COMPARED_DRILL_INDEX = "evenkeel-drill.compared";
     public static final String REPOSITORY = "backups";
     public static final String TIME_FIELD = "at";
     public static final Duration MAX_LAG = Duration.ofSeconds(10);

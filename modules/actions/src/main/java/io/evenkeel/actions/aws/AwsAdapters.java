@@ -1,5 +1,6 @@
 package io.evenkeel.actions.aws;
 
+import io.evenkeel.actions.CallFailure;
 import io.evenkeel.actions.DnsStrategy;
 import io.evenkeel.actions.InstanceHealth;
 import io.evenkeel.actions.TrafficSwitch;
@@ -97,6 +98,11 @@ public final class AwsAdapters implements AutoCloseable {
 
     public InstanceHealth instanceHealth() {
         return new AwsInstanceHealth(autoScaling, new Ec2Machines(ec2));
+    }
+
+    /** Terminates an instance past all gates. Its group launches another one. */
+    public Optional<CallFailure> terminate(String instanceId) {
+        return new InstanceTermination(autoScaling).terminate(instanceId);
     }
 
     public AwsAutoScalingGroups autoScalingGroups() {

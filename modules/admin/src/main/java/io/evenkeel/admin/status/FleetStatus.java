@@ -34,7 +34,8 @@ public record FleetStatus(DataAge age, String policy, List<AlertRow> alerts, Lis
     static FleetStatus read(FleetView fleet, DecisionSnapshot decision, Instant askedAt) {
         var age = fleet.age().including(decision.asOf()).at(askedAt);
         var policy = decision.policies().decision();
-        var services = policy.services().stream().map(service -> ServiceRow.of(decision, service)).toList();
+        var drills = fleet.drills();
+        var services = policy.services().stream().map(service -> ServiceRow.of(decision, service, drills)).toList();
         var acknowledgements = fleet.acknowledgements();
         var alerts = fleet.rankedAlerts().stream().map(firing -> AlertRow.of(firing, acknowledgements)).toList();
         var clusters = ClusterRow.list(fleet);

@@ -3,9 +3,11 @@ package io.evenkeel.admin.status;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +15,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param active the cluster that clients get
  * @param state of the active cluster
+ * @param lastDrill null if it was never drilled
  */
 public record ServiceRow(String name, String active, String other, boolean onPrimary, ClusterState state,
-        Failover failover) {
+        Failover failover, @Nullable LastDrill lastDrill) {
+
     public enum Readiness {
         READY,
         /** Everything is ready, but the service is not armed. */
@@ -26,10 +30,19 @@ public record ServiceRow(String name, String active, String other, boolean onPri
     /** @param notBefore when time alone may end the block; null if it does not */
     public record Failover(Readiness readiness, String reason, @Nullable Instant notBefore) {}
 
-    static ServiceRow of(DecisionSnapshot decision, Service service) {
+    public record LastDrill(String name, DrillRun.Status status, Instant startedAt) {}
+
+    /** @param drills of all services, oldest first */
+    static ServiceRow of(DecisionSnapshot decision, Service service, List<DrillRun> drills) {
+        var lastDrill = drills.reversed()
+                .stream()
+                .filter(run -> run.service().equals(service.id()) && run.status() != DrillRun.Status.REFUSED)
+                .map(run -> new LastDrill(run.drill(), run.status(), run.startedAt()))
+                .findFirst();
         var active = decision.state().activeOrPrimary(service);
         return new ServiceRow(service.id().value(), active.value(), service.other(active).value(),
-                active.equals(service.primary()), decision.state().cluster(active).state(), check(decision, service));
+                active.equals(service.primary()), decision.state().cluster(active).state(), check(decision, service),
+                lastDrill.orElse(null));
     }
 
     private static Failover check(DecisionSnapshot decision, Service service) {

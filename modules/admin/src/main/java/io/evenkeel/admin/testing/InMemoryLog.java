@@ -6,6 +6,7 @@ import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.notification.NotificationPolicy;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
@@ -102,6 +103,12 @@ public final class InMemoryLog implements EventLog, OperatorLog {
     @Override
     public void give(OneTimeOrder order) {
         publish(topics.oneTimeOrders(), order);
+    }
+
+    @Override
+    public Instant store(DrillRun run) {
+        publish(topics.drills(), run);
+        return clock.instant();
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -55,14 +56,20 @@ public final class ConfigFile {
 
     /** @param environment has the value of each variable */
     public static EvenkeelConfig parse(String file, String source, Function<String, Optional<String>> environment) {
+        return parse(file, source, environment, "docs/reference/configuration.md",
+                (complaints, root) -> new ConfigReader(complaints, source).read(root));
+    }
+
+    /** @param keys the page of the documentation that lists them */
+    static <T> T parse(String file, String source, Function<String, Optional<String>> environment, String keys,
+            BiFunction<Complaints, Section, T> reader) {
         var complaints = new Complaints(file);
         try {
             var node = new Yaml(new LoaderOptions()).compose(new StringReader(source));
             if (node == null) {
-                throw new ConfigException(
-                        List.of(file + ":1:1: is empty. docs/reference/configuration.md lists the keys"));
+                throw new ConfigException(List.of(file + ":1:1: is empty. " + keys + " lists the keys"));
             }
-            var config = new ConfigReader(complaints, source).read(new Section(complaints, "", node, environment));
+            var config = reader.apply(complaints, new Section(complaints, "", node, environment));
             complaints.throwIfAny();
             return config;
         } catch (MarkedYAMLException notYaml) {

@@ -96,11 +96,12 @@ final class ConfigReader {
         var agent = agent(root.section("agent"));
         var metrics = metrics(root.section("metrics"), METRICS_PORT);
         var api = new ApiReader().read(root.section("api"));
+        var drills = Drills.read(root.section("drills"), clusters.stream().map(Cluster::id).toList());
         root.checkKeys();
         complaints.throwIfAny();
         var policies = PolicyJson.revised(new PolicySet(HealthPolicy.defaults(""), health, decision));
         return new EvenkeelConfig(source, kafka, registry, vantages, clusters, services, policies, actions, alerts,
-                agent, metrics, api, writes);
+                agent, metrics, api, writes, drills);
     }
 
     private static Kafka kafka(Section section) {

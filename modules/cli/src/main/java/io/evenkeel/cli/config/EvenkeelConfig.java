@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  */
 public record EvenkeelConfig(String source, Kafka kafka, Registry registry, List<Vantage> vantages,
         List<Cluster> clusters, List<Service> services, PolicySet policies, Actions actions, Alerts alerts, Agent agent,
-        Metrics metrics, Api api, Writes writes) {
+        Metrics metrics, Api api, Writes writes, Drills drills) {
 
     /** The ids of all clusters, in the order of the file. */
     public List<ClusterId> clusterIds() {

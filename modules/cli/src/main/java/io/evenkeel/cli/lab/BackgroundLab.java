@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Starts a lab in the background and waits until it is up. */
 final class BackgroundLab {
 
-    private static final Duration UP_WITHIN = Duration.ofMinutes(5);
+    private static final Duration UP_WITHIN = Duration.ofMinutes(10);
 
     private final CommandSpec spec;
     private final LabFlags flags;

@@ -27,6 +27,10 @@ final class LabFlags {
     @Option(names = "--secured", description = "use three Kafka brokers with TLS, logins and the least rights")
     private boolean secured;
 
+    @Option(names = "--real-times",
+            description = "use the default times of Evenkeel and Route 53, for drills that measure them")
+    private boolean realTimes;
+
     private LabDnsStrategy strategy() {
         return strategy == null ? LabDnsStrategy.HEALTH_CHECK : strategy;
     }
@@ -44,6 +48,9 @@ final class LabFlags {
      * @throws IllegalArgumentException if one of them cannot play in this lab
      */
     void fit(List<Scenario> scenarios) {
+        if (realTimes) {
+            throw new IllegalArgumentException("scenarios need the short times of the lab. Leave out --real-times");
+        }
         if (strategy == null && scenarios.stream().anyMatch(Scenario::needsAlarm)) {
             strategy = LabDnsStrategy.CLOUDWATCH_ALARM;
         }
@@ -58,7 +65,7 @@ final class LabFlags {
     /** The same options for another process. */
     List<String> words() {
         return List.of("--dns-strategy=" + strategy(), "--regions=" + layout(), "--engine=" + engine,
-                "--secured=" + secured);
+                "--secured=" + secured, "--real-times=" + realTimes);
     }
 
     /** Starts a lab. Each line of progress begins with the seconds so far. */
@@ -67,7 +74,7 @@ final class LabFlags {
         Consumer<String> timed =
                 line -> progress.accept("[%3d s] %s".formatted((System.nanoTime() - begin) / 1_000_000_000L, line));
         var lab = Lab.start(new LabOptions(OwnCommandLine.home(), OwnCommandLine.words(), strategy(), layout(), engine,
-                secured, timed, log));
+                secured, realTimes, timed, log));
         timed.accept("the lab is up");
         return lab;
     }

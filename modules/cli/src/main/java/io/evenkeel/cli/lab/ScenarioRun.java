@@ -1,11 +1,12 @@
 package io.evenkeel.cli.lab;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.drills.stage.StageFailure;
+import io.evenkeel.drills.stage.StageRunner;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.process.LabException;
 import io.evenkeel.lab.scenario.Scenario;
-import io.evenkeel.lab.scenario.ScenarioFailure;
 import io.evenkeel.lab.scenario.ScenarioList;
 import io.evenkeel.lab.scenario.Stage;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ final class ScenarioRun {
     private final List<String> log = new CopyOnWriteArrayList<>();
 
     /** @param failure empty if it passed */
-    private record Played(Scenario scenario, List<Stage.Reached> stages, String failure) {}
+    private record Played(Scenario scenario, List<StageRunner.Reached> stages, String failure) {}
 
     ScenarioRun(CommandSpec spec, LabFlags flags, boolean json) {
         this.spec = spec;
@@ -80,7 +81,7 @@ final class ScenarioRun {
             }
             scenario.play(stage);
             return new Played(scenario, stage.reached(), "");
-        } catch (ScenarioFailure | LabException failed) {
+        } catch (StageFailure | LabException failed) {
             return new Played(scenario, stage.reached(), String.valueOf(failed.getMessage()));
         }
     }

@@ -55,6 +55,10 @@ public final class Rehearsals implements AutoCloseable {
         return new IllegalStateException("Route 53 can't be checked: " + AwsAdapters.text(failed), failed);
     }
 
+    public AwsAdapters adapters() {
+        return aws;
+    }
+
     public FailoverRehearsal of(EvenkeelConfig.Service service) {
         return of(service, aws, clusters, timeout);
     }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code evenkeel status} as text. */
 record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
     private static final int NAMED_NODES = 3;
+    private static final int NAMED_DRILLS = 5;
 
     enum Detail {
         PROBLEMS, ALL, NODES
@@ -71,6 +72,12 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
         if (last != null) {
             out.println("Last action: " + TextTable.printable(last.title()) + ", " + relative(last.at()));
         }
+        status.services()
+                .stream()
+                .filter(service -> service.lastDrill() != null)
+                .limit(NAMED_DRILLS)
+                .forEach(service -> out
+                        .println("Last drill of " + service.name() + ": " + TextTable.printable(lastDrill(service))));
     }
 
     private void printAlerts() {
@@ -103,11 +110,18 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
 
     private void printServices() {
         var shown = select(status.services(), ServiceRow::isNormal, ServiceRow::state);
-        var table = new TextTable("SERVICE", "CLIENTS GET", "STATE", "FAILOVER NOW");
-        shown.forEach(service -> table.row(service.name(), service.active(), service.state().name(),
+        var table = new TextTable("SERVICE", "CLIENTS GET", "STATE", "LAST DRILL", "FAILOVER NOW");
+        shown.forEach(service -> table.row(service.name(), service.active(), service.state().name(), lastDrill(service),
                 failover(service.failover())));
         printTable(table);
         printOthers(shown, status.services(), "served by the primary and could fail over now");
+    }
+
+    private String lastDrill(ServiceRow service) {
+        var drill = service.lastDrill();
+        return drill == null
+                ? "never"
+                : drill.name() + " " + drill.status().label() + ", " + relative(drill.startedAt());
     }
 
     private String failover(ServiceRow.Failover failover) {

@@ -42,7 +42,9 @@ final class LabFaultIT {
                     List.of("balancer-dead", "planned-switch", "switch-killed", "replace-on-purpose", "replace-killed",
                             "failback")),
             new Lab("health-check", List.of("kill-primary-under-load", "quorum-restored")),
-            inRegions(3, "link-cut", "region-dead", "kafka-gone", "evenkeel-dead"));
+            new Lab("health-check", List.of("node-drills", "drill-real-failure", "drill-refused")),
+            new Lab("health-check", List.of("traffic-drills", "drill-interrupted")),
+            inRegions(3, "link-cut", "region-dead", "kafka-gone", "evenkeel-dead", "region-drill"));
 
     /** What every CI run plays: each kind of action, a hold, and a crash in the middle of a failover. */
     private static final List<Lab> ESSENTIAL =
@@ -55,7 +57,7 @@ final class LabFaultIT {
     static Stream<Lab> labs() {
         var otherEngines = Stream.of(Engine.values())
                 .filter(engine -> engine != Engine.ELASTICSEARCH_9)
-                .map(engine -> new Lab("health-check", List.of("kill-data-node", "kill-primary"), engine));
+                .map(engine -> new Lab("health-check", List.of("kill-data-node", "kill-primary"), engine, 1));
         return System.getenv("EVENKEEL_FULL_TESTS") == null
                 ? ESSENTIAL.stream()
                 : Stream.of(LABS.stream(), Stream.of(inRegions(2, "link-cut", "region-dead")), otherEngines)

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.evenkeel.cli.Browser;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
@@ -20,11 +21,9 @@ import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.lab.process.ChildProcess;
 import io.evenkeel.lab.process.FreePorts;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -40,8 +39,6 @@ final class DashboardClientIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final Topics TOPICS = new Topics();
-    /** Where .ci/install.sh installs Playwright, axe-core and Schemathesis. */
-    private static final Path PYTHON = Path.of(System.getProperty("user.home"), ".cache/evenkeel/browser/bin/python");
     private static final List<String> CLUSTERS = List.of("search-east", "search-west", "logs");
     private static final Vantage VANTAGE = new Vantage("vantage-a", "us-east-1a");
     private static final ProbeResult.Timing TIMING =
@@ -55,7 +52,6 @@ final class DashboardClientIT {
 
     @Test
     void anOperatorHandlesAnIncidentInTheBrowser() throws Exception {
-        assertThat(PYTHON).as("Playwright is not installed: run .ci/install.sh").isExecutable();
         try (var bench = PipelineBench.withoutBroker(folder.resolve("bench"), List.of());
                 var elasticsearch = new InstanceNodes();
                 var agent = new EventPublisher(bench.kafka(), "test", bench.serdes().serializer())) {
@@ -67,7 +63,7 @@ final class DashboardClientIT {
             await().atMost(LIMIT).untilAsserted(() -> assertThat(serve.log()).content().contains("api started"));
             CLUSTERS.forEach(cluster -> reportHealthy(agent, new ClusterId(cluster)));
 
-            browse(Map.of("a node dies",
+            Browser.play("pipeline", "http://127.0.0.1:" + port, folder, Map.of("a node dies",
                     () -> report(agent, new NodeId(new ClusterId("search-east"), "data-2"),
                             new ProbeResult.Outcome.Failure(FailureReason.CONNECT_REFUSED, "Connection refused")),
                     "serve hangs", serve::pause, "serve continues", serve::resume, "Kafka dies", bench::killBroker,
@@ -75,27 +71,6 @@ final class DashboardClientIT {
 
             assertThat(bench.aws().journal().calls()).extracting("action").contains("UpdateHealthCheck");
             assertThat(serve.log()).content().doesNotContain("request failed", "failed to read the status");
-        }
-    }
-
-    /** @param events what the script can ask for, by printing a line */
-    private void browse(Map<String, Runnable> events) throws IOException, InterruptedException {
-        var script = new ProcessBuilder("timeout", String.valueOf(LIMIT.toSeconds()), PYTHON.toString(), "-u",
-                "src/test/python/dashboard.py", "http://127.0.0.1:" + port, folder.toString(), "target/dashboard")
-                .redirectErrorStream(true)
-                .start();
-        var output = new ArrayList<String>();
-        try (var lines = script.inputReader(UTF_8); var replies = new PrintWriter(script.outputWriter(UTF_8), true)) {
-            lines.lines().forEach(line -> {
-                output.add(line);
-                if (events.containsKey(line)) {
-                    events.get(line).run();
-                    replies.println("done");
-                }
-            });
-            assertThat(script.waitFor()).as("%s", String.join("\n", output)).isZero();
-        } finally {
-            script.destroy();
         }
     }
 

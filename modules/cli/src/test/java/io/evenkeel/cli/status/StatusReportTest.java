@@ -33,8 +33,8 @@ class StatusReportTest {
     private final List<AlertRow> alerts = new ArrayList<>();
     private final List<ActionRow> inProgress = new ArrayList<>();
     private final List<StandingOrder> orders = new ArrayList<>();
-    private final List<ServiceRow> services =
-            new ArrayList<>(List.of(new ServiceRow("logs", "logs-a", "logs-b", true, ClusterState.HEALTHY, READY)));
+    private final List<ServiceRow> services = new ArrayList<>(
+            List.of(new ServiceRow("logs", "logs-a", "logs-b", true, ClusterState.HEALTHY, READY, null)));
     private final List<ClusterRow> clusters =
             new ArrayList<>(List.of(cluster("logs-a", ClusterState.HEALTHY, NodeState.UP)));
 
@@ -57,7 +57,7 @@ class StatusReportTest {
 
     private void failSearch(String suppressed) {
         var waiting = new Failover(Readiness.BLOCKED, "search-b healthy for 21 s of 60 s", NOW.plusSeconds(39));
-        services.add(new ServiceRow("search", "search-a", "search-b", true, ClusterState.FAILED, waiting));
+        services.add(new ServiceRow("search", "search-a", "search-b", true, ClusterState.FAILED, waiting, null));
         clusters.add(cluster("search-a", ClusterState.FAILED, NodeState.DOWN));
         alerts.add(new AlertRow("search-a@1", Alert.Severity.PAGE, "search-a is FAILED", "search-a", FAILED_AT, "ann",
                 suppressed, "evenkeel why search-a@1"));

@@ -24,15 +24,19 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.kafka.SharedKafka;
+import io.evenkeel.writer.ClusterAccess;
+import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.apply.RejectedWrites;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import io.evenkeel.writer.restore.Restore;
 import io.evenkeel.writer.restore.RestoreRequest;
 import io.evenkeel.writer.restore.SnapshotAges;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -372,6 +376,20 @@ final class WriterFaultIT {
                     .isEqualTo(Alert.Status.RESOLVED);
             assertThat(ages.check(indices, Instant.now().plus(Duration.ofHours(85))).getFirst().lines())
                     .anyMatch(line -> line.startsWith("standby: the newest is from"));
+        }
+    }
+
+    @Test
+    void aClusterThatIsDownAtTheFirstCheckRaisesNoAlertAboutSnapshots() throws Exception {
+        index.startAndFill();
+        var settings = index.settings();
+        var access = new HashMap<>(settings.clusters());
+        access.computeIfPresent(STANDBY, (_, real) -> new ClusterAccess(List.of(URI.create("http://127.0.0.1:1")),
+                real.authorization(), real.tls()));
+
+        try (var clients = new WriterClients(new WriterSettings(settings.kafka(), settings.topics(), settings.indices(),
+                access, WriterSettings.CHECKPOINT_INTERVAL))) {
+            assertThat(new SnapshotAges(clients).check(settings.indices(), Instant.now())).isEmpty();
         }
     }
 

@@ -69,6 +69,11 @@ public record Alert(String key, int sequence, Status status, Severity severity, 
         return status == Status.FIRING;
     }
 
+    /** Whether a running drill explains it. */
+    public boolean isDrill() {
+        return labels.containsKey(Labels.DRILL);
+    }
+
     public Alert withLabel(String label, String value) {
         var more = new TreeMap<>(labels);
         more.put(label, value);

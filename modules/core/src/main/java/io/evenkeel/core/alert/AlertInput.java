@@ -3,6 +3,7 @@ package io.evenkeel.core.alert;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.drill.DrillRun;
 
 /** The inputs of {@link AlertRules}. */
 public sealed interface AlertInput {
@@ -17,4 +18,6 @@ public sealed interface AlertInput {
     record Delivered(Delivery delivery) implements AlertInput {}
 
     record Reported(ProblemReported problem) implements AlertInput {}
+
+    record Drilled(DrillRun run) implements AlertInput {}
 }

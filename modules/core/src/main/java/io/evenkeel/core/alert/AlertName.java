@@ -93,7 +93,9 @@ public enum AlertName {
     /** Orders may have been lost, so Evenkeel is in dry run. */
     ORDERS_LOST("OrdersLost"),
     /** A topic has a clean-up policy that loses records. */
-    TOPIC_WRONG("TopicWrong");
+    TOPIC_WRONG("TopicWrong"),
+    /** A drill was killed, or could not undo its fault. */
+    DRILL_INTERRUPTED("DrillInterrupted");
 
     private static final Set<AlertName> BLINDNESS = EnumSet.of(HEALTH_STALLED, BLIND, ACTIONS_STALLED, PAGERS_FAILED);
 

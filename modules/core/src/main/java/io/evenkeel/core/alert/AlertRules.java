@@ -32,6 +32,7 @@ import java.util.TreeMap;
  * blind    no cluster is known to work, no action is carried out, no pager delivers, each for two minutes: PAGE
  * channel  does not deliver: WARN
  * process  reports a problem: with its severity, until the process reports the end
+ * drill    was killed, or cannot undo its fault: PAGE
  * resolved node UP, DRAINING or RETIRED; vantage VOTING; cluster HEALTHY; service on its primary; nothing stops actions
  * </pre>
  */
@@ -66,6 +67,7 @@ public final class AlertRules {
                 }
             }
             case AlertInput.Delivered(var delivery) -> new ObserverAlerts(step).on(delivery);
+            case AlertInput.Drilled(var run) -> new DrillAlerts(step).on(run);
             case AlertInput.Reported(var problem) -> {
                 onProblem(problem);
                 noteObstacle(problem);
@@ -93,6 +95,7 @@ public final class AlertRules {
                 new StopAlerts(step).onTick();
                 new ClusterAlerts(step).onTick();
                 new DataAlerts(step).onTick();
+                new DrillAlerts(step).onTick();
                 new ObserverAlerts(step).onTick();
                 step.state()
                         .lostOrders()

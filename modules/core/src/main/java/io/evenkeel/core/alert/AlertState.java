@@ -26,6 +26,7 @@ public final class AlertState {
     private final Table<Instant> begun = tables.table("begun", Instant.class);
     private final Table<String> obstacles = tables.table("obstacle", String.class);
     private final Table<StandingOrder> lostOrders = tables.table("lost-orders", StandingOrder.class);
+    private final Table<KnownDrill> drills = tables.table("drill", KnownDrill.class);
     private final Comparisons comparisons = new Comparisons(tables);
     private final HealthWatermarks watermarks;
 
@@ -51,6 +52,11 @@ public final class AlertState {
     /** The order that Evenkeel gives itself after a loss, while it is in force. */
     Table<StandingOrder> lostOrders() {
         return lostOrders;
+    }
+
+    /** The open drills, by id. */
+    Table<KnownDrill> drills() {
+        return drills;
     }
 
     /** By subject. */

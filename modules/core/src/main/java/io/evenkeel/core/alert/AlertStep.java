@@ -52,7 +52,8 @@ final class AlertStep {
     }
 
     /** Publishes the alert of the subject if it says something new. */
-    void report(Problem problem) {
+    void report(Problem found) {
+        var problem = new DrillAlerts(this).mark(found);
         var open = state.open().get(problem.subject());
         if (open == null || !open.says(problem)) {
             var next = open == null ? OpenAlert.opened(problem, now) : open.changed(problem, now);

@@ -16,10 +16,13 @@ public final class Labels {
     public static final String NODE = "node";
     public static final String VANTAGE = "vantage";
     public static final String CHANNEL = "channel";
+    /** The name of the running drill that explains the alert. */
+    public static final String DRILL = "drill";
     /** {@code page}, {@code warn} or {@code info}. Not stored, but derived from {@link Alert#severity}. */
     public static final String SEVERITY = "severity";
 
-    public static final List<String> ALL = List.of(NAME, SEVERITY, CLUSTER, SERVICE, ZONE, NODE, VANTAGE, CHANNEL);
+    public static final List<String> ALL =
+            List.of(NAME, SEVERITY, CLUSTER, SERVICE, ZONE, NODE, VANTAGE, CHANNEL, DRILL);
 
     private Labels() {}
 

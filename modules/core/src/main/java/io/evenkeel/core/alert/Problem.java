@@ -10,4 +10,10 @@ import java.util.SortedMap;
  * @param incident key of the alert if it has none yet
  */
 record Problem(String subject, String incident, Severity severity, SortedMap<String, String> labels, AlertText text,
-        Instant since) {}
+        Instant since) {
+
+    static Problem of(Alert alert) {
+        return new Problem(alert.subject(), alert.key(), alert.severity(), alert.labels(),
+                new AlertText(alert.title(), alert.lines(), alert.command()), alert.since());
+    }
+}

@@ -152,7 +152,7 @@ public record MetricRules(Service service, MetricPolicy policy, MetricHistory hi
 
     /**
      * Whether Route 53 has no reason to move traffic. Otherwise a 1 could undo a move that is in flight. The time in
-     * which this process publishes 1 counts too, so it goes on if a late value only looks like a silence.
+     * which this process publishes 1 counts too, so it continues if a late value only looks like a silence.
      *
      * @param primaryServes asked only if the answer depends on it
      */

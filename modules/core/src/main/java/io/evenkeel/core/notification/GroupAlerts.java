@@ -102,12 +102,13 @@ record GroupAlerts(AlertGroup group, List<Alert> active, List<Alert> resolved, L
     /** The title of the only alert, or the number of alerts and the title of the most urgent one. */
     String title() {
         var named = active.isEmpty() ? resolved : active;
-        return switch (named.size()) {
-            case 0 -> Alert.fittingTitle("suppressed: " + String.join(" ", group.labels().values()));
-            case 1 -> named.getFirst().title();
-            case 2 -> Alert.fittingTitle(named.getFirst().title() + ", and 1 more alert");
-            default -> Alert.fittingTitle(named.getFirst().title() + ", and " + (named.size() - 1) + " more alerts");
-        };
+        String mark = named.stream().allMatch(Alert::isDrill) ? "Drill: " : "";
+        return Alert.fittingTitle(switch (named.size()) {
+            case 0 -> "suppressed: " + String.join(" ", group.labels().values());
+            case 1 -> mark + named.getFirst().title();
+            case 2 -> mark + named.getFirst().title() + ", and 1 more alert";
+            default -> mark + named.getFirst().title() + ", and " + (named.size() - 1) + " more alerts";
+        });
     }
 
     Instant since(Instant now) {

@@ -145,7 +145,7 @@ public final class NotificationRules {
         if (!alert.fires() || becomesPage(alert)) {
             state.explained().remove(alert.key());
         }
-        if (isRelapse(alert)) {
+        if (isRelapse(alert) || outlastsDrill(alert)) {
             groupsWith(alert.key()).forEach(group -> state.put(group.withoutPage(alert.key())));
         }
         var routes = alert.fires() ? policy.route().of(alert, now) : List.<Route>of();
@@ -169,6 +169,12 @@ public final class NotificationRules {
         var before = state.alerts().get(alert.key());
         return before != null && before.severity() != Severity.PAGE && before.severity() != alert.severity()
                 && !now.isBefore(before.at().plus(RELAPSE_AFTER));
+    }
+
+    /** The person on call may have ignored its page, because it was marked as a drill. */
+    private boolean outlastsDrill(Alert alert) {
+        var before = state.alerts().get(alert.key());
+        return before != null && before.isDrill() && !alert.isDrill();
     }
 
     private boolean becomesPage(Alert alert) {

@@ -31,6 +31,7 @@ import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.Placement;
+import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.IndexData;
@@ -207,6 +208,10 @@ public final class SampleAlerts {
                     "decision.armed is false in the file and true in force",
                     "evenkeel publish-policy --config evenkeel.yaml"));
             case BRAKE_FILE -> sample.report(RunProblems.brakeFile("host-1", "/var/lib/evenkeel/BRAKE", true));
+            case DRILL_INTERRUPTED ->
+                sample.on(new AlertInput.Drilled(new DrillRun("3f9a0c1e", "stop-node", "ann", new ServiceId("search"),
+                        new DrillRun.Target(DrillRun.Scope.NODE, PRIMARY, "data-2", "i-0abc", "10.0.1.2"),
+                        DrillRun.Status.RUNNING, "stop-node", T0))).pass(Duration.ofMinutes(1));
             case ORDERS_LOST -> sample.report(RunProblems.ordersLost("the topics are new"));
             case TOPIC_WRONG -> sample.report(RunProblems.wrongTopics(List.of("evenkeel.standing-orders.v1")));
             case RIGHTS_MISSING -> sample.report(RunProblems.rights("host-1",

@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -64,9 +65,11 @@ class RegionScenariosTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void aDeadRegionMovesEachOfEightServicesOnceAndTheyStayWhenItReturns(Layout layout) {
-        var world = new RegionWorld(layout, 8, true, true).begin(REGION_DEAD).minutes(8);
+    @CsvSource({"TWO_REGIONS, false", "TWO_REGIONS, true", "THREE_REGIONS, false", "THREE_REGIONS, true"})
+    void aDeadRegionMovesEachOfEightServicesOnceAndTheyStayWhenItReturns(Layout layout, boolean privateEndpoints) {
+        var world = new RegionWorld(layout, 8, true, true);
+        world.privateEndpoints = privateEndpoints;
+        world.begin(REGION_DEAD).minutes(8);
         assertMoved(world, 1);
         assertThat(world.requests).hasSize(layout == THREE_REGIONS ? 8 : 0);
         assertMoved(world.end(REGION_DEAD).minutes(20), 1);

@@ -117,6 +117,8 @@ final class RegionWorld {
     int readDelay;
     /** Seconds, a multiple of 60. */
     int ttl = 60;
+    /** Route 53 cannot reach the load balancers, and follows an alarm on their healthy hosts. */
+    boolean privateEndpoints;
     private final Set<Trouble> troubles = EnumSet.noneOf(Trouble.class);
     private final Map<ClusterId, ClusterHealth> health = new LinkedHashMap<>();
     private final AlertState alertState = new AlertState(_ -> 0);
@@ -391,9 +393,10 @@ final class RegionWorld {
                 last = hasData ? !zero : last;
                 fresh = hasData && !zero;
             }
-            if (isDue(30, 5)) {
-                primaryCheck.add(primaryServes("") && !has(Trouble.PRIMARY_RED));
-                standbyCheck.add(!has(Trouble.STANDBY_RED, Trouble.STANDBY_REGION_DEAD));
+            if (isDue(privateEndpoints ? PERIOD : 30, 5)) {
+                int needed = privateEndpoints ? 2 : 3;
+                primaryCheck.add(primaryServes("") && !has(Trouble.PRIMARY_RED), needed);
+                standbyCheck.add(!has(Trouble.STANDBY_RED, Trouble.STANDBY_REGION_DEAD), needed);
             }
             boolean primary = service.hasFallback() ? last && (fresh || primaryCheck.healthy) : last;
             boolean secondary = !last || standbyCheck.healthy;
@@ -449,14 +452,14 @@ final class RegionWorld {
         }
     }
 
-    /** Changes after three equal results. */
+    /** Changes after some equal results in a row. */
     private static final class Check {
         private boolean healthy = true;
         private int against;
 
-        void add(boolean works) {
+        void add(boolean works, int needed) {
             against = works == healthy ? 0 : against + 1;
-            if (against == 3) {
+            if (against >= needed) {
                 healthy = works;
                 against = 0;
             }

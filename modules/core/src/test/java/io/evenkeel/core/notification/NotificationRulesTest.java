@@ -50,6 +50,20 @@ class NotificationRulesTest {
     }
 
     @Test
+    void aPageThatOutlastsItsDrillRingsAgain() {
+        world.drill = "kill-primary";
+        world.fires(AlertName.CLUSTER_FAILED, "primary", Severity.PAGE);
+        world.acknowledge("primary@1");
+
+        world.drill = "";
+        world.fires(AlertName.CLUSTER_FAILED, "primary", Severity.PAGE);
+
+        assertThat(world.lines()).startsWith("0 FIRING Drill: primary ClusterFailed")
+                .endsWith("0 UPDATED primary ClusterFailed");
+        assertThat(world.sent.getLast().page()).isEqualTo(2);
+    }
+
+    @Test
     void aWarningWaitsForMoreAlertsOfItsGroup() {
         world.fires(AlertName.NODE_DOWN, "primary/d1", Severity.WARN);
         world.pass(Duration.ofSeconds(4));

@@ -34,6 +34,8 @@ final class NotificationWorld {
     private final Map<String, Alert> newest = new HashMap<>();
     /** Whether alerts suggest a command, another one each time. */
     boolean withCommands = true;
+    /** The drill that marks the alerts; empty for none. */
+    String drill = "";
     private int incidents;
 
     NotificationWorld(NotificationPolicy policy) {
@@ -83,6 +85,9 @@ final class NotificationWorld {
     private void alert(AlertName name, String subject, Severity severity, Alert.Status status, int sequence,
             String key) {
         var labels = new TreeMap<>(Map.of("name", name.label()));
+        if (!drill.isEmpty()) {
+            labels.put("drill", drill);
+        }
         var parts = subject.split("/", -1);
         if (!parts[0].equals("*")) {
             labels.put("cluster", parts[0]);

@@ -9,6 +9,7 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.QueueReading;
@@ -57,6 +58,7 @@ public final class EventCodec {
             case ActionOutcome outcome -> ActionCodec.encode(outcome);
             case Alert alert -> AlertCodec.encode(alert);
             case ProblemReported problem -> AlertCodec.encode(problem);
+            case DrillRun run -> DrillCodec.encode(run);
             case Notification notification -> NotificationCodec.encode(notification);
             case Delivery delivery -> NotificationCodec.encode(delivery);
             case TrafficCheck check -> FailoverCodec.encode(check);
@@ -100,6 +102,7 @@ public final class EventCodec {
             case io.evenkeel.events.avro.ActionOutcome outcome -> ActionCodec.decode(outcome);
             case io.evenkeel.events.avro.Alert alert -> AlertCodec.decode(alert);
             case io.evenkeel.events.avro.ProblemReported problem -> AlertCodec.decode(problem);
+            case io.evenkeel.events.avro.DrillRun run -> DrillCodec.decode(run);
             case io.evenkeel.events.avro.Notification notification -> NotificationCodec.decode(notification);
             case io.evenkeel.events.avro.Delivery delivery -> NotificationCodec.decode(delivery);
             case io.evenkeel.events.avro.TrafficCheck check -> FailoverCodec.decode(check);

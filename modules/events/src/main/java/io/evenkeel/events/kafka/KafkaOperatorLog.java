@@ -1,5 +1,6 @@
 package io.evenkeel.events.kafka;
 
+import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Topics;
@@ -12,7 +13,10 @@ import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.serialization.Serializer;
 
-/** Writes to the topics {@code standing-orders} and {@code one-time-orders}. Returns or throws within 11 s. */
+/**
+ * Writes to the topics {@code standing-orders}, {@code one-time-orders} and {@code drills}. Returns or throws within 11
+ * s.
+ */
 public final class KafkaOperatorLog implements OperatorLog, AutoCloseable {
 
     private static final int ACKNOWLEDGED_WITHIN_SECONDS = 10;
@@ -55,6 +59,11 @@ public final class KafkaOperatorLog implements OperatorLog, AutoCloseable {
     @Override
     public void give(OneTimeOrder order) throws InterruptedException {
         await(publisher.send(topics.oneTimeOrders(), order));
+    }
+
+    @Override
+    public Instant store(DrillRun run) throws InterruptedException {
+        return Instant.ofEpochMilli(await(publisher.send(topics.drills(), run)).timestamp());
     }
 
     /** Waits 1 s longer than the producer, so that its error message is not lost. */

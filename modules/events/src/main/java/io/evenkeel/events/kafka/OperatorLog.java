@@ -1,7 +1,9 @@
 package io.evenkeel.events.kafka;
 
+import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
+import java.time.Instant;
 
 /** Writes the orders of operators. Each method returns when the order is in force. For many threads. */
 public interface OperatorLog {
@@ -23,4 +25,11 @@ public interface OperatorLog {
 
     /** @throws NotAcknowledgedException when it is not in force */
     void give(OneTimeOrder order) throws InterruptedException;
+
+    /**
+     * Returns the time at which Kafka has stored it.
+     *
+     * @throws NotAcknowledgedException when it may not be stored
+     */
+    Instant store(DrillRun run) throws InterruptedException;
 }

@@ -11,6 +11,7 @@ import io.evenkeel.events.avro.ClusterTransition;
 import io.evenkeel.events.avro.DataComparison;
 import io.evenkeel.events.avro.Decision;
 import io.evenkeel.events.avro.Delivery;
+import io.evenkeel.events.avro.DrillRun;
 import io.evenkeel.events.avro.FailoverTransition;
 import io.evenkeel.events.avro.HealthProgress;
 import io.evenkeel.events.avro.NodeStatus;
@@ -175,6 +176,7 @@ public final class SchemaRegistration {
         schemas.put(topics.actionRequests(), List.of(ActionRequest.SCHEMA$));
         schemas.put(topics.actionOutcomes(), List.of(ActionOutcome.SCHEMA$));
         schemas.put(topics.problems(), List.of(ProblemReported.SCHEMA$));
+        schemas.put(topics.drills(), List.of(DrillRun.SCHEMA$));
         schemas.put(topics.alerts(), List.of(Alert.SCHEMA$));
         schemas.put(topics.notifications(), List.of(Notification.SCHEMA$));
         schemas.put(topics.alertDeliveries(), List.of(Delivery.SCHEMA$));

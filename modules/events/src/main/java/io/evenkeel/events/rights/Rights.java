@@ -42,7 +42,7 @@ public final class Rights {
                 List.of(beginning(TOPIC, topics.writesPrefix(), WRITE), on(List.of(topics.serviceStates()), READ));
             case OPERATOR -> List.of(beginning(TOPIC, prefix, READ),
                     on(List.of(topics.standingOrders(), topics.oneTimeOrders(), topics.policies(), topics.targets(),
-                            topics.writeCheckpoints()), WRITE),
+                            topics.writeCheckpoints(), topics.drills()), WRITE),
                     new Right(GROUP, List.of(prefix + "decision"), false, Set.of(DESCRIBE)),
                     beginning(GROUP, topics.writesPrefix(), DESCRIBE));
             case READER -> List.of(on(List.of(topics.clusterStates(), topics.clusterTransitions(), topics.nodeStates(),
@@ -56,7 +56,7 @@ public final class Rights {
         var events = Stream.of(topics.alerts(), topics.standingOrders(), topics.notifications(), topics.decisions(),
                 topics.healthProgress(), topics.targets(), topics.nodeStates(), topics.clusterStates(),
                 topics.nodeTransitions(), topics.clusterTransitions(), topics.failoverTransitions(),
-                topics.actionOutcomes(), topics.policies(), topics.decisionInputs());
+                topics.actionOutcomes(), topics.policies(), topics.decisionInputs(), topics.drills());
         var changelogs = Stream.of("decision-decision-state-changelog", "alert-notification-state-changelog");
         return Stream.concat(events.map(TopicSpec::name), changelogs.map(topics.prefix()::concat)).toList();
     }

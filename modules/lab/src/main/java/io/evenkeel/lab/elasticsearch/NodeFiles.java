@@ -91,6 +91,8 @@ record NodeFiles(Path folder, Engine engine) {
                 -XX:-AlwaysPreTouch
                 -XX:+UseSerialGC
                 -XX:TieredStopAtLevel=1
+                -XX:+UnlockDiagnosticVMOptions
+                -XX:-BytecodeVerificationRemote
                 -XX:+ExitOnOutOfMemoryError
                 -XX:ErrorFile=%s/hs_err_pid%%p.log
                 -Djava.io.tmpdir=%s

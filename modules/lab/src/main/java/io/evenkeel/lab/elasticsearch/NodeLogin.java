@@ -22,6 +22,8 @@ public final class NodeLogin {
     private static final int HASH_ROUNDS = 1_000;
     private static final int HASH_BYTES = 32;
 
+    private static final SSLContext TLS = createTls();
+
     private NodeLogin() {}
 
     public static HttpClient.Builder http() {
@@ -30,6 +32,10 @@ public final class NodeLogin {
 
     /** Trusts every issuer, since the lab only calls servers that it has started. Evenkeel's processes do check. */
     public static SSLContext tls() {
+        return TLS;
+    }
+
+    private static SSLContext createTls() {
         try {
             return SSLContexts.custom().loadTrustMaterial((_, _) -> true).build();
         } catch (GeneralSecurityException missing) {

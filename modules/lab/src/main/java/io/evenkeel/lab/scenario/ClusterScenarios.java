@@ -27,7 +27,8 @@ import java.util.UUID;
 final class ClusterScenarios {
 
     private static final Duration DETECTED_WITHIN = Duration.ofSeconds(45);
-    private static final Duration ACTED_WITHIN = Duration.ofSeconds(30);
+    /** Killing five JVMs can stall a virtual machine for a second. Then the agents have no vote for 30 s. */
+    private static final Duration ACTED_WITHIN = Duration.ofSeconds(60);
     /** The rest of the dead owner's lease (60 s at most), the start of a JVM, and the group's session timeout. */
     private static final Duration TAKEN_OVER_WITHIN = Duration.ofMinutes(2);
     private static final String UNASSIGNABLE = "evenkeel-unassignable";

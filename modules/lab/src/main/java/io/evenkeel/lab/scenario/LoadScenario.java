@@ -8,6 +8,7 @@ import io.evenkeel.client.FailoverClient;
 import io.evenkeel.client.NameResolver;
 import io.evenkeel.client.StaleAnswers;
 import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.lab.elasticsearch.Engine;
@@ -36,7 +37,7 @@ final class LoadScenario {
 
     void play() throws InterruptedException {
         if (lab.engine() != Engine.ELASTICSEARCH_9) {
-            throw new ScenarioFailure("the Java client needs Elasticsearch 9. Leave out --engine " + lab.engine());
+            throw new StageFailure("the Java client needs Elasticsearch 9. Leave out --engine " + lab.engine());
         }
         var hosts = Map.of(LabPlan.PRIMARY.value(), stage.resolved().getFirst(), LabPlan.STANDBY.value(),
                 lab.standby().spec().host());
@@ -55,7 +56,7 @@ final class LoadScenario {
             stage.reach("writes were counted", written + " acknowledged, 0 lost, " + doubled + " doubled");
             stage.require("no write was doubled", () -> doubled == 0);
         } catch (IOException e) {
-            throw new ScenarioFailure("a client failed: " + e);
+            throw new StageFailure("a client failed: " + e);
         }
     }
 

@@ -6,6 +6,7 @@ import co.elastic.clients.transport.rest5_client.Rest5ClientTransport;
 import co.elastic.clients.transport.rest5_client.low_level.Request;
 import co.elastic.clients.transport.rest5_client.low_level.Rest5Client;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPlan;
@@ -51,7 +52,7 @@ final class NamedClient {
             var found = client.search(search -> search.index("products"), Map.class);
             return client.info().clusterName() + " found " + found.hits().hits().size() + " documents";
         } catch (IOException failed) {
-            throw new ScenarioFailure("a client by the name " + LabPlan.DNS_NAME + " got no answer: " + failed);
+            throw new StageFailure("a client by the name " + LabPlan.DNS_NAME + " got no answer: " + failed);
         }
     }
 

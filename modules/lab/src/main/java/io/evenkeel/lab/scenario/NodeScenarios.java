@@ -9,6 +9,7 @@ import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
 import java.time.Duration;
@@ -87,7 +88,7 @@ final class NodeScenarios {
                 .values()
                 .stream()
                 .findFirst()
-                .orElseThrow(() -> new ScenarioFailure("there is no data node"));
+                .orElseThrow(() -> new StageFailure("there is no data node"));
     }
 
     private static void awaitPublished(Stage stage, String text) throws InterruptedException {

@@ -6,6 +6,7 @@ import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.CommandResult;
 import io.evenkeel.lab.Indices;
@@ -262,7 +263,7 @@ final class OrderScenarios {
         var result = lab.command(command);
         while (!wanted.test(result)) {
             if (System.nanoTime() - deadline > 0) {
-                throw new ScenarioFailure(name + ": did not happen. The command printed:\n" + result.output());
+                throw new StageFailure(name + ": did not happen. The command printed:\n" + result.output());
             }
             Thread.sleep(Duration.ofSeconds(3));
             result = lab.command(command);

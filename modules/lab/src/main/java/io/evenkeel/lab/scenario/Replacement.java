@@ -6,6 +6,7 @@ import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.lab.elasticsearch.ElasticsearchHealth;
 import io.evenkeel.lab.process.LabException;
@@ -74,7 +75,7 @@ record Replacement(Stage stage, Set<String> known) {
         try {
             ElasticsearchHealth.awaitGreen(stage.lab().primaryNodes(), REPLACED_WITHIN, _ -> {});
         } catch (LabException notGreen) {
-            throw new ScenarioFailure("cluster green: " + notGreen.getMessage());
+            throw new StageFailure("cluster green: " + notGreen.getMessage());
         }
         stage.reach("cluster green", stage.lab().primaryNodes().size() + " nodes");
     }

@@ -38,7 +38,13 @@ public enum Scenario {
     LINK_CUT("link-cut", "the link between two Regions is cut: a page, and traffic stays"),
     KAFKA_GONE("kafka-gone", "Kafka dies, then the primary: Route 53 moves traffic once, and Evenkeel adopts that"),
     EVENKEEL_DEAD("evenkeel-dead",
-            "run dies, then the primary: Route 53 moves traffic both ways, until a person pins it");
+            "run dies, then the primary: Route 53 moves traffic both ways, until a person pins it"),
+    NODE_DRILLS("node-drills", "the drills stop-node, freeze-node, terminate-instance and partition pass"),
+    TRAFFIC_DRILLS("traffic-drills", "the drills switch-and-back, fail-health-check and kill-primary pass"),
+    REGION_DRILL("region-drill", "the drill region-dead passes"),
+    DRILL_REFUSED("drill-refused", "a hold, a dry run and a stopped writer each end a drill before its fault"),
+    DRILL_INTERRUPTED("drill-interrupted", "one drill is aborted, and one is killed: nothing stays broken"),
+    DRILL_REAL_FAILURE("drill-real-failure", "a master dies during a drill: the drill aborts");
 
     private final String title;
     private final String summary;
@@ -58,7 +64,7 @@ public enum Scenario {
 
     /** Whether it plays only with the strategy cloudwatch-alarm. */
     public boolean needsAlarm() {
-        return Set.of(REGION_DEAD, LINK_CUT, KAFKA_GONE, EVENKEEL_DEAD).contains(this);
+        return Set.of(REGION_DEAD, LINK_CUT, KAFKA_GONE, EVENKEEL_DEAD, REGION_DRILL).contains(this);
     }
 
     /** Why it cannot play in such a lab, as the end of a sentence. Empty if it can. */
@@ -70,7 +76,7 @@ public enum Scenario {
         if (alarm && Set.of(DNS_CHANGED_BACK, SWITCH_KILLED, PIPELINE_KILLED).contains(this)) {
             return Optional.of("is about calls to Route 53, so it needs --dns-strategy health-check or record-set");
         }
-        if (layout == LabLayout.ONE_REGION && Set.of(REGION_DEAD, LINK_CUT).contains(this)) {
+        if (layout == LabLayout.ONE_REGION && Set.of(REGION_DEAD, LINK_CUT, REGION_DRILL).contains(this)) {
             return Optional.of("needs --regions 2 or 3");
         }
         return this == KAFKA_GONE && secured ? Optional.of("needs a lab without --secured") : Optional.empty();
@@ -87,7 +93,7 @@ public enum Scenario {
     /**
      * Runs the scenario on a healthy lab.
      *
-     * @throws ScenarioFailure if a stage was not reached, or something happened that must not happen
+     * @throws StageFailure if a stage was not reached, or something happened that must not happen
      */
     public void play(Stage stage) throws InterruptedException {
         switch (this) {
@@ -116,6 +122,12 @@ public enum Scenario {
             case LINK_CUT -> new RegionScenarios(stage).linkCut();
             case KAFKA_GONE -> new RegionScenarios(stage).kafkaGone();
             case EVENKEEL_DEAD -> new RegionScenarios(stage).evenkeelDead();
+            case NODE_DRILLS -> new DrillScenarios(stage).nodeDrills();
+            case TRAFFIC_DRILLS -> new DrillScenarios(stage).trafficDrills();
+            case REGION_DRILL -> new DrillScenarios(stage).regionDrill();
+            case DRILL_REFUSED -> new DrillScenarios(stage).refused();
+            case DRILL_INTERRUPTED -> new DrillScenarios(stage).interrupted();
+            case DRILL_REAL_FAILURE -> new DrillScenarios(stage).realFailure();
         }
     }
 }

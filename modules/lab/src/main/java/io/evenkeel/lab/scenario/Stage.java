@@ -1,5 +1,7 @@
 package io.evenkeel.lab.scenario;
 
+import io.evenkeel.drills.stage.StageFailure;
+import io.evenkeel.drills.stage.StageRunner;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPager;
 import io.evenkeel.lab.LabPlan;
@@ -9,7 +11,6 @@ import io.evenkeel.lab.dns.LabResolver;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -20,21 +21,16 @@ import java.util.function.Predicate;
 public final class Stage {
 
     private final Lab lab;
-    private final Consumer<String> out;
-    private final List<Reached> reached = new ArrayList<>();
+    private final StageRunner stages;
     private Instant fault = Instant.now();
-    private long faultNanos = System.nanoTime();
     private int subjectsBefore;
     private int eventsBefore;
     private int paged;
     private int chatted;
 
-    /** @param after since the fault, by the lab's clock */
-    public record Reached(String name, Duration after, String detail) {}
-
     public Stage(Lab lab, Consumer<String> out) {
         this.lab = lab;
-        this.out = out;
+        this.stages = new StageRunner(out, Duration.ofMillis(100), () -> {});
     }
 
     Lab lab() {
@@ -44,8 +40,8 @@ public final class Stage {
     /** Causes a fault. Only later events count. If it is the first stage, all times count from here. */
     void fault(String name, Runnable fault) {
         this.fault = Instant.now();
-        if (reached.isEmpty()) {
-            faultNanos = System.nanoTime();
+        if (stages.reached().isEmpty()) {
+            stages.restartClock();
         }
         subjectsBefore = lab.receiver().subjects().size();
         eventsBefore = lab.aws().events().size();
@@ -61,13 +57,11 @@ public final class Stage {
     }
 
     void reach(String name, String detail) {
-        var after = Duration.ofNanos(System.nanoTime() - faultNanos);
-        reached.add(new Reached(name, after, detail));
-        out.accept("%9.3f s  %-34s  %s".formatted(after.toMillis() / 1000.0, name, detail).stripTrailing());
+        stages.reach(name, detail);
     }
 
-    public List<Reached> reached() {
-        return List.copyOf(reached);
+    public List<StageRunner.Reached> reached() {
+        return stages.reached();
     }
 
     /** Waits for the next matching event of this type since the fault. */
@@ -75,37 +69,23 @@ public final class Stage {
             throws InterruptedException {
         var seen = lab.events()
                 .await(type, fault, fits, limit)
-                .orElseThrow(() -> new ScenarioFailure(name + ": did not happen within " + limit.toSeconds() + " s"));
+                .orElseThrow(() -> new StageFailure(name + ": did not happen within " + limit.toSeconds() + " s"));
         T event = type.cast(seen.event());
         reach(name, detail.apply(event));
         return event;
     }
 
     void await(String name, BooleanSupplier condition, Duration limit) throws InterruptedException {
-        long deadline = System.nanoTime() + limit.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new ScenarioFailure(name + ": did not happen within " + limit.toSeconds() + " s");
-            }
-            Thread.sleep(Duration.ofMillis(100));
-        }
-        reach(name, "");
+        stages.await(name, condition, limit);
     }
 
     /** Checks that a condition holds for this long. */
     void stays(String name, BooleanSupplier condition, Duration time) throws InterruptedException {
-        long end = System.nanoTime() + time.toNanos();
-        while (System.nanoTime() < end) {
-            require(name, condition);
-            Thread.sleep(Duration.ofMillis(200));
-        }
-        reach(name, "for " + time.toSeconds() + " s");
+        stages.stays(name, condition, time);
     }
 
     void require(String name, BooleanSupplier condition) {
-        if (!condition.getAsBoolean()) {
-            throw new ScenarioFailure(name + ": is not so");
-        }
+        stages.require(name, condition);
     }
 
     <T> boolean noneSinceFault(Class<T> type, Predicate<T> fits) {
@@ -153,7 +133,7 @@ public final class Stage {
 
     /** Prints a detail of the last stage. */
     void print(String line) {
-        out.accept("             " + line);
+        stages.print(line);
     }
 
     /** The EventBridge events since the fault. */
@@ -166,7 +146,7 @@ public final class Stage {
     void command(String... words) {
         int code = lab.command(List.of(words)).exitCode();
         if (code != 0) {
-            throw new ScenarioFailure("evenkeel " + String.join(" ", words) + " ended with " + code);
+            throw new StageFailure("evenkeel " + String.join(" ", words) + " ended with " + code);
         }
     }
 

@@ -8,6 +8,7 @@ import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.notification.NotificationInput;
 import io.evenkeel.events.Keys;
 import io.evenkeel.events.Partitioning;
@@ -84,6 +85,7 @@ final class AlertProcessor extends ContextualProcessor<String, Object, String, O
             case ServiceStatus status -> Optional.of(new AlertInput.ServiceMoved(status));
             case Delivery delivery -> Optional.of(new AlertInput.Delivered(delivery));
             case ProblemReported problem -> Optional.of(new AlertInput.Reported(problem));
+            case DrillRun run -> Optional.of(new AlertInput.Drilled(run));
             case null, default -> DecisionInputs.of(record).map(AlertInput.Shared::new);
         };
     }

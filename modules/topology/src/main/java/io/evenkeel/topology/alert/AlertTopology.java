@@ -13,8 +13,8 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.streams.Topology;
 
 /**
- * decision-inputs, decisions, service-states, alert-deliveries, problems -> decode -> alert (store alert-state) ->
- * alerts, notification (store notification-state) -> notifications.
+ * decision-inputs, decisions, service-states, alert-deliveries, problems, drills -> decode -> alert (store alert-state)
+ * -> alerts, notification (store notification-state) -> notifications.
  */
 public record AlertTopology(Topics topics, EventSerdes serdes, NotificationPolicy policy)
         implements Supplier<Topology> {
@@ -36,7 +36,7 @@ public record AlertTopology(Topics topics, EventSerdes serdes, NotificationPolic
         var topology = new Topology();
         topology.addSource(READ, new ByteArrayDeserializer(), new ByteArrayDeserializer(),
                 topics.decisionInputs().name(), topics.decisions().name(), topics.serviceStates().name(),
-                topics.alertDeliveries().name(), topics.problems().name());
+                topics.alertDeliveries().name(), topics.problems().name(), topics.drills().name());
         topology.addProcessor(DECODE, new DecodeProcessor.Wiring(topics, serdes, ALERT, Optional.empty()).supplier(),
                 READ);
         var commits = new PromptCommits();

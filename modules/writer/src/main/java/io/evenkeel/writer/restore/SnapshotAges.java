@@ -1,8 +1,10 @@
 package io.evenkeel.writer.restore;
 
+import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.WriterProblems;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.WriterClients;
@@ -12,8 +14,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds out whether a queued index has a snapshot that its topic will reach back to. For one thread. */
@@ -23,12 +27,18 @@ public final class SnapshotAges {
     /** What each cluster listed last. A cluster that is down still has these. */
     private final Map<ClusterId, List<Snapshot>> listed = new HashMap<>();
 
+    private final Set<ClusterId> down = new HashSet<>();
+
     public SnapshotAges(WriterClients clients) {
         this.clients = clients;
     }
 
-    /** Reads all repositories of each cluster once, and returns a report for each index. */
+    /**
+     * Reads all repositories of each cluster once, and returns a report for each index. There is none if its snapshots
+     * may be in a cluster that has never answered.
+     */
     public List<ProblemReported> check(List<QueuedIndex> indices, Instant now) throws InterruptedException {
+        down.clear();
         var problems = new HashMap<ClusterId, String>();
         indices.stream()
                 .flatMap(index -> Stream.of(index.primary(), index.standby()))
@@ -36,7 +46,12 @@ public final class SnapshotAges {
                 .forEach(cluster -> problems.put(cluster, list(cluster)));
         var reports = new ArrayList<ProblemReported>();
         for (var index : indices) {
-            reports.add(report(index, problems, now));
+            var report = report(index, problems, now);
+            boolean isUnknown = Stream.of(index.primary(), index.standby())
+                    .anyMatch(id -> down.contains(id) && !listed.containsKey(id));
+            if (!isUnknown || report.status() == Alert.Status.RESOLVED) {
+                reports.add(report);
+            }
         }
         return reports;
     }
@@ -57,6 +72,9 @@ public final class SnapshotAges {
             listed.put(id, snapshots);
             return problem;
         } catch (ObstacleException unreadable) {
+            if (unreadable.obstacle().kind() == Obstacle.Kind.UNAVAILABLE) {
+                down.add(id);
+            }
             return "failed to list the repositories: " + unreadable.getMessage();
         }
     }

@@ -18,7 +18,7 @@ public enum OperationStep {
     UNBLOCKING_TARGET("Evenkeel removes its write block from the new side"),
     BLOCKING_WRITES("Evenkeel blocks writes on the old side"),
     CATCHING_UP("the new side catches up"),
-    MOVING_TRAFFIC("Evenkeel changes Route 53"),
+    MOVING_TRAFFIC("Evenkeel moves the traffic"),
     AWAITING_CLIENTS("AWS has accepted the change, clients follow"),
     CHANGED_BACK("somebody has changed Route 53 back"),
 

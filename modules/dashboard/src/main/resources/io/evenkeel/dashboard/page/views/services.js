@@ -2,7 +2,7 @@ import { hold, switchOver } from '../actions.js';
 import { html, nothing, repeat } from '../lit.js';
 import { all, state } from '../state.js';
 import { nodeStates } from './fleet.js';
-import { address, ahead, badge, card, count, folded, link, tone } from './widgets.js';
+import { address, ago, ahead, badge, card, count, folded, link, tone } from './widgets.js';
 
 /** With more services than this, only those that are not normal get a picture. */
 const FEW = 2;
@@ -37,7 +37,7 @@ function side(name, role, active, queues) {
 }
 
 export function picture({ status, lag, queues }) {
-  const { name, active, other, onPrimary, failover } = status;
+  const { name, active, other, onPrimary, failover, lastDrill } = status;
   return html`
     <div class="row">
       <h3>${name} is served by ${active}</h3>
@@ -56,6 +56,8 @@ export function picture({ status, lag, queues }) {
         ${failover.notBefore && html`(may change ${ahead(failover.notBefore)})`}</dd>
       <dt>Lag</dt>
       <dd>${lag}</dd>
+      <dt>Last drill</dt>
+      <dd>${lastDrill ? html`${badge(lastDrill.status)} ${lastDrill.name}, ${ago(lastDrill.startedAt)}` : 'never'}</dd>
     </dl>`;
 }
 

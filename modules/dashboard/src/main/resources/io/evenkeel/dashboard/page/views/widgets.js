@@ -2,10 +2,10 @@ import { html, nothing } from '../lit.js';
 import { now, state } from '../state.js';
 
 const TONES = {
-  good: ['OK', 'HEALTHY', 'UP', 'READY', 'YES', 'DONE', 'CLOSED', 'RESOLVED'],
+  good: ['OK', 'HEALTHY', 'UP', 'READY', 'YES', 'DONE', 'CLOSED', 'RESOLVED', 'PASSED'],
   warn: ['WARN', 'DEGRADED', 'SUSPECT', 'RECOVERING', 'FLAPPING', 'UNREACHABLE', 'WAIT', 'BLOCKED', 'HOLD', 'FAILING'],
   bad: ['PAGE', 'FAILED', 'OVERLOADED', 'QUORUM_LOST', 'DOWN', 'CONFIRMED_DOWN', 'NO', 'REFUSE', 'OVERDUE', 'BRAKE'],
-  busy: ['ACT', 'IN_PROGRESS', 'JOINING', 'DRAINING'],
+  busy: ['ACT', 'IN_PROGRESS', 'JOINING', 'DRAINING', 'RUNNING'],
 };
 
 export const tone = (word) => Object.keys(TONES).find((name) => TONES[name].includes(word)) ?? 'neutral';

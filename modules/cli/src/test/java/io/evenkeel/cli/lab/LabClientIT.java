@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.cli.Browser;
 import io.evenkeel.cli.OwnCommandLine;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.Indices;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabDnsStrategy;
+import io.evenkeel.lab.LabLayout;
 import io.evenkeel.lab.LabOptions;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.lab.elasticsearch.Engine;
@@ -32,15 +34,19 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * What {@code kill-primary-under-load} does with the Java client, with the Python client and with HAProxy. It takes
- * five minutes, and needs .ci/install.sh.
+ * Programs of others against one lab: the Python client and HAProxy under the load of {@code kill-primary-under-load},
+ * and Chromium. It takes 15 minutes, and needs .ci/install.sh.
  */
-@EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+")
-final class UnderLoadClientIT {
+@Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class LabClientIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
@@ -53,7 +59,8 @@ final class UnderLoadClientIT {
     @BeforeAll
     static void startLab() {
         lab = Lab.start(new LabOptions(Path.of("target/dist").toAbsolutePath(), OwnCommandLine.words(),
-                LabDnsStrategy.RECORD_SET, Engine.ELASTICSEARCH_9, false, System.out::println, _ -> {}));
+                LabDnsStrategy.RECORD_SET, LabLayout.ONE_REGION, Engine.ELASTICSEARCH_9, false, false,
+                System.out::println, _ -> {}));
     }
 
     @BeforeEach
@@ -81,6 +88,22 @@ final class UnderLoadClientIT {
         killPrimaryUnderLoad("haproxy", Map.of("PROXY_URL", "http://" + listen));
 
         assertThat(proxy.isAlive()).isTrue();
+    }
+
+    /** Last, because it leaves a write block behind. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void anOperatorHandlesTheLabInTheBrowser() throws Exception {
+        var folder = Path.of(lab.addresses().folder());
+        var drill = lab.command(List.of("drill", "run", "terminate-instance", "--yes", "--wait", "3m", "--file",
+                folder.resolve("report.html").toString()));
+        assertThat(drill.exitCode()).as(drill.output()).isZero();
+        lab.startDashboard();
+        var node = lab.masters().getLast();
+
+        Browser.play("lab", lab.addresses().dashboardUrl().replaceFirst("/ui/.*", ""), folder,
+                Map.of("a node dies", node::kill9, "the node returns", lab::restore, "Kafka dies", lab.broker()::kill9,
+                        "Kafka returns", lab.broker()::start));
     }
 
     /** @param mark names the documents of this run */

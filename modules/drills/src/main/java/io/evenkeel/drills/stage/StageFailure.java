@@ -1,11 +1,11 @@
-package io.evenkeel.lab.scenario;
+package io.evenkeel.drills.stage;
 
 /** A stage was not reached, or something happened that must not happen. The message names it. */
-public final class ScenarioFailure extends RuntimeException {
+public final class StageFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    ScenarioFailure(String message) {
+    public StageFailure(String message) {
         super(message);
     }
 }

@@ -1,0 +1,7 @@
+description: The primary dies.
+before: {active: primary}
+fault: {name: kill-cluster}
+observe: 10s
+objectives:
+  rto: 4m
+  rpo: {direct: 30s, queued: 0s}

@@ -1,0 +1,69 @@
+package io.evenkeel.cli.drill;
+
+import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.time.Durations;
+import io.evenkeel.drills.DrillGates;
+import io.evenkeel.drills.Fault;
+import io.evenkeel.drills.load.WriteKind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a person reads before a drill starts. */
+record DrillPlan(DrillGates gates, DrillRun.Target target) {
+
+    List<String> lines() {
+        var drill = gates.drill();
+        var lines = new ArrayList<>(List.of(
+                ("Drill " + drill.name() + " on " + gates.site().service().id() + ". " + drill.description()).strip(),
+                ""));
+        lines.add(line("Target",
+                target + (target.node().isEmpty() ? "" : ", instance " + target.instance() + " at " + target.host())));
+        lines.addAll(fault());
+        gates.site()
+                .clients()
+                .forEach(client -> lines
+                        .add(line("Client", "follows " + (client.followsKafka() ? "Kafka" : client.url().getHost())
+                                + ", " + client.writes().label() + " writes to " + client.index())));
+        lines.add(line("Objectives",
+                "RTO " + Durations.text(drill.rto())
+                        + Stream.of(WriteKind.values())
+                                .map(kind -> ", RPO " + Durations.text(drill.rpo().getOrDefault(kind, Duration.ZERO))
+                                        + " " + kind.label())
+                                .collect(Collectors.joining())));
+        lines.add(line("Aborts", "after " + Durations.text(drill.abort().after()) + ", an outage of "
+                + Durations.text(drill.abort().outage()) + ", a real failure, a hold, or Ctrl-C"));
+        lines.addAll(List.of("", warning(), ""));
+        return lines;
+    }
+
+    private List<String> fault() {
+        var other = gates.site().service().other(target.cluster());
+        return switch (gates.fault()) {
+            case Fault.Shell shell -> List.of(line("Fault", shell.run()), line("Undo",
+                    shell.undo() + gates.drill().lasts().map(time -> ", after " + Durations.text(time)).orElse("")));
+            case Fault.Termination _ ->
+                List.of(line("Fault", "Auto Scaling terminates the instance. This cannot be undone"));
+            case Fault.HealthCheck _ ->
+                List.of(line("Fault", "a call to AWS leads the name to " + other + ", past the gates"));
+            case Fault.Switchover _ -> List.of(line("Fault", "a switch to " + other + ", with its gates"));
+        };
+    }
+
+    private String warning() {
+        return switch (target.scope()) {
+            case NODE ->
+                "Evenkeel treats this as a real failure, and may replace the instance. Alerts are sent, marked as a drill.";
+            case CLUSTER, REGION, DNS ->
+                "All traffic moves, and a switch brings it back. Alerts are sent, marked as a drill.";
+            case SWITCH ->
+                "All traffic moves twice. Direct writes fail until clients have followed. Then the old side takes writes again, so make sure that no client stays there.";
+        };
+    }
+
+    private static String line(String label, String text) {
+        return "  %-11s %s".formatted(label, text);
+    }
+}

@@ -1,0 +1,139 @@
+package io.evenkeel.cli.drill;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.evenkeel.admin.Author;
+import io.evenkeel.cli.AdminSessions;
+import io.evenkeel.cli.ConfigOption;
+import io.evenkeel.cli.ShutdownSignal;
+import io.evenkeel.cli.config.DrillFile;
+import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.drills.Drill;
+import io.evenkeel.drills.DrillGates;
+import io.evenkeel.drills.DrillRunner;
+import io.evenkeel.drills.report.Course;
+import io.evenkeel.drills.report.Report;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "run", header = "Run a drill, and write its report", description = """
+        Shows its plan, and asks first. Ctrl-C aborts it, and undoes the fault.""",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {" 0:the objectives were met", " 1:they were not, or the drill was refused or aborted",
+                " 2:wrong command line, drill or configuration", "130:Ctrl-C"},
+        footer = """
+                evenkeel drill run switch-and-back
+                evenkeel drill run stop-node --node data-2 --dry-run
+                evenkeel drill run weekly.yaml --yes --wait 10m --output json""")
+final class DrillRunCommand implements Callable<Integer> {
+
+    private static final Duration POLL = Duration.ofSeconds(2);
+    /** The undo command may take 5 minutes. */
+    private static final Duration UNDONE_WITHIN = Duration.ofMinutes(7);
+
+    @Mixin
+    private ConfigOption config = new ConfigOption();
+
+    @Mixin
+    private ReportOutput output = new ReportOutput();
+
+    @Parameters(paramLabel = "NAME|FILE", description = "a drill of 'evenkeel drill list', or a YAML file")
+    private String name = "";
+
+    @Option(names = "--service", paramLabel = "NAME", description = "default: the only one")
+    private String service = "";
+
+    @Option(names = "--node", paramLabel = "NAME",
+            description = "default: a data node that the active cluster can afford to lose")
+    private String node = "";
+
+    @Option(names = "--compare", paramLabel = "DNS_NAME",
+            description = "also measure a client of this other name for the same clusters")
+    private String compared = "";
+
+    @Option(names = "--wait", paramLabel = "DURATION",
+            description = "how long to wait until it may start; default: not at all")
+    private Duration patience = Duration.ZERO;
+
+    @Option(names = "--by", paramLabel = "NAME", defaultValue = "${env:SUDO_USER:-${sys:user.name}}",
+            description = "your name; default: your account")
+    private String by = "";
+
+    @Option(names = "--dry-run", description = "only check and show the plan")
+    private boolean dryRun;
+
+    @Option(names = "--yes", description = "do not ask first")
+    private boolean confirmed;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var drill = DrillFile.read(name);
+        var read = config.read();
+        if (read.drills().clusters().isEmpty()) {
+            return refuse(drill,
+                    "drills are off. To allow them, list clusters under drills.clusters in " + config.file());
+        }
+        output.checkWritable();
+        try (var setup = new DrillSetup(read, service); var session = AdminSessions.open(read)) {
+            var gates = new DrillGates(drill, setup.fault(drill), setup.site(compared), session,
+                    new Author(by, "drill " + drill.name()));
+            return switch (awaitAnswer(gates)) {
+                case DrillGates.Answer.Refused(var reason, _) -> refuse(drill, reason);
+                case DrillGates.Answer.Allowed(var target) -> run(gates, target);
+            };
+        }
+    }
+
+    private DrillGates.Answer awaitAnswer(DrillGates gates) throws InterruptedException {
+        long end = System.nanoTime() + patience.toNanos();
+        String printed = "";
+        var answer = gates.check(node, "");
+        while (answer instanceof DrillGates.Answer.Refused(var reason, var lasting) && !lasting
+                && System.nanoTime() - end < 0) {
+            if (!reason.equals(printed)) {
+                output.print("waiting, because " + reason);
+                printed = reason;
+            }
+            Thread.sleep(POLL);
+            answer = gates.check(node, "");
+        }
+        return answer;
+    }
+
+    private int run(DrillGates gates, DrillRun.Target target) throws IOException, InterruptedException {
+        new DrillPlan(gates, target).lines().forEach(output::print);
+        if (dryRun) {
+            output.print("Nothing was changed, because of --dry-run.");
+            return 0;
+        }
+        if (!confirmed && !isConfirmed(gates.site().service().id().value())) {
+            return refuse(gates.drill(), "it was not confirmed. To skip the question, add: --yes");
+        }
+        try (var signal = new ShutdownSignal(UNDONE_WITHIN)) {
+            var report = new DrillRunner(gates, target, output::print, signal::isRaised).run();
+            output.write(report, "drill-" + gates.drill().name() + "-" + report.id());
+            return report.verdict() == DrillRun.Status.PASSED ? 0 : 1;
+        }
+    }
+
+    private boolean isConfirmed(String expected) throws IOException {
+        output.print("To start, type the name of the service (" + expected + "):");
+        String answer = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
+        return answer != null && answer.strip().equals(expected);
+    }
+
+    private int refuse(Drill drill, String reason) throws IOException {
+        output.write(new Report("", "Drill " + drill.name(), drill.description(), Instant.now(), Duration.ZERO,
+                DrillRun.Status.REFUSED, List.of(reason), List.of(), List.of(), Course.NONE), drill.name());
+        return 1;
+    }
+}

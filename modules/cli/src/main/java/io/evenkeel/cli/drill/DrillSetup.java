@@ -1,0 +1,156 @@
+package io.evenkeel.cli.drill;
+
+import io.evenkeel.actions.FailoverRehearsal;
+import io.evenkeel.cli.config.ConfigException;
+import io.evenkeel.cli.config.EvenkeelConfig;
+import io.evenkeel.cli.run.Rehearsals;
+import io.evenkeel.client.KafkaService;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.drills.Drill;
+import io.evenkeel.drills.Fault;
+import io.evenkeel.drills.Site;
+import io.evenkeel.drills.load.DrillClient;
+import io.evenkeel.drills.load.ServiceAccess;
+import io.evenkeel.drills.load.WriteKind;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.probe.http.TlsTrust;
+import io.evenkeel.writer.QueuedIndex;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the configuration into the {@link Site} of a drill. It opens the clients of AWS only if a fault needs them. */
+final class DrillSetup implements AutoCloseable {
+
+    private static final String INDEX = "evenkeel-drill";
+
+    private final EvenkeelConfig config;
+    private final EvenkeelConfig.Service service;
+    private @Nullable Rehearsals aws;
+
+    /** @param name of the service; may be empty if there is only one */
+    DrillSetup(EvenkeelConfig config, String name) {
+        this.config = config;
+        var found =
+                config.services().stream().filter(each -> name.isEmpty() || each.id().value().equals(name)).toList();
+        if (found.size() != 1) {
+            throw refused(config.services().isEmpty()
+                    ? "a drill needs a service in the configuration"
+                    : "name a service with --service. There are: " + config.services()
+                            .stream()
+                            .map(each -> each.id().value())
+                            .collect(Collectors.joining(", ")));
+        }
+        service = found.getFirst();
+        // These win over the environment, so that a drill in the lab can never call the real AWS.
+        config.drills()
+                .simulatedAws()
+                .ifPresent(
+                        endpoint -> Map
+                                .of("aws.endpointUrl", endpoint.toString(), "aws.region", "us-east-1",
+                                        "aws.accessKeyId", "lab", "aws.secretAccessKey", "lab")
+                                .forEach(System::setProperty));
+    }
+
+    Fault fault(Drill drill) {
+        var fault = config.drills().faults().get(drill.fault());
+        if (fault == null) {
+            throw refused("the configuration has no drills.faults." + drill.fault()
+                    + ". docs/operate/drills.md shows such commands. It has: "
+                    + String.join(", ", config.drills().faults().keySet()));
+        }
+        if (drill.lasts().isPresent() && !(fault instanceof Fault.Shell)) {
+            throw refused("fault.lasts needs a fault with an undo command, and " + drill.fault() + " has none");
+        }
+        return fault;
+    }
+
+    /** @param compared another DNS name for the same clusters; empty for none */
+    Site site(String compared) {
+        var policy = config.policies().decision().service(service.id().value()).orElseThrow();
+        var queue = config.writes()
+                .indices()
+                .stream()
+                .filter(index -> index.service().equals(service.id()) && index.name().startsWith(INDEX + "-"))
+                .findFirst();
+        if (queue.isEmpty() && !policy.queues().isEmpty()) {
+            throw refused(service.id() + " has queued writes, so a drill needs its own queued index. Create " + INDEX
+                    + "-queued in both clusters, and add it to writer.indices");
+        }
+        var url = url(recordName());
+        var clients = new ArrayList<DrillClient.Plan>();
+        clients.add(Site.hasDirectWrites(policy)
+                ? new DrillClient.Plan("DNS", url, false, WriteKind.DIRECT, INDEX, true)
+                : new DrillClient.Plan("DNS", url, false, WriteKind.QUEUED, queue.orElseThrow().name(), true));
+        queue.ifPresent(
+                index -> clients.add(new DrillClient.Plan("Kafka", url, true, WriteKind.QUEUED, index.name(), true)));
+        if (!compared.isEmpty()) {
+            clients.add(
+                    new DrillClient.Plan(compared, url(compared), false, WriteKind.DIRECT, INDEX + ".compared", false));
+        }
+        return new Site(policy, access(), clients, queue.map(QueuedIndex::topic), config.drills().clusters(),
+                config.drills().simulatedAws().isPresent(), id -> cluster(id).longestInterval(),
+                (id, instance) -> aws().adapters().in(cluster(id).aws()).terminate(instance),
+                () -> aws().of(service).traffic());
+    }
+
+    private ServiceAccess access() {
+        var login = config.drills().login();
+        var hosts = Stream.of(service.primary(), service.standby())
+                .collect(Collectors.toMap(ClusterId::value, id -> endpoint(id).getHost()));
+        return new ServiceAccess(hosts, service.resolver(), login::header,
+                TlsTrust.context(cluster(service.primary()).credentials(login)).get(),
+                new KafkaService(service.id().value(),
+                        new KafkaSettings(config.kafka().clientSettings()).admin("evenkeel-drill"),
+                        config.kafka().topicPrefix()),
+                service.catchUp().map(CatchUp::timeField).orElse("at"));
+    }
+
+    private String recordName() {
+        String name = switch (service.dns()) {
+            case EvenkeelConfig.Dns.HealthCheck dns -> dns.recordName();
+            case EvenkeelConfig.Dns.CloudWatchAlarm dns -> dns.recordName();
+            case EvenkeelConfig.Dns.RecordSet dns -> dns.recordName();
+        };
+        if (name.isEmpty()) {
+            throw refused("the clients of a drill need the name of " + service.id() + ". Set its dns.recordName");
+        }
+        return FailoverRehearsal.hostOf(name);
+    }
+
+    private URI url(String name) {
+        var model = endpoint(service.primary());
+        return URI.create(model.getScheme() + "://" + name + (model.getPort() < 0 ? "" : ":" + model.getPort()));
+    }
+
+    private URI endpoint(ClusterId id) {
+        return cluster(id).endpoint().orElseGet(() -> cluster(id).urls().getFirst());
+    }
+
+    private EvenkeelConfig.Cluster cluster(ClusterId id) {
+        return config.clusters().stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
+    }
+
+    private Rehearsals aws() {
+        if (aws == null) {
+            aws = new Rehearsals(config);
+        }
+        return aws;
+    }
+
+    private static ConfigException refused(String why) {
+        return new ConfigException(List.of(why));
+    }
+
+    @Override
+    public void close() {
+        if (aws != null) {
+            aws.close();
+        }
+    }
+}

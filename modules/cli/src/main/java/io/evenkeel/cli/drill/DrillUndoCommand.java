@@ -1,0 +1,73 @@
+package io.evenkeel.cli.drill;
+
+import io.evenkeel.cli.AdminSessions;
+import io.evenkeel.cli.ConfigOption;
+import io.evenkeel.cli.TextTable;
+import io.evenkeel.cli.config.EvenkeelConfig;
+import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.drills.Fault;
+import io.evenkeel.drills.ShellCommand;
+import io.evenkeel.drills.stage.StageFailure;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+@Command(name = "undo", header = "End an interrupted drill, and undo its fault", description = """
+        Runs the undo command of the configuration. It never moves traffic. A drill that still runs is aborted.""",
+        footer = """
+                evenkeel drill undo""")
+final class DrillUndoCommand implements Callable<Integer> {
+
+    @Mixin
+    private ConfigOption config = new ConfigOption();
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var read = config.read();
+        var out = spec.commandLine().getOut();
+        try (var session = AdminSessions.open(read)) {
+            var open = session.fleet().drills().stream().filter(DrillRun::isOpen).toList();
+            for (var run : open) {
+                undo(read, run);
+                session.orders().store(run.withUndo("").withStatus(DrillRun.Status.ABORTED));
+                out.println(TextTable.printable("The drill " + run.drill() + " of " + run.by() + " has ended"
+                        + (run.undo().isEmpty()
+                                ? "."
+                                : ", and " + run.undo() + " of " + run.target() + " is undone.")));
+                if (session.fleet()
+                        .service(run.service())
+                        .filter(status -> !status.active().equals(run.target().cluster()))
+                        .isPresent()) {
+                    out.println("Traffic has moved. The way back is: " + CommandLine.evenkeel("switch",
+                            run.service().value(), "--to", run.target().cluster().value()) + " " + CommandLine.REASON);
+                }
+            }
+            out.println(open.isEmpty()
+                    ? "No drill is open. Nothing was changed."
+                    : "To watch the recovery: evenkeel status --watch");
+        }
+        return 0;
+    }
+
+    private void undo(EvenkeelConfig read, DrillRun run) throws InterruptedException {
+        if (run.undo().isEmpty()) {
+            return;
+        }
+        if (!(read.drills().faults().get(run.undo()) instanceof Fault.Shell shell)) {
+            throw new IllegalStateException(config.file() + " has no drills.faults." + TextTable.printable(run.undo())
+                    + ". Use the file that the drill has used");
+        }
+        try {
+            ShellCommand.run(shell.undo(), run, () -> {});
+        } catch (StageFailure failed) {
+            throw new IllegalStateException("failed to undo " + run.undo() + " of " + run.target() + ": "
+                    + failed.getMessage() + ". Repair that or the command, and type this again", failed);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.evenkeel.cli.drill;
+
+import io.evenkeel.cli.OutputOption;
+import io.evenkeel.cli.TextTable;
+import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.text.ReportTimes;
+import io.evenkeel.drills.report.Report;
+import io.evenkeel.drills.report.ReportPage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Where a report goes: a file for people, and text or JSON on standard output. */
+final class ReportOutput {
+
+    @Mixin
+    private OutputOption output = new OutputOption();
+
+    @Option(names = "--file", paramLabel = "FILE",
+            description = "where the HTML report goes; default: a new file in the current folder")
+    private @Nullable Path file;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    /** With JSON, it goes to standard error. */
+    void print(String line) {
+        var out = output.isJson() ? spec.commandLine().getErr() : spec.commandLine().getOut();
+        out.println(TextTable.printable(line));
+        out.flush();
+    }
+
+    /** A drill must not be wasted because its report cannot be stored. */
+    void checkWritable() {
+        var path = file("report").toAbsolutePath();
+        var folder = path.getParent();
+        if (folder == null || Files.isDirectory(path) || !Files.isWritable(Files.exists(path) ? path : folder)) {
+            throw new ParameterException(spec.commandLine(),
+                    "can't write the report to " + path + ". Name another place with --file");
+        }
+    }
+
+    private Path file(String name) {
+        return file == null ? Path.of(name.replaceAll("[^A-Za-z0-9._-]", "-") + ".html") : file;
+    }
+
+    /** @param name of the file, unless the person has named one */
+    void write(Report report, String name) throws IOException {
+        if (output.isJson()) {
+            output.printJson(report);
+        } else {
+            printFigures(report);
+        }
+        print("");
+        var verdict = report.verdict();
+        print(report.title() + (verdict == null ? ". " + report.description() : ": " + verdict));
+        report.reasons().forEach(reason -> print("  " + reason));
+        if (verdict != DrillRun.Status.REFUSED) {
+            Files.writeString(file(name), new ReportPage(report).html());
+            print("Report: " + file(name));
+        }
+    }
+
+    private void printFigures(Report report) {
+        var stages = new TextTable("STAGE", "AFTER");
+        report.course()
+                .stages()
+                .forEach(reached -> stages.row(reached.stage().title(), ReportTimes.length(reached.after())));
+        var clients =
+                new TextTable("CLIENT", "OUTAGE", "FAILED READS", "STALE READS", "WRITES", "LOST", "DOUBLED", "LATE");
+        for (var client : report.clients()) {
+            var writes = client.writes();
+            clients.row(client.name(), ReportTimes.length(client.outage()),
+                    client.reads().failed() + " of " + client.reads().total(), Integer.toString(client.reads().stale()),
+                    writes.acknowledged() + " " + client.kind().label(), writes.describeLost(),
+                    Integer.toString(writes.doubled()), Integer.toString(writes.late()));
+        }
+        Stream.of(stages, clients).filter(table -> !table.isEmpty()).forEach(table -> {
+            print("");
+            table.print(spec.commandLine().getOut());
+        });
+        if (!report.course().timeline().isEmpty()) {
+            print("");
+            print("Pages: " + report.course().pages() + ". Actions on AWS: " + report.course().actions() + ".");
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.evenkeel.core.alert;
+
+import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.text.CommandLine;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Marks the alerts that a running drill explains, and pages if a drill has left its fault behind. */
+public final class DrillAlerts {
+
+    private static final Set<AlertName> OF_A_MOVE = EnumSet.of(AlertName.SERVICE_UNPROTECTED,
+            AlertName.FAILOVER_INCOMPLETE, AlertName.WRITES_BLOCKED, AlertName.STANDBY_BEHIND);
+    private static final Set<AlertName> OF_A_REGION =
+            EnumSet.of(AlertName.VANTAGE_SILENT, AlertName.VANTAGE_UNRELIABLE, AlertName.ZONE_IMPAIRED);
+
+    private final AlertStep step;
+
+    DrillAlerts(AlertStep step) {
+        this.step = step;
+    }
+
+    /** Whether the fault of this drill is expected to cause such an alert. */
+    public static boolean explains(DrillRun run, Alert.Severity severity, Map<String, String> labels) {
+        var target = run.target();
+        Predicate<AlertName> named = name -> name.label().equals(labels.get(Labels.NAME));
+        String cluster = labels.getOrDefault(Labels.CLUSTER, "");
+        boolean inCluster = cluster.equals(target.cluster().value());
+        boolean concerned =
+                inCluster || (cluster.isEmpty() && run.service().value().equals(labels.get(Labels.SERVICE)));
+        boolean ofMove = concerned && OF_A_MOVE.stream().anyMatch(named);
+        return switch (target.scope()) {
+            // One dead data node is no page, unless something has gone wrong.
+            case NODE -> inCluster && (severity != Alert.Severity.PAGE || named.test(AlertName.NODE_UNREACHABLE))
+                    && (target.node().equals(labels.get(Labels.NODE)) || named.test(AlertName.CLUSTER_DEGRADED));
+            case SWITCH -> ofMove;
+            case DNS -> ofMove || (concerned && named.test(AlertName.WRITES_SPLIT));
+            case CLUSTER -> concerned || named.test(AlertName.ZONE_IMPAIRED);
+            case REGION -> concerned || OF_A_REGION.stream().anyMatch(named);
+        };
+    }
+
+    void on(DrillRun run) {
+        if (run.isOpen()) {
+            step.state().drills().put(run.id(), new KnownDrill(run, step.now()));
+        } else {
+            step.state().drills().remove(run.id());
+        }
+        update(new KnownDrill(run, step.now()));
+    }
+
+    void onTick() {
+        step.state().drills().values().stream().filter(drill -> !drill.isAlive(step.now())).forEach(this::update);
+    }
+
+    private void update(KnownDrill drill) {
+        var run = drill.run();
+        String subject = "*/drill/" + run.id();
+        if (run.isOpen() && !drill.isAlive(step.now())) {
+            step.report(interrupted(subject, run));
+        } else {
+            step.resolve(subject, run.isOpen() ? "The drill continues" : "The drill is undone");
+        }
+        // What still fires after a drill is a real problem.
+        step.state()
+                .open()
+                .values()
+                .stream()
+                .map(OpenAlert::alert)
+                .filter(Alert::isDrill)
+                .map(Problem::of)
+                .forEach(step::report);
+    }
+
+    private Problem interrupted(String subject, DrillRun run) {
+        var text =
+                AlertText.of("The drill " + run.drill() + " was interrupted. " + run.target() + " may still be broken",
+                        CommandLine.evenkeel("drill", "undo"),
+                        run.undo().isEmpty()
+                                ? "It has no fault to undo. Check where the traffic of " + run.service() + " goes"
+                                : "Its fault " + run.undo() + " is not undone",
+                        "Started by " + run.by());
+        return new Problem(subject, new IncidentId("drill/" + run.id(), step.now()).toString(), Alert.Severity.PAGE,
+                Labels.of(AlertName.DRILL_INTERRUPTED, Labels.SERVICE, run.service().value()), text, step.now());
+    }
+
+    /** Has the label {@link Labels#DRILL} exactly if a living drill explains it. */
+    Problem mark(Problem problem) {
+        var labels = new TreeMap<>(problem.labels());
+        labels.remove(Labels.DRILL);
+        step.state()
+                .drills()
+                .values()
+                .stream()
+                .filter(drill -> drill.isAlive(step.now()) && explains(drill.run(), problem.severity(), labels))
+                .findFirst()
+                .ifPresent(drill -> labels.put(Labels.DRILL, drill.run().drill()));
+        return new Problem(problem.subject(), problem.incident(), problem.severity(), labels, problem.text(),
+                problem.since());
+    }
+}

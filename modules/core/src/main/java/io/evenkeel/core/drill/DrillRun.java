@@ -1,0 +1,95 @@
+package io.evenkeel.core.drill;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.text.CommandLine;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * One run of a drill. Its process publishes it before each step that matters, and repeats it as a sign of life.
+ *
+ * @param drill the name of the drill
+ * @param by name of the person
+ * @param undo the fault whose undo command must still run; empty if there is none. The command itself stays in the
+ *     configuration file, so that a record cannot make a machine run anything else
+ * @param startedAt by the clock of the drill's machine
+ */
+public record DrillRun(String id, String drill, String by, ServiceId service, Target target, Status status, String undo,
+        Instant startedAt) {
+
+    public static final Duration REPEATED_EVERY = Duration.ofSeconds(5);
+    /** After this silence, its process counts as dead. */
+    public static final Duration SILENT_AFTER = Duration.ofSeconds(45);
+
+    public enum Status {
+        RUNNING,
+        /** It has met its objectives. */
+        PASSED,
+        /** It has missed an objective, or could not cause its fault. */
+        FAILED,
+        ABORTED,
+        /** It has not started. */
+        REFUSED;
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** What a fault affects. */
+    public enum Scope {
+        NODE,
+        CLUSTER,
+        REGION,
+        /** Evenkeel moves the traffic. */
+        SWITCH,
+        /** Traffic is moved without Evenkeel. */
+        DNS
+    }
+
+    /**
+     * @param cluster the active one at the start
+     * @param node its name; like {@code instance} and {@code host}, it is empty unless the scope is NODE
+     */
+    public record Target(Scope scope, ClusterId cluster, String node, String instance, String host) {
+
+        /** They become variables of a shell command, and other programs have published them. */
+        private static final Pattern HARMLESS = Pattern.compile("([A-Za-z0-9_\\[][A-Za-z0-9_.:\\]-]*)?");
+
+        public Target {
+            for (String name : List.of(node, instance, host)) {
+                if (!HARMLESS.matcher(name).matches()) {
+                    throw new IllegalArgumentException(
+                            "a drill needs names of letters, digits, '.', ':', '_' and '-', was "
+                                    + CommandLine.quoted(name));
+                }
+            }
+        }
+
+        public Target(Scope scope, ClusterId cluster) {
+            this(scope, cluster, "", "", "");
+        }
+
+        @Override
+        public String toString() {
+            return node.isEmpty() ? cluster.value() : cluster + "/" + node;
+        }
+    }
+
+    /** Whether something may still be broken because of it. */
+    public boolean isOpen() {
+        return status == Status.RUNNING || !undo.isEmpty();
+    }
+
+    public DrillRun withStatus(Status next) {
+        return new DrillRun(id, drill, by, service, target, next, undo, startedAt);
+    }
+
+    public DrillRun withUndo(String fault) {
+        return new DrillRun(id, drill, by, service, target, status, fault, startedAt);
+    }
+}

@@ -1,0 +1,191 @@
+package io.evenkeel.drills;
+
+import io.evenkeel.admin.AdminSession;
+import io.evenkeel.admin.Author;
+import io.evenkeel.admin.OrderDraft;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.decision.FailoverCheck;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.facts.FactGroup;
+import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.whatif.AssumedLoss;
+import io.evenkeel.core.whatif.DecisionSnapshot;
+import io.evenkeel.core.whatif.WhatIf;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides whether a drill may start, and what it breaks. It changes nothing. */
+public record DrillGates(Drill drill, Fault fault, Site site, AdminSession session, Author author) {
+
+    /** Time for the gates, beyond the configured delay of a replacement. */
+    private static final Duration LOOK_AHEAD = Duration.ofMinutes(5);
+    static final Duration CATCH_UP_WITHIN = Duration.ofMinutes(2);
+
+    public sealed interface Answer {
+        record Allowed(DrillRun.Target target) implements Answer {}
+
+        /** @param lasting whether waiting cannot help */
+        record Refused(String reason, boolean lasting) implements Answer {}
+    }
+
+    /**
+     * @param node its name or instance id; empty for any data node that the cluster can lose
+     * @param ownRun the id of the run that asks; empty before it has one
+     */
+    public Answer check(String node, String ownRun) {
+        var forbidden = whyForbidden();
+        if (forbidden.isPresent()) {
+            return new Answer.Refused(forbidden.get(), true);
+        }
+        var now = Situation.read(session.fleet(), site.service());
+        var obstacle = otherDrill(ownRun).or(now::whyUnprotected).or(now::incident).or(now::whyUnhealthy);
+        if (obstacle.isPresent() || now.active().isEmpty()) {
+            return refused(obstacle.orElse("the traffic of " + site.service().id() + " is being moved"));
+        }
+        var active = now.active().get();
+        var closed = (fault.scope() == DrillRun.Scope.NODE
+                ? Stream.of(active)
+                : Stream.of(active, site.service().other(active))).filter(cluster -> !site.allowed().contains(cluster))
+                .findFirst();
+        if (closed.isPresent()) {
+            return new Answer.Refused("drills are off for " + closed.get()
+                    + ". To allow them, add it to drills.clusters in the configuration", true);
+        }
+        return whyNotAsRequired(active).map(DrillGates::refused).orElseGet(() -> affordable(active, node));
+    }
+
+    private Optional<String> whyForbidden() {
+        return Optional.ofNullable(site.isLab() ? null : switch (fault.scope()) {
+            case NODE -> null;
+            case SWITCH -> Site.hasDirectWrites(site.service()) && site.service().catchUp() == null
+                    ? "a switch could lose writes of your applications, because " + site.service().id()
+                            + " has neither catchUp nor queued writes"
+                    : null;
+            case CLUSTER, REGION -> "only the lab allows a drill to break a whole cluster. Use switch-and-back";
+            case DNS -> Site.hasDirectWrites(site.service())
+                    ? site.service().id()
+                            + " has direct writes, and clients would write to both clusters. Use switch-and-back"
+                    : null;
+        });
+    }
+
+    private Optional<String> otherDrill(String ownRun) {
+        return session.fleet()
+                .drills()
+                .stream()
+                .filter(run -> run.isOpen() && !run.id().equals(ownRun))
+                .findFirst()
+                .map(run -> "the drill " + run.drill() + " of " + run.by()
+                        + " has not ended. If its process is dead, run: evenkeel drill undo");
+    }
+
+    private Optional<String> whyNotAsRequired(ClusterId active) {
+        var before = drill.before();
+        String role = active.equals(site.service().primary()) ? "primary" : "standby";
+        if (!before.active().equals("any") && !before.active().equals(role)) {
+            return Optional.of(
+                    "before.active is " + before.active() + ", but " + site.service().id() + " runs on its " + role);
+        }
+        int dataNodes = dataNodes(active).size();
+        return Optional.of("before.dataNodes is " + before.dataNodes() + ", but " + active + " has " + dataNodes)
+                .filter(_ -> dataNodes < before.dataNodes());
+    }
+
+    private List<NodeTarget> dataNodes(ClusterId cluster) {
+        return session.fleet()
+                .nodeTargets()
+                .stream()
+                .filter(target -> target.node().cluster().equals(cluster) && target.phase() == NodeTarget.Phase.EXPECTED
+                        && target.holdsData())
+                .toList();
+    }
+
+    private Answer affordable(ClusterId active, String node) {
+        var present = session.fleet().decision();
+        var whole = new Answer.Allowed(new DrillRun.Target(fault.scope(), active));
+        return switch (fault.scope()) {
+            case NODE -> chooseNode(present, active, node);
+            case CLUSTER, REGION ->
+                whyNoFailover(present.failover(site.service())).map(DrillGates::refused).orElse(whole);
+            case SWITCH,
+                    DNS ->
+                whyNoSwitch(draftSwitch(site.service().other(active)))
+                        .or(() -> present.obstacles().stream().findFirst())
+                        .map(DrillGates::refused)
+                        .orElse(whole);
+        };
+    }
+
+    OrderDraft draftSwitch(ClusterId to) {
+        return session.orders()
+                .draftSwitch(site.service().id().value(), to.value(), List.of(), CATCH_UP_WITHIN, author);
+    }
+
+    static Optional<String> whyNoSwitch(OrderDraft draft) {
+        return draft.plan().blocking().map(gate -> "the gate " + gate.gate() + " blocks a switch: " + gate.detail());
+    }
+
+    private static Optional<String> whyNoFailover(FailoverCheck check) {
+        return check.isYes()
+                ? Optional.empty()
+                : Optional.of("the service could not fail over: "
+                        + (check.problems().isEmpty() ? check.decision().reason() : check.problems().getFirst()));
+    }
+
+    private Answer chooseNode(DecisionSnapshot present, ClusterId cluster, String wanted) {
+        var candidates = dataNodes(cluster).stream()
+                .filter(target -> wanted.isEmpty() || wanted.equals(target.node().name())
+                        || wanted.equals(target.node().toString()) || wanted.equals(target.incarnation()))
+                .toList();
+        if (candidates.isEmpty()) {
+            return new Answer.Refused(cluster + " has no data node" + (wanted.isEmpty() ? "" : " '" + wanted + "'")
+                    + ". To see its nodes: " + CommandLine.evenkeel("status", cluster.value()), true);
+        }
+        var obstacles = new ArrayList<String>();
+        for (var target : candidates) {
+            var obstacle = whyNotReplaced(present, target);
+            if (obstacle.isEmpty()) {
+                return new Answer.Allowed(new DrillRun.Target(DrillRun.Scope.NODE, cluster, target.node().name(),
+                        target.incarnation(), Objects.requireNonNullElse(URI.create(target.url()).getHost(), "")));
+            }
+            obstacles.add(cluster + " could not afford to lose " + target.node().name() + ": " + obstacle.get());
+        }
+        return refused(obstacles.getFirst());
+    }
+
+    /** Asks the rules themselves, so that every gate of a replacement protects the cluster from a drill too. */
+    private Optional<String> whyNotReplaced(DecisionSnapshot present, NodeTarget target) {
+        var policy = present.policies().decision();
+        // With facts.use set to optional, the gates pass without this knowledge.
+        if (present.state()
+                .facts(target.node().cluster())
+                .age(FactGroup.COPIES, present.asOf())
+                .filter(age -> age.compareTo(policy.safety().facts().maxAge()) <= 0)
+                .isEmpty()) {
+            return Optional.of("no agent has read where the copies of its shards are");
+        }
+        String name = target.node().toString();
+        var outlook = WhatIf
+                .of(present, AssumedLoss.of(name, present.state()), site.probeInterval(),
+                        policy.actAfter().plus(LOOK_AHEAD))
+                .outlooks()
+                .stream()
+                .filter(each -> each.subject().equals(name))
+                .findFirst()
+                .orElseThrow();
+        return outlook.verdict().equals(Decision.Verdict.ACT.name())
+                ? present.obstacles().stream().findFirst()
+                : Optional.of("Evenkeel would not replace it: " + outlook.stoppedBy());
+    }
+
+    private static Answer refused(String reason) {
+        return new Answer.Refused(reason, false);
+    }
+}

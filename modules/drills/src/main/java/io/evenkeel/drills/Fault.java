@@ -1,0 +1,41 @@
+package io.evenkeel.drills;
+
+import io.evenkeel.core.drill.DrillRun;
+import java.util.Map;
+
+/** What a drill breaks. */
+public sealed interface Fault {
+
+    /** The faults that need no configuration, by name. */
+    Map<String, Fault> BUILT_IN = Map.of("terminate-instance", new Termination(), "fail-health-check",
+            new HealthCheck(), "switch", new Switchover());
+
+    DrillRun.Scope scope();
+
+    /** Commands of the user, for {@code sh}. The undo command may run twice, and after the node is gone. */
+    record Shell(DrillRun.Scope scope, String run, String undo) implements Fault {}
+
+    /** Auto Scaling terminates the instance of a node. */
+    record Termination() implements Fault {
+        @Override
+        public DrillRun.Scope scope() {
+            return DrillRun.Scope.NODE;
+        }
+    }
+
+    /** Makes Route 53 answer with the other cluster, as {@code switch --direct} does. */
+    record HealthCheck() implements Fault {
+        @Override
+        public DrillRun.Scope scope() {
+            return DrillRun.Scope.DNS;
+        }
+    }
+
+    /** An ordinary switch, with its gates. */
+    record Switchover() implements Fault {
+        @Override
+        public DrillRun.Scope scope() {
+            return DrillRun.Scope.SWITCH;
+        }
+    }
+}

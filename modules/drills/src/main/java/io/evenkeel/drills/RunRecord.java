@@ -1,0 +1,68 @@
+package io.evenkeel.drills;
+
+import io.evenkeel.admin.AdminSession;
+import io.evenkeel.core.drill.DrillRun;
+import java.time.Instant;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+
+/** Keeps the record of a run on Kafka, and repeats it while this process lives. Thread-safe. */
+final class RunRecord implements AutoCloseable {
+
+    private final AdminSession session;
+    private final ScheduledExecutorService clock =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("drill-record").factory());
+    private volatile DrillRun run;
+    private volatile boolean endedElsewhere;
+
+    RunRecord(AdminSession session, DrillRun run) throws InterruptedException {
+        this.session = session;
+        this.run = run;
+        session.orders().store(run);
+        long period = DrillRun.REPEATED_EVERY.toMillis();
+        var _ = clock.scheduleWithFixedDelay(this::repeat, period, period, TimeUnit.MILLISECONDS);
+    }
+
+    DrillRun run() {
+        return run;
+    }
+
+    /** Whether {@code evenkeel drill undo} has ended it. */
+    boolean isEndedElsewhere() {
+        return endedElsewhere;
+    }
+
+    /** Returns the broker's time when Kafka has the change. */
+    synchronized Instant change(UnaryOperator<DrillRun> change) throws InterruptedException {
+        run = change.apply(run);
+        return session.orders().store(run);
+    }
+
+    /** Call this before a change that keeps the run going, which would otherwise overwrite its end. */
+    synchronized void lookForEnd() {
+        endedElsewhere = endedElsewhere || session.fleet()
+                .drills()
+                .stream()
+                .anyMatch(stored -> stored.id().equals(run.id()) && stored.status() != DrillRun.Status.RUNNING);
+    }
+
+    private synchronized void repeat() {
+        try {
+            lookForEnd();
+            if (!endedElsewhere) {
+                change(same -> same);
+            }
+        } catch (RuntimeException _) {
+            // The drill reads Kafka too, and aborts if that fails.
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() {
+        clock.close();
+    }
+}

@@ -1,0 +1,69 @@
+package io.evenkeel.drills;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.time.Durations;
+import io.evenkeel.drills.stage.StageFailure;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+
+/** Runs a command of a {@link Fault.Shell}. Its variables name the target. */
+public final class ShellCommand {
+
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    private ShellCommand() {}
+
+    /**
+     * @param watch called while it runs; if it throws, the command is killed
+     * @throws StageFailure with the last line of the output, unless the exit code is 0
+     */
+    public static void run(String command, DrillRun run, Runnable watch) throws InterruptedException {
+        var target = run.target();
+        var builder = new ProcessBuilder("sh", "-c", command).redirectErrorStream(true)
+                .redirectInput(Redirect.from(Path.of("/dev/null").toFile()));
+        builder.environment()
+                .putAll(Map.of("DRILL_ID", run.id(), "CLUSTER_ID", target.cluster().value(), "NODE_NAME", target.node(),
+                        "NODE_HOST", target.host(), "INSTANCE_ID", target.instance()));
+        try {
+            // A file, because a child in the background would keep a pipe open.
+            var output = Files.createTempFile("evenkeel-drill-", ".log");
+            try {
+                int code = await(builder.redirectOutput(output.toFile()).start(), watch);
+                if (code != 0) {
+                    String last = new String(Files.readAllBytes(output), UTF_8).strip()
+                            .lines()
+                            .reduce("no output", (_, line) -> line);
+                    throw new StageFailure("the command has ended with exit code " + code + ": " + last);
+                }
+            } finally {
+                Files.delete(output);
+            }
+        } catch (IOException failed) {
+            throw new StageFailure("the command can't be started: " + failed.getMessage());
+        }
+    }
+
+    private static int await(Process process, Runnable watch) throws InterruptedException {
+        try {
+            for (long end = System.nanoTime() + LIMIT.toNanos(); !process.waitFor(POLL);) {
+                watch.run();
+                if (System.nanoTime() - end > 0) {
+                    throw new StageFailure("the command has not ended within " + Durations.text(LIMIT));
+                }
+            }
+            return process.exitValue();
+        } finally {
+            // It must not cause its fault after the undo.
+            var children = process.descendants().toList();
+            process.destroyForcibly();
+            children.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.evenkeel.drills;
+
+import io.evenkeel.actions.CallFailure;
+import io.evenkeel.actions.TrafficSwitch;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.drills.load.DrillClient;
+import io.evenkeel.drills.load.ServiceAccess;
+import io.evenkeel.events.TopicSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The service that is drilled, and everything that a drill needs to reach it.
+ *
+ * @param queue the topic of the drill's queued index; empty if the service has none
+ * @param allowed the clusters that the configuration opens for drills
+ * @param isLab whether AWS is simulated
+ * @param probeInterval of a cluster
+ * @param terminate terminates an instance of a cluster
+ */
+public record Site(DecisionPolicy.Service service, ServiceAccess access, List<DrillClient.Plan> clients,
+        Optional<TopicSpec> queue, Set<ClusterId> allowed, boolean isLab, Function<ClusterId, Duration> probeInterval,
+        BiFunction<ClusterId, String, Optional<CallFailure>> terminate, Supplier<TrafficSwitch> traffic) {
+
+    /** Whether applications write to Elasticsearch itself, as far as the configuration shows. */
+    public static boolean hasDirectWrites(DecisionPolicy.Service service) {
+        return service.catchUp() != null || service.queues().isEmpty();
+    }
+
+    /** Of the service and its clusters. */
+    static Set<String> names(DecisionPolicy.Service service) {
+        return Set.copyOf(List.of(service.id().value(), service.primary().value(), service.standby().value()));
+    }
+}

@@ -1,0 +1,123 @@
+package io.evenkeel.drills;
+
+import io.evenkeel.admin.ActiveOrders;
+import io.evenkeel.admin.DataAge;
+import io.evenkeel.admin.FleetView;
+import io.evenkeel.admin.status.ClusterRow;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.DrillAlerts;
+import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.notification.FiringAlert;
+import io.evenkeel.core.order.StandingOrder;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What Evenkeel knows about one service now.
+ *
+ * @param active empty if Evenkeel does not know it yet, or traffic is being moved
+ * @param clusters both of the service
+ * @param alerts the pages and warnings about the service or about everything. Of those that are suppressed, only
+ *     failures
+ * @param stops the holds, maintenances and brakes that may cover the service
+ */
+record Situation(DataAge age, Optional<ClusterId> active, List<ClusterRow> clusters, List<Alert> alerts,
+        List<StandingOrder> stops) {
+
+    private static final Set<String> OF_A_DEATH =
+            Set.of(AlertName.NODE_DOWN.label(), AlertName.NODE_UNREACHABLE.label(), AlertName.CLUSTER_FAILED.label());
+
+    static Situation read(FleetView fleet, DecisionPolicy.Service service) {
+        var names = Site.names(service);
+        var alerts = fleet.rankedAlerts()
+                .stream()
+                .filter(firing -> firing.suppressed().isEmpty() || isFailure(firing.alert()))
+                .map(FiringAlert::alert)
+                .filter(alert -> alert.severity() != Alert.Severity.INFO)
+                .filter(alert -> Stream.of(Labels.CLUSTER, Labels.SERVICE)
+                        .map(alert::label)
+                        .allMatch(name -> name.isEmpty() || names.contains(name)))
+                .toList();
+        var stops = fleet.orders()
+                .all()
+                .stream()
+                .filter(order -> order.kind().stops())
+                .filter(order -> order.subject().equals(StandingOrder.EVERYTHING)
+                        || names.contains(order.subject().split("/", 2)[0]))
+                .toList();
+        return new Situation(fleet.age(),
+                fleet.service(service.id()).filter(status -> !status.isSwitching()).map(ServiceStatus::active),
+                ClusterRow.list(fleet).stream().filter(row -> names.contains(row.name())).toList(), alerts, stops);
+    }
+
+    private static boolean isFailure(Alert alert) {
+        return alert.severity() == Alert.Severity.PAGE || OF_A_DEATH.contains(alert.label(Labels.NAME));
+    }
+
+    ClusterRow cluster(ClusterId id) {
+        return clusters.stream().filter(row -> row.name().equals(id.value())).findFirst().orElseThrow();
+    }
+
+    /** Why Evenkeel could not help now. */
+    Optional<String> whyUnprotected() {
+        if (age.isOld()) {
+            return Optional.of("Evenkeel has no recent data. Run: evenkeel doctor");
+        }
+        return stops.stream()
+                .findFirst()
+                .map(order -> order.by() + " has set a " + ActiveOrders.name(order.kind(), order.subject()) + ": "
+                        + order.reason());
+    }
+
+    Optional<String> whyUnhealthy() {
+        return clusters.stream()
+                .filter(row -> !row.isNormal())
+                .findFirst()
+                .map(row -> row.name() + " is " + row.state() + ", with " + row.nodesUp() + " of " + row.nodes().size()
+                        + " nodes up");
+    }
+
+    Optional<String> incident() {
+        return alerts.stream().findFirst().map(alert -> "an alert fires: " + alert.title());
+    }
+
+    /** An alert that still fires because of the fault. */
+    Optional<String> alertOf(DrillRun run) {
+        return alerts.stream()
+                .filter(alert -> DrillAlerts.explains(run, alert.severity(), alert.labels()))
+                .findFirst()
+                .map(Alert::title);
+    }
+
+    /** A page, a dead node, a failed cluster or a move of traffic that the fault does not explain. */
+    Optional<String> realFailure(DrillRun run) {
+        if (run.target().scope() == DrillRun.Scope.NODE && !active.equals(Optional.of(run.target().cluster()))) {
+            return Optional.of("the traffic of " + run.service() + " is being moved");
+        }
+        return alerts.stream()
+                .filter(Situation::isFailure)
+                .filter(alert -> !DrillAlerts.explains(run, alert.severity(), alert.labels()))
+                .findFirst()
+                .map(alert -> "a real failure has begun: " + alert.title());
+    }
+
+    /** Whether Evenkeel has noticed that this target has failed. */
+    boolean hasDetected(DrillRun.Target target) {
+        var row = cluster(target.cluster());
+        return target.node().isEmpty()
+                ? row.state() == ClusterState.FAILED || !active.equals(Optional.of(target.cluster()))
+                : row.nodes()
+                        .stream()
+                        .noneMatch(node -> node.name().equals(target.node())
+                                && (node.state() == NodeState.UP || node.state() == NodeState.SUSPECT));
+    }
+}

@@ -1,0 +1,248 @@
+package io.evenkeel.drills.load;
+
+import co.elastic.clients.elasticsearch.ElasticsearchClient;
+import io.evenkeel.client.FailoverClient;
+import io.evenkeel.client.NameResolver;
+import io.evenkeel.client.QueuedWrites;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Plays an application: it starts a {@link Round} five times a second, however long each one takes. Thread-safe. */
+public final class DrillClient implements AutoCloseable {
+
+    public static final Duration INTERVAL = Duration.ofMillis(200);
+    /** A call that takes longer has failed. */
+    private static final Duration DEADLINE = Duration.ofSeconds(2);
+
+    private final Plan plan;
+    private final ServiceAccess access;
+    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    private final DrillIndex index;
+    private final @Nullable QueuedWrites queue;
+    private final Ledger ledger = new Ledger();
+    private final AtomicInteger numbers = new AtomicInteger();
+    private final SortedMap<Integer, Round> rounds = new ConcurrentSkipListMap<>();
+    private final ScheduledExecutorService clock =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("drill-client").factory());
+    private final ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor();
+    private volatile String lastError = "no call has ended yet";
+
+    /**
+     * @param followsKafka whether it follows {@code service-states} instead of DNS
+     * @param judged whether the objectives apply to it
+     */
+    public record Plan(String name, URI url, boolean followsKafka, WriteKind writes, String index, boolean judged) {}
+
+    /** @param mark see {@link DrillIndex} */
+    public DrillClient(Plan plan, ServiceAccess access, String mark) {
+        this.plan = plan;
+        this.access = access;
+        var builder = builder(TtlResolver.of(access.resolver())).metrics(meters);
+        // An ordinary application follows every answer of DNS.
+        index = new DrillIndex((plan.followsKafka()
+                ? builder.follow(access.kafka(), access.hosts())
+                : builder.staleDnsWindow(Duration.ZERO)).build(), access, plan.index(), mark);
+        queue = plan.writes() == WriteKind.QUEUED ? new QueuedWrites(access.kafka()) : null;
+        var _ = clock.scheduleAtFixedRate(() -> callers.execute(this::playRound), 0, INTERVAL.toMillis(),
+                TimeUnit.MILLISECONDS);
+    }
+
+    private FailoverClient builder(NameResolver resolver) {
+        return FailoverClient.builder(plan.url().toString())
+                .sslContext(access.tls())
+                .deadline(DEADLINE)
+                .resolver(resolver);
+    }
+
+    public Plan plan() {
+        return plan;
+    }
+
+    private void playRound() {
+        int number = numbers.incrementAndGet();
+        var startedAt = Instant.now();
+        var written = CompletableFuture.supplyAsync(() -> write(number), Thread::startVirtualThread);
+        var due = ledger.due(startedAt);
+        var found = attempt(() -> search(Stream.concat(ledger.unseen().stream(), due.stream()).toList()));
+        boolean stale = found.isPresent() && due.isPresent() && !found.get().contains(due.get());
+        boolean acknowledged = written.join();
+        rounds.put(number, new Round(startedAt, Instant.now(), found.isPresent(), stale, acknowledged));
+    }
+
+    private boolean write(int number) {
+        var acknowledgedAt = attempt(() -> {
+            if (queue == null) {
+                index.add(number);
+            } else {
+                queue.index(plan.index(), idPrefix() + number, index.document(number))
+                        .get(DEADLINE.toMillis(), TimeUnit.MILLISECONDS);
+            }
+            return Instant.now();
+        });
+        acknowledgedAt.ifPresentOrElse(at -> ledger.acknowledge(number, at), ledger::fail);
+        return acknowledgedAt.isPresent();
+    }
+
+    private String idPrefix() {
+        return index.mark() + "-";
+    }
+
+    private List<Integer> search(List<Integer> wanted) throws IOException {
+        var found = index.search(wanted).stream().map(DrillIndex.Found::number).toList();
+        ledger.see(found, Instant.now());
+        return found;
+    }
+
+    private <T> Optional<T> attempt(Callable<T> call) {
+        try {
+            return Optional.of(call.call());
+        } catch (Exception failed) {
+            lastError = Objects.requireNonNullElse(failed.getMessage(), failed.getClass().getSimpleName());
+            return Optional.empty();
+        }
+    }
+
+    /** Why it has not been served for all of this time; empty if it has. */
+    public Optional<String> whyNotServed(Duration time) {
+        var all = rounds();
+        var from = Instant.now().minus(time);
+        boolean served = !all.isEmpty() && all.getFirst().startedAt().isBefore(from) && all.getLast().isServed()
+                && all.stream().filter(round -> round.endedAt().isAfter(from)).allMatch(Round::isServed);
+        if (!served) {
+            return Optional.of("the client '" + plan.name() + "' has failed: " + lastError);
+        }
+        return ledger.hasSeenAny()
+                ? Optional.empty()
+                : Optional.of("no search finds the " + plan.writes().label() + " writes to " + plan.index()
+                        + (queue == null ? "" : ". Check that 'evenkeel writer' runs"));
+    }
+
+    /** Identifies the cluster that it uses now; empty if that does not answer. */
+    public Optional<String> cluster() {
+        return attempt(index::uuid);
+    }
+
+    /** Begins to read back the writes that are acknowledged now. */
+    public ReadBack readBack() {
+        return new ReadBack(ledger.expected());
+    }
+
+    /** Searches for writes until it has found them all. Not thread-safe. */
+    public final class ReadBack {
+
+        private final Set<Integer> missing;
+        private boolean complete;
+
+        private ReadBack(Set<Integer> missing) {
+            this.missing = missing;
+        }
+
+        /** Returns whether nothing is missing any more. */
+        public boolean search() {
+            complete = batches(missing.stream()).stream().allMatch(batch -> {
+                var found = attempt(() -> DrillClient.this.search(batch));
+                found.ifPresent(numbers -> numbers.forEach(missing::remove));
+                return found.isPresent();
+            });
+            return missing.isEmpty();
+        }
+
+        /** Counts what is missing as lost. Returns false if the last search failed, which proves no loss. */
+        public boolean finish() {
+            if (complete) {
+                ledger.lose(missing);
+            }
+            return complete;
+        }
+    }
+
+    /**
+     * Deletes those of its direct writes from a cluster without traffic that the active one lacks. A switch needs both
+     * to be equal.
+     *
+     * @param before only writes up to this time
+     */
+    public void deleteUncopied(String cluster, Instant before) throws IOException {
+        var names = TtlResolver.of(access.resolver());
+        String host = Objects.requireNonNull(access.hosts().get(cluster));
+        try (ElasticsearchClient pinned = builder(_ -> names.resolve(host)).build()) {
+            var old = new DrillIndex(pinned, access, index.name(), index.mark());
+            for (var batch : batches(rounds.entrySet()
+                    .stream()
+                    .filter(round -> round.getValue().startedAt().isBefore(before))
+                    .map(Map.Entry::getKey))) {
+                var copied = Set.copyOf(search(batch));
+                for (var found : old.search(batch)) {
+                    if (!copied.contains(found.number())) {
+                        old.delete(found.id());
+                    }
+                }
+            }
+        }
+    }
+
+    private static List<List<Integer>> batches(Stream<Integer> all) {
+        return all.gather(Gatherers.windowFixed(Ledger.BATCH)).toList();
+    }
+
+    /** A write that is queued twice has one id, so only the topic shows it. */
+    public void countDoubled(List<String> queuedIds) {
+        ledger.countDoubled(queuedIds.stream()
+                .filter(id -> id.startsWith(idPrefix()))
+                .map(id -> Integer.valueOf(id.substring(idPrefix().length())))
+                .toList());
+    }
+
+    /** Those that have ended, in the order of their starts. */
+    public List<Round> rounds() {
+        return List.copyOf(rounds.values());
+    }
+
+    public Ledger.Counts writes() {
+        return ledger.counts();
+    }
+
+    /** How often it has changed the cluster. */
+    public int moves() {
+        return (int) meters.get("evenkeel.client.switches").counter().count();
+    }
+
+    /** Starts no more rounds, and waits for those in flight. */
+    public void stop() {
+        clock.close();
+        callers.close();
+    }
+
+    @Override
+    public void close() {
+        clock.close();
+        callers.shutdownNow();
+        if (queue != null) {
+            queue.close();
+        }
+        attempt(() -> {
+            index.client().close();
+            return index;
+        });
+    }
+}

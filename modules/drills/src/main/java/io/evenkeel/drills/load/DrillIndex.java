@@ -1,0 +1,84 @@
+package io.evenkeel.drills.load;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import co.elastic.clients.elasticsearch.ElasticsearchClient;
+import co.elastic.clients.transport.ElasticsearchTransportBase;
+import co.elastic.clients.transport.http.TransportHttpClient;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.events.json.Json;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The documents of one client in a drill's index. It uses the client's transport, because the typed API refuses
+ * OpenSearch and Elasticsearch 8. Thread-safe.
+ *
+ * @param mark distinguishes them from those of other clients and drills; lower-case letters and digits
+ */
+record DrillIndex(ElasticsearchClient client, ServiceAccess access, String name, String mark) {
+
+    private static final String JSON = "application/json";
+
+    record Found(String id, int number) {}
+
+    Map<String, Object> document(int number) {
+        return Map.of("mark", mark, "number", number, access.timeField(), Instant.now().toString());
+    }
+
+    /** Elasticsearch chooses the id, so that a write that is applied twice can be seen. */
+    void add(int number) throws IOException {
+        send("POST", "/_doc", Json.bytes(document(number)));
+    }
+
+    void delete(String id) throws IOException {
+        send("DELETE", "/_doc/" + id, null);
+    }
+
+    /** Differs between the clusters, even if the index is replicated or restored. */
+    String uuid() throws IOException {
+        return send("GET", "/_settings/index.uuid", null).findPath("uuid").asText();
+    }
+
+    /** @param numbers at most {@link Ledger#BATCH} and a few */
+    List<Found> search(Collection<Integer> numbers) throws IOException {
+        var filters = List.of(Map.of("term", Map.of("mark", mark)), Map.of("terms", Map.of("number", numbers)));
+        var answer = send("POST", "/_search", Json.bytes(Map.of("size", 2 * numbers.size(), "_source",
+                List.of("number"), "query", Map.of("bool", Map.of("filter", filters)))));
+        if (answer.path("timed_out").asBoolean() || answer.at("/_shards/failed").asInt() > 0) {
+            throw new IOException("the search of " + name + " has only a partial result");
+        }
+        return answer.at("/hits/hits")
+                .valueStream()
+                .map(hit -> new Found(hit.path("_id").asText(), hit.at("/_source/number").asInt()))
+                .toList();
+    }
+
+    private JsonNode send(String method, String path, byte @Nullable [] body) throws IOException {
+        var headers = new HashMap<>(Map.of("Content-Type", JSON, "Accept", JSON));
+        String authorization = access.authorization().get();
+        if (!authorization.isEmpty()) {
+            headers.put("Authorization", authorization);
+        }
+        var request = new TransportHttpClient.Request(method, "/" + name + path, Map.of(), headers,
+                body == null ? null : List.of(ByteBuffer.wrap(body)));
+        var transport = (ElasticsearchTransportBase) client._transport();
+        // By default, the options ask for the media type of Elasticsearch 9.
+        var options = transport.options().with(builder -> builder.setHeader("Accept", JSON));
+        try (var response = transport.httpClient().performRequest("drill", null, request, options)) {
+            var content = response.body();
+            var answer = Json.tree(content == null ? "" : new String(content.asInputStream().readAllBytes(), UTF_8));
+            if (response.statusCode() / 100 != 2) {
+                throw new IOException((method + " " + request.path() + ": " + response.statusCode() + " "
+                        + answer.at("/error/type").asText()).strip());
+            }
+            return answer;
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.evenkeel.drills.load;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One search and one write, which a client sends at the same time.
+ *
+ * @param stale the search was answered, but without a write that is older than {@link Ledger#LATE_AFTER}
+ */
+public record Round(Instant startedAt, Instant endedAt, boolean read, boolean stale, boolean written) {
+
+    /** A time in which the client was not served. */
+    public record Outage(Instant from, Instant to) {
+
+        public Duration length() {
+            return Duration.between(from, to);
+        }
+    }
+
+    public boolean isServed() {
+        return read && written;
+    }
+
+    /**
+     * Each outage lasts from the start of a round that failed to the end of the next one that worked.
+     *
+     * @param rounds in the order of their starts
+     */
+    public static List<Outage> outages(List<Round> rounds) {
+        var outages = new ArrayList<Outage>();
+        boolean failing = false;
+        for (var round : rounds) {
+            boolean overlaps = !outages.isEmpty() && round.startedAt().isBefore(outages.getLast().to());
+            if (failing || (overlaps && !round.isServed())) {
+                outages.add(new Outage(outages.removeLast().from(), round.endedAt()));
+            } else if (!round.isServed()) {
+                outages.add(new Outage(round.startedAt(), round.endedAt()));
+            }
+            failing = !round.isServed();
+        }
+        return outages;
+    }
+}

@@ -1,0 +1,47 @@
+package io.evenkeel.drills.load;
+
+import io.evenkeel.client.NameResolver;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.Address;
+import org.xbill.DNS.Cache;
+import org.xbill.DNS.ExtendedResolver;
+import org.xbill.DNS.Lookup;
+import org.xbill.DNS.Resolver;
+import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.Type;
+
+/** Keeps each answer for its TTL, as the resolver of an application does. IPv4 only. */
+record TtlResolver(Resolver server, Cache cache) implements NameResolver {
+
+    /** @param server {@code host:port}; empty for the name servers of this machine */
+    static TtlResolver of(String server) {
+        int colon = server.lastIndexOf(':');
+        return new TtlResolver(server.isEmpty()
+                ? new ExtendedResolver()
+                : new SimpleResolver(new InetSocketAddress(server.substring(0, colon),
+                        Integer.parseInt(server.substring(colon + 1)))),
+                new Cache());
+    }
+
+    @Override
+    public Set<InetAddress> resolve(String host) throws IOException {
+        if (Address.isDottedQuad(host)) {
+            return Set.of(Address.getByAddress(host));
+        }
+        var lookup = new Lookup(host, Type.A);
+        lookup.setResolver(server);
+        lookup.setCache(cache);
+        var records = lookup.run();
+        if (records == null) {
+            throw new UnknownHostException(host + ": " + lookup.getErrorString());
+        }
+        return Stream.of(records).map(record -> ((ARecord) record).getAddress()).collect(Collectors.toSet());
+    }
+}

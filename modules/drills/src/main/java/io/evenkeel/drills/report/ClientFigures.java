@@ -1,0 +1,66 @@
+package io.evenkeel.drills.report;
+
+import io.evenkeel.drills.load.DrillClient;
+import io.evenkeel.drills.load.Ledger;
+import io.evenkeel.drills.load.Round;
+import io.evenkeel.drills.load.WriteKind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one client of a drill saw.
+ *
+ * @param outage the total time in which its searches or writes failed, from the fault until the recovery. This is its
+ *     RTO
+ * @param outageOnWayBack the same while traffic was switched back
+ * @param rpo the time in which it has made the writes that are lost; null if they were not read back
+ * @param moves how often it changed the cluster before the way back
+ * @param seconds one entry for each second in which it has started a round
+ */
+public record ClientFigures(String name, WriteKind kind, Duration outage, Duration outageOnWayBack,
+        @Nullable Duration rpo, int moves, Reads reads, Ledger.Counts writes, List<Second> seconds) {
+
+    /** @param stale answered, but without a write that is older than {@link Ledger#LATE_AFTER} */
+    public record Reads(int total, int failed, int stale) {}
+
+    /** @param at seconds since the fault; negative before it */
+    public record Second(long at, int rounds, int served, int stale) {}
+
+    /** @param recoveredAt {@link Instant#MAX} if the drill ended earlier */
+    public static ClientFigures of(DrillClient.Plan plan, List<Round> rounds, Ledger.Counts writes, int moves,
+            Instant faultAt, Instant recoveredAt) {
+        var lost = writes.lost();
+        var outages = Round.outages(rounds.stream().filter(round -> round.endedAt().isAfter(faultAt)).toList());
+        return new ClientFigures(plan.name(), plan.writes(),
+                total(outages.stream().filter(outage -> outage.from().isBefore(recoveredAt))),
+                total(outages.stream().filter(outage -> !outage.from().isBefore(recoveredAt))),
+                lost == null ? null : DrillClient.INTERVAL.multipliedBy(lost), moves,
+                new Reads(rounds.size(), count(rounds, round -> !round.read()), count(rounds, Round::stale)), writes,
+                seconds(rounds, faultAt));
+    }
+
+    private static Duration total(Stream<Round.Outage> outages) {
+        return Duration.ofMillis(outages.map(Round.Outage::length).mapToLong(Duration::toMillis).sum());
+    }
+
+    private static List<Second> seconds(List<Round> rounds, Instant faultAt) {
+        return rounds.stream()
+                .collect(Collectors.groupingBy(round -> Duration.between(faultAt, round.startedAt()).toSeconds(),
+                        TreeMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(second -> new Second(second.getKey(), second.getValue().size(),
+                        count(second.getValue(), Round::isServed), count(second.getValue(), Round::stale)))
+                .toList();
+    }
+
+    private static int count(List<Round> rounds, Predicate<Round> wanted) {
+        return (int) rounds.stream().filter(wanted).count();
+    }
+}

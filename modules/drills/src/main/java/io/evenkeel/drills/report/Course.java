@@ -1,0 +1,185 @@
+package io.evenkeel.drills.report;
+
+import io.evenkeel.admin.PastEvent;
+import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.Command;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.notification.Notification;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * How a failure was handled, as the topics know it.
+ *
+ * @param stages those that were reached, in the order of their times
+ * @param pages how often a person was called
+ * @param actions changes that Evenkeel has made on AWS
+ */
+public record Course(List<Milestone> stages, int pages, int actions, List<Entry> timeline) {
+
+    public static final Course NONE = new Course(List.of(), 0, 0, List.of());
+
+    public enum Stage {
+        DETECTED("Detected"),
+        DECIDED("Decided"),
+        ACTED("Acted"),
+        NAME_MOVED("The name has moved"),
+        SERVED("A client is served"),
+        HEALTHY("Fully healthy");
+
+        private final String title;
+
+        Stage(String title) {
+            this.title = title;
+        }
+
+        public String title() {
+            return title;
+        }
+    }
+
+    /** @param after since the fault */
+    public record Milestone(Stage stage, Duration after) {}
+
+    /** @param source such as {@code Decision} */
+    public record Entry(Duration after, String source, String text) {}
+
+    /**
+     * @param events oldest first
+     * @param names of the clusters and services whose events count
+     * @param faultAt by the broker's clock
+ * @param wayBackAt from then on, decisions and actions are no stages of the recovery
+     */
+    public static Course of(List<PastEvent> events, Set<String> names, Instant faultAt, Instant wayBackAt) {
+        var stages = new EnumMap<Stage, Duration>(Stage.class);
+        var timeline = new ArrayList<Entry>();
+        var pages = new HashSet<String>();
+        int actions = 0;
+        for (var past : relevant(events, names)) {
+            var after = Duration.between(faultAt, past.at()).truncatedTo(ChronoUnit.MILLIS);
+            // Evenkeel detects a move that it has not made by adopting it.
+ boolean isAdoption = stages.isEmpty() && past.event() instanceof FailoverTransition move && !move.isSwitching();
+ var stage = isAdoption ? Optional.of(Stage.DETECTED) : stage(past.event());
+            // Only the last recovery counts, and only if no failure follows it.
+            if (stage.isPresent() && (stage.get() == Stage.HEALTHY || stage.get() == Stage.DETECTED)) {
+                stages.remove(Stage.HEALTHY);
+            }
+            stage.filter(reached -> reached == Stage.HEALTHY || past.at().isBefore(wayBackAt)).ifPresent(reached -> stages.putIfAbsent(reached, after));
+            actions += stage.equals(Optional.of(Stage.ACTED)) ? 1 : 0;
+            if (past.event() instanceof Notification sent && isPage(sent)
+                    && pages.add(sent.incident() + "#" + sent.page())) {
+                timeline.add(new Entry(after, "Page", sent.title()));
+            }
+            entry(past.event(), after).ifPresent(timeline::add);
+        }
+        var milestones =
+                stages.entrySet().stream().map(reached -> new Milestone(reached.getKey(), reached.getValue())).toList();
+        return NONE.with(milestones, timeline, pages.size(), actions);
+    }
+
+    /** If a whole cluster fails, its single nodes would only hide what matters. */
+    private static List<PastEvent> relevant(List<PastEvent> events, Set<String> names) {
+        var own = events.stream().filter(past -> subjects(past.event()).anyMatch(subject -> names.contains(subject.split("/", 2)[0]))).toList();
+        boolean clusterFails = own.stream().anyMatch(past -> past.event() instanceof ClusterTransition cluster && cluster.to() == ClusterState.FAILED);
+        return own.stream().filter(past -> !clusterFails || !isAboutNodes(past.event())).toList();
+    }
+
+    private static boolean isAboutNodes(Object event) {
+        return event instanceof NodeTransition || (event instanceof Decision decision && decision.action() != Decision.Action.FAIL_OVER && decision.requestId().isEmpty());
+    }
+
+    /** Adds what only the drill has seen. */
+    public Course with(List<Milestone> moreStages, List<Entry> moreEntries) {
+        return with(moreStages, moreEntries, pages, actions);
+    }
+
+    private Course with(List<Milestone> moreStages, List<Entry> moreEntries, int allPages, int allActions) {
+        return new Course(
+                Stream.concat(stages.stream(), moreStages.stream())
+                        .sorted(Comparator.comparing(Milestone::after))
+                        .toList(),
+                allPages, allActions,
+                Stream.concat(timeline.stream(), moreEntries.stream())
+                        .sorted(Comparator.comparing(Entry::after))
+                        .toList());
+    }
+
+    private static boolean isPage(Notification sent) {
+        return sent.kind().isIncident() && sent.severity() == Alert.Severity.PAGE && sent.firing() > 0;
+    }
+
+    private static Stream<String> subjects(Object event) {
+        return switch (event) {
+            case NodeTransition node -> Stream.of(node.node().toString());
+            case ClusterTransition cluster -> Stream.of(cluster.cluster().value());
+            case FailoverTransition move -> Stream.of(move.service().value());
+            case Decision decision -> Stream.of(decision.subject());
+            case ActionOutcome outcome ->
+                IncidentId.parse(outcome.request().incident()).map(IncidentId::subject).stream();
+            case Alert alert -> Stream.of(alert.label(Labels.CLUSTER), alert.label(Labels.SERVICE));
+            case Notification sent -> sent.alerts().stream().flatMap(Course::subjects);
+            default -> Stream.empty();
+        };
+    }
+
+    private static Optional<Stage> stage(Object event) {
+        return Optional.ofNullable(switch (event) {
+            case NodeTransition node -> switch (node.to()) {
+                case DOWN, UNREACHABLE, DRAINING -> Stage.DETECTED;
+                case RETIRED -> node.from() == NodeState.UP || node.from() == NodeState.SUSPECT ? Stage.DETECTED : null;
+                case UP -> node.from() == NodeState.SUSPECT ? null : Stage.HEALTHY;
+                case JOINING, SUSPECT, RECOVERING, FLAPPING, UNKNOWN -> null;
+            };
+            case ClusterTransition cluster -> switch (cluster.to()) {
+                case FAILED, OVERLOADED, QUORUM_LOST -> Stage.DETECTED;
+                case HEALTHY -> Stage.HEALTHY;
+                case DEGRADED, UNKNOWN, RETIRED -> null;
+            };
+            case Decision decision when decision.verdict() == Decision.Verdict.ACT && decision.stop() == null ->
+                Stage.DECIDED;
+            case Decision decision when decision.verdict() == Decision.Verdict.DONE
+                    && decision.step() == OperationStep.AWAITING_CLIENTS ->
+                Stage.NAME_MOVED;
+            case Decision decision when decision.verdict() == Decision.Verdict.IN_PROGRESS && decision.step() == OperationStep.BLOCKING_WRITES -> Stage.DECIDED;
+ case Alert alert when !alert.fires() -> Stage.HEALTHY;
+ case ActionOutcome outcome when outcome.status().isEffective()
+                    && !(outcome.request().command() instanceof Command.ClusterTask) ->
+                Stage.ACTED;
+            default -> null;
+        });
+    }
+
+    private static Optional<Entry> entry(Object event, Duration after) {
+        return Optional.ofNullable(switch (event) {
+            case NodeTransition node when node.from() != node.to() && stage(node).isPresent() ->
+                new Entry(after, "Node", node.node() + " is " + node.to() + ": " + node.reason());
+            case ClusterTransition cluster when cluster.from() != cluster.to() ->
+                new Entry(after, "Cluster", cluster.cluster() + " is " + cluster.to() + ": " + cluster.reason());
+            case FailoverTransition move when !move.isSwitching() ->
+                new Entry(after, "Traffic", move.service() + " is served by " + move.active());
+            case Decision decision ->
+                new Entry(after, "Decision", decision.subject() + ": " + decision.verdict() + ", " + decision.reason());
+            case ActionOutcome outcome when outcome.status().isEnd()
+                    && outcome.status() != ActionOutcome.Status.POSTPONED ->
+                new Entry(after, "Action", outcome.status() + ": " + outcome.detail());
+            default -> null;
+        });
+    }
+}

@@ -1,0 +1,66 @@
+package io.evenkeel.drills.report;
+
+import io.evenkeel.admin.AdminSession;
+import io.evenkeel.admin.History;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reports on real incidents. No client has measured them, so they have only what the topics know. */
+public final class IncidentReports {
+
+    /** An incident that was never resolved must not make the command read months. */
+    private static final Duration LONGEST = Duration.ofDays(1);
+    /** The last transition and the resolved alert are not written at the same time. */
+    private static final Duration MARGIN = Duration.ofSeconds(5);
+
+    private IncidentReports() {}
+
+    /** Empty if the topics do not know this incident. */
+    public static Optional<Report> read(AdminSession session, List<DecisionPolicy.Service> services, String incident) {
+        var history = session.history();
+        var alerts = history.alerts(incident);
+        var decisions = history.decisions(incident);
+        var id = History.parse(incident).filter(_ -> !alerts.isEmpty() || !decisions.isEmpty());
+        if (id.isEmpty()) {
+            return Optional.empty();
+        }
+        var from = id.get().openedAt();
+        boolean isOpen = alerts.stream().anyMatch(Alert::fires);
+        var end = isOpen
+                ? session.fleet().now()
+                : Stream.concat(alerts.stream().map(Alert::at), decisions.stream().map(Decision::at))
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow();
+        var to = Collections.min(List.of(end, from.plus(LONGEST)));
+        var course = Course.of(history.events(from, to.plus(MARGIN)), names(id.get(), alerts, services), from, Instant.MAX);
+        String summary = alerts.isEmpty() ? decisions.getLast().reason() : alerts.getFirst().title();
+        return Optional.of(new Report(incident, "Incident of " + id.get().subject(),
+                (isOpen ? "Still open: " : "Ended: ") + summary, from, Duration.between(from, to), null, List.of(),
+                List.of(), List.of(), course));
+    }
+
+    /** Its cluster or service, and the services and clusters that belong to that. */
+    private static Set<String> names(IncidentId id, List<Alert> alerts, List<DecisionPolicy.Service> services) {
+        var own = new HashSet<>(List.of(id.subject().split("/", 2)[0]));
+        alerts.forEach(alert -> own.addAll(List.of(alert.label(Labels.CLUSTER), alert.label(Labels.SERVICE))));
+        own.remove("");
+        var names = new HashSet<>(own);
+        services.stream()
+                .map(service -> List.of(service.id().value(), service.primary().value(), service.standby().value()))
+                .filter(parts -> !Collections.disjoint(parts, own))
+                .forEach(names::addAll);
+        return names;
+    }
+}

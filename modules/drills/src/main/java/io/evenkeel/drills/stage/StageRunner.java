@@ -1,0 +1,104 @@
+package io.evenkeel.drills.stage;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Waits for one stage after the other, and prints each with its time. Not thread-safe. */
+public final class StageRunner {
+
+    private static final Duration REMIND_AFTER = Duration.ofSeconds(30);
+
+    private final Consumer<String> out;
+    private final Duration poll;
+    private final Runnable watch;
+    private final List<Reached> reached = new ArrayList<>();
+    private long zeroNanos = System.nanoTime();
+
+    /** @param after since {@link #restartClock} */
+    public record Reached(String name, Duration after, String detail) {}
+
+    /** @param watch called at each poll; it ends the wait by throwing */
+    public StageRunner(Consumer<String> out, Duration poll, Runnable watch) {
+        this.out = out;
+        this.poll = poll;
+        this.watch = watch;
+    }
+
+    public void restartClock() {
+        zeroNanos = System.nanoTime();
+    }
+
+    public void reach(String name, String detail) {
+        var after = since(zeroNanos);
+        reached.add(new Reached(name, after, detail));
+        out.accept(String.format(Locale.ROOT, "%9.3f s  %-34s  %s", after.toMillis() / 1000.0, name, detail)
+                .stripTrailing());
+    }
+
+    /** Prints a line below the last stage. */
+    public void print(String line) {
+        out.accept("             " + line);
+    }
+
+    public List<Reached> reached() {
+        return List.copyOf(reached);
+    }
+
+    /** @throws StageFailure after the limit */
+    public void await(String name, BooleanSupplier condition, Duration limit) throws InterruptedException {
+        awaitNone(name, () -> condition.getAsBoolean() ? Optional.empty() : Optional.of(""), limit);
+    }
+
+    /**
+     * @param obstacle returns why the stage is not reached yet
+     * @throws StageFailure after the limit, with the last obstacle
+     */
+    public void awaitNone(String name, Supplier<Optional<String>> obstacle, Duration limit)
+            throws InterruptedException {
+        long began = System.nanoTime();
+        var remindAt = REMIND_AFTER;
+        for (var found = look(obstacle); found.isPresent(); found = look(obstacle)) {
+            String why = found.get().isEmpty() ? "" : ": " + found.get();
+            if (since(began).compareTo(limit) > 0) {
+                throw new StageFailure(name + ": did not happen within " + limit.toSeconds() + " s" + why);
+            }
+            if (since(began).compareTo(remindAt) > 0) {
+                print("waiting for '" + name + "'" + why);
+                remindAt = remindAt.plus(REMIND_AFTER);
+            }
+            Thread.sleep(poll);
+        }
+        reach(name, "");
+    }
+
+    /** @throws StageFailure if the condition does not hold for this long */
+    public void stays(String name, BooleanSupplier condition, Duration time) throws InterruptedException {
+        for (long began = System.nanoTime(); since(began).compareTo(time) < 0;) {
+            watch.run();
+            require(name, condition);
+            Thread.sleep(poll);
+        }
+        reach(name, "for " + time.toSeconds() + " s");
+    }
+
+    public void require(String name, BooleanSupplier condition) {
+        if (!condition.getAsBoolean()) {
+            throw new StageFailure(name + ": is not so");
+        }
+    }
+
+    private Optional<String> look(Supplier<Optional<String>> obstacle) {
+        watch.run();
+        return obstacle.get();
+    }
+
+    private static Duration since(long nanos) {
+        return Duration.ofNanos(System.nanoTime() - nanos);
+    }
+}

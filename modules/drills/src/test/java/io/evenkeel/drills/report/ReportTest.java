@@ -1,0 +1,85 @@
+package io.evenkeel.drills.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.admin.PastEvent;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.drills.load.DrillClient;
+import io.evenkeel.drills.load.Ledger;
+import io.evenkeel.drills.load.Round;
+import io.evenkeel.drills.load.WriteKind;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReportTest {
+
+    private static final Instant FAULT = Instant.parse("2026-11-22T10:00:00Z");
+    private static final DrillClient.Plan PLAN = new DrillClient.Plan("DNS", URI.create("http://search.test"), false,
+            WriteKind.DIRECT, "evenkeel-drill", true);
+
+    /** One round a second from 2 s before the fault. A point is served, and an x has failed. */
+    private static ClientFigures figures(String history, int recoveredAfter) {
+        var rounds = IntStream.range(0, history.length())
+                .mapToObj(i -> new Round(FAULT.plusSeconds(i - 2L), FAULT.plusSeconds(i - 2L).plusMillis(100),
+                        history.charAt(i) == '.', false, true))
+                .toList();
+        return ClientFigures.of(PLAN, rounds, new Ledger.Counts(50, 0, 10, 0, 0), 1, FAULT,
+                FAULT.plusSeconds(recoveredAfter));
+    }
+
+    private static PastEvent cluster(String name, ClusterState to, int after) {
+        var at = FAULT.plusSeconds(after);
+        return new PastEvent(at, new ClusterTransition(new ClusterId(name), ClusterState.UNKNOWN, to, at, 2, 1, FAULT,
+                "<script>alert(1)</script>", Voters.NONE, List.of(), List.of(), "r1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"........, 0", "x......., 0", "..xxx..., 3100", "..x..x.., 2200", "..xxxxxx, 5100"})
+    void theOutageAddsUpEachTimeFromAFailureToTheNextAnswer(String history, long millis) {
+        assertThat(figures(history, 60).outage()).hasMillis(millis);
+    }
+
+    @Test
+    void theWayBackIsCountedSeparately() {
+        var figures = figures("..xx....x..", 5);
+
+        assertThat(figures.outage()).hasMillis(2_100);
+        assertThat(figures.outageOnWayBack()).hasMillis(1_100);
+        assertThat(figures.reads()).isEqualTo(new ClientFigures.Reads(11, 3, 0));
+        assertThat(figures.rpo()).hasSeconds(2);
+    }
+
+    @Test
+    void theFirstDetectionAndTheLastRecoveryOfItsOwnClustersCount() {
+        var events = List.of(cluster("other", ClusterState.FAILED, 1), cluster("primary", ClusterState.FAILED, 2),
+                cluster("primary", ClusterState.HEALTHY, 10), cluster("primary", ClusterState.FAILED, 20),
+                cluster("primary", ClusterState.HEALTHY, 30));
+        var detected = new Course.Milestone(Course.Stage.DETECTED, Duration.ofSeconds(2));
+
+        assertThat(Course.of(events, Set.of("primary"), FAULT, Instant.MAX).stages()).containsExactly(detected,
+                new Course.Milestone(Course.Stage.HEALTHY, Duration.ofSeconds(30)));
+        assertThat(Course.of(events.subList(0, 4), Set.of("primary"), FAULT, Instant.MAX).stages()).containsExactly(detected);
+    }
+
+    @Test
+    void thePageEscapesAllTextAndRefersToNoOtherFile() {
+        var course = Course.of(List.of(cluster("primary", ClusterState.FAILED, 2)), Set.of("primary"), FAULT, Instant.MAX);
+        var report = new Report("3f9a", "<script>", "<script>", FAULT, Duration.ofMinutes(1), DrillRun.Status.FAILED,
+                List.of("<script>"), List.of(new Report.Objective("<script>", Duration.ZERO, Duration.ofSeconds(3))),
+                List.of(figures("..xxx...", 60)), course);
+
+        assertThat(new ReportPage(report).html()).contains("FAILED", "missed", "&lt;script&gt;alert(1)", "<svg")
+                .doesNotContain("<script", "href=", "src=", "url(");
+    }
+}

@@ -1,0 +1,37 @@
+package io.evenkeel.events.codec;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.drill.DrillRun;
+
+/** Runs of drills. */
+final class DrillCodec {
+
+    private DrillCodec() {}
+
+    static io.evenkeel.events.avro.DrillRun encode(DrillRun run) {
+        var target = run.target();
+        return io.evenkeel.events.avro.DrillRun.newBuilder()
+                .setId(run.id())
+                .setDrill(run.drill())
+                .setBy(run.by())
+                .setService(run.service().value())
+                .setScope(target.scope().name())
+                .setCluster(target.cluster().value())
+                .setNode(target.node())
+                .setInstance(target.instance())
+                .setHost(target.host())
+                .setStatus(run.status().name())
+                .setUndo(run.undo())
+                .setStartedAtMicros(AvroValues.micros(run.startedAt()))
+                .build();
+    }
+
+    static DrillRun decode(io.evenkeel.events.avro.DrillRun avro) {
+        var target = new DrillRun.Target(DrillRun.Scope.valueOf(avro.getScope()), new ClusterId(avro.getCluster()),
+                avro.getNode(), avro.getInstance(), avro.getHost());
+        return new DrillRun(avro.getId(), avro.getDrill(), avro.getBy(), new ServiceId(avro.getService()), target,
+                DrillRun.Status.valueOf(avro.getStatus()), avro.getUndo(),
+                AvroValues.instant(avro.getStartedAtMicros()));
+    }
+}
