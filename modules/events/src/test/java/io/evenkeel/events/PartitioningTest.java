@@ -7,6 +7,7 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.health.event.HealthProgress;
+import io.evenkeel.events.testing.SampleEvents;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 import org.junit.jupiter.api.Test;
 
@@ -31,16 +32,16 @@ class PartitioningTest {
 
     @Test
     void allEventsOfAClusterHaveTheSamePartition() {
-        int home = Partitioning.SPREAD.forCluster(Samples.CLUSTER);
-        var ofTheCluster = Samples.events().stream().filter(event -> Keys.of(event).startsWith("search-eu")).toList();
+        int home = Partitioning.SPREAD.forCluster(SampleEvents.CLUSTER);
+        var ofTheCluster = SampleEvents.events().stream().filter(event -> Keys.of(event).startsWith("search-eu")).toList();
         assertThat(ofTheCluster).hasSize(15)
                 .allSatisfy(event -> assertThat(Partitioning.ofEvent(event, 12)).isEqualTo(home));
     }
 
     @Test
     void anOutcomeHasThePartitionOfItsRequest() {
-        var request = Samples.replaceRequest();
-        var outcome = Samples.first(ActionOutcome.class);
+        var request = SampleEvents.replaceRequest();
+        var outcome = SampleEvents.first(ActionOutcome.class);
         assertThat(Keys.of(outcome)).isEqualTo("asg-data/req-1");
         assertThat(Partitioning.ofEvent(outcome, 12)).isEqualTo(Partitioning.ofEvent(request, 12))
                 .isEqualTo(Partitioning.SPREAD.forSerialKey("asg-data"));
@@ -49,12 +50,12 @@ class PartitioningTest {
     @Test
     void progressOnAPartitionGoesToThePartitionOfThatNumber() {
         for (int partition = 0; partition < 12; partition++) {
-            assertThat(Partitioning.ofEvent(new HealthProgress(partition, Samples.T0), 12)).isEqualTo(partition);
+            assertThat(Partitioning.ofEvent(new HealthProgress(partition, SampleEvents.T0), 12)).isEqualTo(partition);
         }
     }
 
     @Test
     void theKeyOfANodeIsItsClusterAndName() {
-        assertThat(NodeId.parse(Keys.of(Samples.target()))).isEqualTo(Samples.NODE);
+        assertThat(NodeId.parse(Keys.of(SampleEvents.target()))).isEqualTo(SampleEvents.NODE);
     }
 }

@@ -3,12 +3,9 @@ package io.evenkeel.topology;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.alert.RunProblems;
-import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.health.event.HealthProgress;
-import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.order.OneTimeOrder;
@@ -17,12 +14,11 @@ import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.core.probe.Proof;
-import io.evenkeel.events.PolicyRecord;
-import io.evenkeel.events.Tick;
 import io.evenkeel.events.TopicContents;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.kafka.DeadLetters;
 import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.events.testing.SampleEvents;
 import io.evenkeel.topology.alert.AlertTopology;
 import io.evenkeel.topology.decision.DecisionTopology;
 import io.evenkeel.topology.health.HealthTopology;
@@ -58,16 +54,12 @@ class ForeignRecordsTest {
         }
     }
 
+    /** Orders have no schema, so they are not among the samples. */
     private static List<Object> events() {
-        var at = Samples.T0;
-        return List.of(new Tick("stranger", 1), Samples.target("d1", "data"),
-                new HealthInput.ClusterExpected(Samples.CLUSTER, List.of()),
-                Samples.moved("d1", NodeState.UP, NodeState.DOWN, at, 2, "data"),
-                Samples.moved(ClusterState.FAILED, at), new HealthProgress(0, at), ClusterFacts.none(Samples.CLUSTER),
-                RunProblems.rights("host", "grants"),
-                new StandingOrder(StandingOrder.Kind.ARM, "*", "stranger", "", at, Instant.MAX),
-                OneTimeOrder.resumption("id", "primary", "stranger", "", at),
-                new PolicyRecord("r9", 1, 1, "{}", "stranger"));
+        var events = new ArrayList<>(SampleEvents.events());
+        events.add(new StandingOrder(StandingOrder.Kind.ARM, "*", "stranger", "", Samples.T0, Instant.MAX));
+        events.add(OneTimeOrder.resumption("id", "primary", "stranger", "", Samples.T0));
+        return events;
     }
 
     @ParameterizedTest
@@ -78,6 +70,8 @@ class ForeignRecordsTest {
         try (var driver = new DrivenTopology(state, serdes -> noting(application.of(serdes), inputs))) {
             assertThat(inputs).isNotEmpty();
             for (var topic : inputs) {
+                assertThat(events()).as("a sample for %s", topic.name())
+                        .anyMatch(event -> contents.accepts(topic.name(), event));
                 for (byte[] garbage : List.of(new byte[0], new byte[]{42, 1}, "{\"a\":1}".getBytes(UTF_8),
                         new byte[1_400_000])) {
                     driver.writeBytes(topic, Samples.CLUSTER.value(), garbage, Samples.T0);
@@ -124,10 +118,32 @@ class ForeignRecordsTest {
         }
     }
 
+    @Test
+    void aSlowPublisherDoesNotHideAFailure() throws Exception {
+        try (var driver = new DrivenTopology(state, Application.HEALTH::of)) {
+            var results = Samples.TOPICS.probeResults();
+            driver.write(Samples.TOPICS.targets(),
+                    new HealthInput.ClusterExpected(Samples.CLUSTER, Samples.ONE_VANTAGE), Samples.T0);
+            driver.write(results, result("agent", 1, Proof.SERVED), Samples.T0);
+            for (int round = 2; round <= 6; round++) {
+                var at = Samples.T0.plusSeconds(2L * round);
+                driver.write(results, result("agent", round, Proof.GONE), at);
+                driver.write(results, result("slow", round, Proof.SERVED, Duration.ofSeconds(30)), at.plusSeconds(1));
+            }
+
+            assertThat(driver.read(Samples.TOPICS.clusterTransitions(), ClusterTransition.class).getLast().to())
+                    .isEqualTo(ClusterState.FAILED);
+        }
+    }
+
     private static ProbeResult result(String agent, int counter, Proof proof) {
+        return result(agent, counter, proof, Duration.ZERO);
+    }
+
+    private static ProbeResult result(String agent, int counter, Proof proof, Duration age) {
         return new ProbeResult.ClusterProbed(Samples.CLUSTER, new ProbeSource("va", "z1", agent, agent, counter),
                 new ClusterView(1, 1, proof, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, ""),
-                new ProbeResult.Timing(Duration.ZERO, Duration.ZERO, Duration.ofSeconds(2)));
+                new ProbeResult.Timing(Duration.ZERO, age, Duration.ofSeconds(2)));
     }
 
     private static void assertOneDeadLetter(DrivenTopology driver, String what) {

@@ -14,7 +14,6 @@ import io.evenkeel.core.health.policy.Consequence;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.core.probe.ProbeResult.Outcome;
-import io.evenkeel.events.Samples;
 import io.evenkeel.events.UndecodableEventException;
 import io.evenkeel.events.UndecodableEventException.Reason;
 import io.evenkeel.events.avro.AllowedResponse;
@@ -25,6 +24,7 @@ import io.evenkeel.events.avro.ProbeReason;
 import io.evenkeel.events.avro.ProbeResult;
 import io.evenkeel.events.avro.StopKind;
 import io.evenkeel.events.avro.Tick;
+import io.evenkeel.events.testing.SampleEvents;
 import java.io.File;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class EventCodecTest {
 
     static List<Object> events() {
-        return Samples.events();
+        return SampleEvents.events();
     }
 
     private static List<Schema> schemas() {
@@ -73,7 +73,7 @@ class EventCodecTest {
     @ParameterizedTest
     @EnumSource(FailureReason.class)
     void everyFailureReasonHasItsSymbol(FailureReason reason) {
-        var decoded = (NodeProbed) EventCodec.decode(EventCodec.encode(Samples.nodeProbed(reason)));
+        var decoded = (NodeProbed) EventCodec.decode(EventCodec.encode(SampleEvents.nodeProbed(reason)));
         assertThat(decoded.outcome()).isEqualTo(new Outcome.Failure(reason, "said no"));
     }
 
@@ -91,7 +91,7 @@ class EventCodecTest {
 
     @Test
     void aCommandOfANewerWriterIsRejected() {
-        var avro = (io.evenkeel.events.avro.ActionRequest) EventCodec.encode(Samples.replaceRequest());
+        var avro = (io.evenkeel.events.avro.ActionRequest) EventCodec.encode(SampleEvents.replaceRequest());
         avro.setCommand(CommandKind.UNKNOWN);
         assertThatThrownBy(() -> EventCodec.decode(avro)).isInstanceOfSatisfying(UndecodableEventException.class,
                 poison -> assertThat(poison.reason()).isEqualTo(Reason.REJECTED));
@@ -99,19 +99,19 @@ class EventCodecTest {
 
     @Test
     void statusOfANewerWriterCountsAsUnknownEffect() {
-        var avro = (io.evenkeel.events.avro.ActionOutcome) EventCodec.encode(Samples.first(ActionOutcome.class));
+        var avro = (io.evenkeel.events.avro.ActionOutcome) EventCodec.encode(SampleEvents.first(ActionOutcome.class));
         avro.setStatus(OutcomeStatus.UNKNOWN);
         assertThat(((ActionOutcome) EventCodec.decode(avro)).status()).isEqualTo(ActionOutcome.Status.UNKNOWN_EFFECT);
     }
 
     @Test
     void anEventWithAForbiddenValueIsRejected() {
-        var badName = (ProbeResult) EventCodec.encode(Samples.nodeProbed(FailureReason.DISK));
+        var badName = (ProbeResult) EventCodec.encode(SampleEvents.nodeProbed(FailureReason.DISK));
         badName.setNode("no/slash");
         assertThatThrownBy(() -> EventCodec.decode(badName)).isInstanceOf(UndecodableEventException.class)
                 .hasMessageContaining("ProbeResult")
                 .hasMessageContaining("no/slash");
-        var badAge = (ProbeResult) EventCodec.encode(Samples.nodeProbed(FailureReason.DISK));
+        var badAge = (ProbeResult) EventCodec.encode(SampleEvents.nodeProbed(FailureReason.DISK));
         badAge.setAgeAtSendMicros(-1);
         assertThatThrownBy(() -> EventCodec.decode(badAge)).isInstanceOf(UndecodableEventException.class);
     }
@@ -132,7 +132,7 @@ class EventCodecTest {
 
     @Test
     void anUnknownSeverityCountsAsPageAndAnUnknownStatusAsFiring() {
-        var avro = (io.evenkeel.events.avro.Alert) EventCodec.encode(Samples.alert(Alert.Severity.INFO));
+        var avro = (io.evenkeel.events.avro.Alert) EventCodec.encode(SampleEvents.alert(Alert.Severity.INFO));
         avro.setSeverity(io.evenkeel.events.avro.Severity.UNKNOWN);
         avro.setStatus(io.evenkeel.events.avro.AlertStatus.UNKNOWN);
         var alert = (Alert) EventCodec.decode(avro);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.events.Partitioning;
-import io.evenkeel.events.Samples;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.Topics;
+import io.evenkeel.events.testing.SampleEvents;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -31,14 +31,14 @@ class EventPublisherTest {
     void anEventIsPublishedWithItsKeyAndPartition() {
         var kafka = kafka(true, TEXT);
         try (var publisher = new EventPublisher(() -> kafka)) {
-            assertThat(publisher.send(topics.targets(), Samples.target()).toCompletableFuture()).isCompleted();
+            assertThat(publisher.send(topics.targets(), SampleEvents.target()).toCompletableFuture()).isCompleted();
             assertThat(publisher.send(topics.probeResults(), "w", 7, new Tick("w", 1)).toCompletableFuture())
                     .isCompleted();
             assertThat(publisher.sendTombstone(topics.standingOrders(), "hold/a", 0).toCompletableFuture())
                     .isCompleted();
         }
         assertThat(kafka.history()).extracting(sent -> sent.key() + " " + sent.partition())
-                .containsExactly("search-eu/data-1 " + Partitioning.SPREAD.forCluster(Samples.CLUSTER), "w 7",
+                .containsExactly("search-eu/data-1 " + Partitioning.SPREAD.forCluster(SampleEvents.CLUSTER), "w 7",
                         "hold/a 0");
         assertThat(kafka.history().getLast().value()).isNull();
     }
@@ -47,7 +47,7 @@ class EventPublisherTest {
     void aFailedRecordIsCountedAndReported() {
         var kafka = kafka(false, TEXT);
         try (var publisher = new EventPublisher(() -> kafka)) {
-            var sent = publisher.send(topics.targets(), Samples.target()).toCompletableFuture();
+            var sent = publisher.send(topics.targets(), SampleEvents.target()).toCompletableFuture();
             assertThat(sent).isNotDone();
             kafka.errorNext(new TimeoutException("30 s"));
             assertThat(sent).failsWithin(Duration.ofSeconds(1))
@@ -64,7 +64,7 @@ class EventPublisherTest {
             throw new SerializationException("no schema");
         });
         try (var publisher = new EventPublisher(() -> kafka)) {
-            assertThat(publisher.send(topics.targets(), Samples.target()).toCompletableFuture())
+            assertThat(publisher.send(topics.targets(), SampleEvents.target()).toCompletableFuture())
                     .isCompletedExceptionally();
             assertThat(publisher.failures()).isEqualTo(1);
         }
@@ -78,9 +78,9 @@ class EventPublisherTest {
         var working = kafka(true, TEXT);
         var producers = new ArrayDeque<Producer<String, Object>>(List.of(broken, working));
         try (var publisher = new EventPublisher(producers::removeFirst, Duration.ZERO)) {
-            assertThat(publisher.send(topics.targets(), Samples.target()).toCompletableFuture())
+            assertThat(publisher.send(topics.targets(), SampleEvents.target()).toCompletableFuture())
                     .isCompletedExceptionally();
-            assertThat(publisher.send(topics.targets(), Samples.target()).toCompletableFuture()).isCompleted();
+            assertThat(publisher.send(topics.targets(), SampleEvents.target()).toCompletableFuture()).isCompleted();
         }
         await().until(broken::closed);
         assertThat(working.history()).hasSize(1);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.events.Samples;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.UndecodableEventException;
@@ -14,6 +13,7 @@ import io.evenkeel.events.registry.ConfluentAvroSerializer;
 import io.evenkeel.events.registry.RegistryServer;
 import io.evenkeel.events.registry.RegistryUnavailableException;
 import io.evenkeel.events.registry.SchemaRegistration;
+import io.evenkeel.events.testing.SampleEvents;
 import java.io.EOFException;
 import java.net.ConnectException;
 import java.util.HashMap;
@@ -41,7 +41,7 @@ class EventSerdesTest {
     }
 
     static List<Object> events() {
-        return Samples.events();
+        return SampleEvents.events();
     }
 
     @ParameterizedTest
@@ -57,7 +57,7 @@ class EventSerdesTest {
     void topicsWithSeveralTypesHaveASubjectForEachRecord() {
         try (var serdes = serdes(Map.of("auto.register.schemas", "true"))) {
             serdes.serializer().serialize(topics.probeResults().name(), new Tick("w", 1));
-            serdes.serializer().serialize(topics.alerts().name(), Samples.alert(Alert.Severity.INFO));
+            serdes.serializer().serialize(topics.alerts().name(), SampleEvents.alert(Alert.Severity.INFO));
         }
         assertThat(server.subjects()).containsOnlyKeys("evenkeel.probe-results.v1-io.evenkeel.events.avro.Tick",
                 "evenkeel.alerts.v1-value");

@@ -1,4 +1,4 @@
-package io.evenkeel.events;
+package io.evenkeel.events.testing;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
@@ -23,6 +23,7 @@ import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
 import io.evenkeel.core.decision.event.StopCause;
+import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.FactGroup;
@@ -61,6 +62,8 @@ import io.evenkeel.core.probe.ProbeResult.Purpose;
 import io.evenkeel.core.probe.ProbeResult.Timing;
 import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.core.probe.Proof;
+import io.evenkeel.events.PolicyRecord;
+import io.evenkeel.events.Tick;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -71,7 +74,7 @@ import java.util.TreeSet;
 /**
  * One event of each type. Every field has a different value, and none its default, so that tests notice swapped fields.
  */
-public final class Samples {
+public final class SampleEvents {
 
     public static final Instant T0 = Instant.parse("2026-11-22T10:00:00.123456Z");
     public static final ClusterId CLUSTER = new ClusterId("search-eu");
@@ -96,7 +99,7 @@ public final class Samples {
             new Command.ReplaceInstance(NODE, "asg-data", "i-0abc", GateName.CAPACITY), T0, T0.plusSeconds(300), 77,
             "rev-1", "DOWN for 60 s");
 
-    private Samples() {}
+    private SampleEvents() {}
 
     public static NodeTarget target() {
         return TARGET;
@@ -201,6 +204,9 @@ public final class Samples {
                         "storm", T0, "rev-1"),
                 facts(), ClusterFacts.none(CLUSTER),
                 new PolicyRecord("rev-1", 2, 3, "health: {failureThreshold: 3}", "run-1"), new HealthProgress(7, T0),
+                new DrillRun("run-1", "kill-primary", "ann", new ServiceId("search"),
+                        new DrillRun.Target(DrillRun.Scope.NODE, CLUSTER, "data-1", "i-0abc", "10.0.0.1"),
+                        DrillRun.Status.ABORTED, "stop-node", T0),
                 new DataComparison(new ServiceId("search"), Duration.ofMillis(7),
                         List.of(new DataComparison.Side(new ClusterId("standby"),
                                 List.of(new IndexData("orders", true, new IndexData.Documents(9, T0),
