@@ -29,7 +29,7 @@ final class MemberQuery {
 
     private static final String STATE = "/_cluster/state/" + Elasticsearch.MASTER_NODE + ",nodes?local=true"
             + "&filter_path=cluster_name,cluster_uuid," + Elasticsearch.MASTER_NODE
-            + ",nodes.*.name,nodes.*.ephemeral_id,nodes.*.attributes,nodes.*.roles";
+            + ",nodes.*.name,nodes.*.ephemeral_id,nodes.*.attributes,nodes.*.roles,nodes.*.transport_address";
 
     private final ProbeHttp http;
     private final ClusterId cluster;
@@ -115,6 +115,8 @@ final class MemberQuery {
         node.path("attributes")
                 .properties()
                 .forEach(attribute -> attributes.put(attribute.getKey(), attribute.getValue().asText()));
+        String transport = node.path("transport_address").asText("");
+        attributes.put(SeenNode.IP, transport.substring(0, Math.max(0, transport.lastIndexOf(':'))));
         String address = report == null ? "" : report.path("http").path("publish_address").asText("");
         String whyMissing =
                 report == null ? "the node did not report its HTTP address" : "the node publishes no HTTP address";

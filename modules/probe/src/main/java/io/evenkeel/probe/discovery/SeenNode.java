@@ -1,6 +1,7 @@
 package io.evenkeel.probe.discovery;
 
 import io.evenkeel.core.cluster.Member;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +15,10 @@ import java.util.Set;
  */
 record SeenNode(Member member, String ephemeralId, String url, Optional<Set<String>> roles,
         Map<String, String> attributes) {
+
+    /** The attribute with the address at which other nodes reach it. Elasticsearch's filters use the same name. */
+    static final String IP = "_publish_ip";
+
     SeenNode {
         attributes = Map.copyOf(attributes);
     }
@@ -28,6 +33,12 @@ record SeenNode(Member member, String ephemeralId, String url, Optional<Set<Stri
 
     String attribute(String key) {
         return attributes.getOrDefault(key, "");
+    }
+
+    SeenNode withAttribute(String key, String value) {
+        var next = new HashMap<>(attributes);
+        next.put(key, value);
+        return new SeenNode(member, ephemeralId, url, roles, next);
     }
 
     SeenNode unreachable(String problem) {

@@ -83,7 +83,9 @@ public final class TargetDiscovery {
     public void round() throws InterruptedException {
         var uuids = seeds.read(book.uuids(subject.cluster()));
         var listing = members();
-        var sources = new TargetPlan.Sources(listing.map(MemberQuery.Listing::members), instances(),
+        var instances = instances();
+        var lookup = new InstanceLookup(subject.settings(), groups, instances.orElse(List.of()));
+        var sources = new TargetPlan.Sources(listing.map(found -> lookup.withIds(found.members())), instances,
                 uuids.accepted().isEmpty() && listing.isPresent()
                         ? new ClusterUuids(listing.get().clusterUuid(), "")
                         : uuids);

@@ -9,6 +9,8 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.facts.ScalingGroup;
+import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.events.Keys;
 import io.evenkeel.probe.http.Credentials;
@@ -21,6 +23,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -200,6 +204,21 @@ final class TargetDiscoveryTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"10.0.0.2, 10.0.0.3, i-1, hot", "10.0.0.1, 10.0.0.3, e1, ''", "10.0.0.2, 10.0.0.1, e1, ''"})
+    void aNodeWithoutAnIdBelongsToTheInstanceAtItsAddressIfNoOtherHasIt(String otherNode, String otherInstance,
+            String incarnation, String group) throws InterruptedException {
+        node.members(200, STATE.replace(",\"instance_id\":\"i-1\"}", "},\"transport_address\":\"10.0.0.1:9300\"")
+                .replace("\"e2\"", "\"e2\",\"transport_address\":\"" + otherNode + ":9301\""));
+
+        new TargetDiscovery(subject(node.url()), http, new TwoInstances("10.0.0.1", otherInstance), book,
+                new BookWriter(), InstantSource.fixed(T0)).round();
+
+        assertThat((NodeTarget) written.getLast())
+                .extracting(NodeTarget::node, NodeTarget::incarnation, NodeTarget::autoScalingGroup)
+                .containsExactly(NODE, incarnation, group);
+    }
+
+    @ParameterizedTest
     @CsvSource({"127.0.0.1:9200, 127.0.0.1:9200", "es1.internal/10.0.0.1:9200, es1.internal:9200",
             "[::1]:9200, [::1]:9200", "es1/[fe80::1]:9201, es1:9201", "0:0:0:0:0:0:0:1%lo/[::1]:9200, [::1]:9200",
             "/10.0.0.1:9200, 10.0.0.1:9200"})
@@ -215,6 +234,25 @@ final class TargetDiscoveryTest {
     private static TargetDiscovery.Subject subject(String... seeds) {
         return new TargetDiscovery.Subject(CLUSTER, "search", List.of(new Vantage("a", "zone-a")),
                 DiscoverySettings.of(List.of(seeds), List.of(), List.of("hot")), Duration.ofSeconds(5));
+    }
+
+    /** The group hot, with the private addresses of i-1 and i-2. */
+    private record TwoInstances(String first, String second) implements AutoScalingGroups {
+        @Override
+        public List<GroupInstance> instances(List<String> names) {
+            return List.of(new GroupInstance("i-1", "hot", "zone-a", "InService", "Healthy"),
+                    new GroupInstance("i-2", "hot", "zone-a", "InService", "Healthy"));
+        }
+
+        @Override
+        public States states(List<String> names) {
+            var machines = new TreeMap<>(Map.of("i-1", at(first), "i-2", at(second)));
+            return new States(new TreeMap<>(Map.of("hot", new ScalingGroup(2, machines, List.of(), "", ""))), "");
+        }
+
+        private static ScalingInstance at(String address) {
+            return new ScalingInstance("zone-a", "InService", true, 1, ScalingInstance.Machine.RUNNING, address);
+        }
     }
 
     /** Updates the book at once. In production the topic does so after a moment. */

@@ -1,0 +1,70 @@
+package io.evenkeel.probe.discovery;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the instance of a node by its private address, because setting the instance id needs a rolling restart. An
+ * address counts only if exactly one node and exactly one instance have it.
+ *
+ * @param listed the instances of the cluster's groups
+ */
+record InstanceLookup(DiscoverySettings settings, AutoScalingGroups groups, List<GroupInstance> listed) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(InstanceLookup.class);
+
+    /** The same members. Those that were found have the attribute with the instance id. */
+    List<SeenNode> withIds(List<SeenNode> members) {
+        var unclaimed = listed.stream()
+                .filter(instance -> !instance.terminated() && !instance.warmed())
+                .map(GroupInstance::instanceId)
+                .collect(Collectors.toCollection(HashSet::new));
+        members.forEach(member -> unclaimed.remove(claimedBy(member)));
+        // AWS limits requests for the whole account, so addresses are read only if they can help.
+        if (unclaimed.isEmpty() || members.stream().allMatch(this::hasId)) {
+            return members;
+        }
+        var ids = idsByAddress();
+        return members.stream().map(member -> {
+            String address = member.attribute(SeenNode.IP);
+            String id = ids.getOrDefault(address, "");
+            return !hasId(member) && unclaimed.contains(id)
+                    && members.stream().filter(other -> other.attribute(SeenNode.IP).equals(address)).count() == 1
+                            ? member.withAttribute(settings.instanceAttribute(), id)
+                            : member;
+        }).toList();
+    }
+
+    private String claimedBy(SeenNode member) {
+        String stated = member.attribute(settings.instanceAttribute());
+        return stated.isEmpty() ? member.name() : stated;
+    }
+
+    private boolean hasId(SeenNode member) {
+        return !member.attribute(settings.instanceAttribute()).isEmpty()
+                || listed.stream().anyMatch(instance -> instance.instanceId().equals(member.name()));
+    }
+
+    /** The id is empty if several instances have the address, such as in two VPCs. */
+    private Map<String, String> idsByAddress() {
+        var ids = new HashMap<String, String>();
+        try {
+            for (var group : groups.states(settings.autoScalingGroups()).groups().values()) {
+                group.instances().forEach((id, instance) -> ids.merge(instance.address(), id, (_, _) -> ""));
+            }
+        } catch (RuntimeException e) {
+            LOG.atWarn()
+                    .setMessage("failed to read the addresses of instances")
+                    .addKeyValue("groups", settings.autoScalingGroups())
+                    .addKeyValue("error", e.toString())
+                    .log();
+        }
+        ids.remove("");
+        return ids;
+    }
+}
