@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The policy of this process's configuration file. It comes into force when a {@code run} starts with it for the first
- * time, unless it would arm what is in dry run, or drop a service: only a person does that. An alert fires while the
- * file differs from the policy in force.
+ * time, unless it would arm what is in dry run, or take protection from a service: only a person does that. An alert
+ * fires while the file differs from the policy in force.
  */
 final class FilePolicy implements AutoCloseable {
 

@@ -11,6 +11,7 @@ import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.topology.policy.PolicyPublisher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +37,7 @@ public final class PublishPolicyCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Option(names = "--drop", paramLabel = "SERVICE",
-            description = "confirm that this service, which the file lacks, loses its failover")
+            description = "confirm that this service loses its failover or a safeguard")
     private List<String> dropped = new ArrayList<>();
 
     @Override
@@ -67,16 +68,12 @@ public final class PublishPolicyCommand implements Callable<Integer> {
     /** An old file, or that of another team, must not end the protection of a service unnoticed. */
     private void checkDropped(EvenkeelConfig read) {
         try (var session = AdminSessions.open(read)) {
-            var unconfirmed = read.policies()
-                    .unprotected(session.fleet().policies().initial())
-                    .stream()
-                    .filter(service -> !dropped.contains(service))
-                    .toList();
-            if (!unconfirmed.isEmpty()) {
-                throw new ParameterException(spec.commandLine(),
-                        "the file lacks " + String.join(", ", unconfirmed)
-                                + ", which would no longer fail over. If that is right, add: --drop "
-                                + String.join(" --drop ", unconfirmed));
+            var losses = new TreeMap<>(read.policies().unprotected(session.fleet().policies().initial()));
+            dropped.forEach(losses::remove);
+            if (!losses.isEmpty()) {
+                var sentences = losses.entrySet().stream().map(loss -> loss.getKey() + " " + loss.getValue()).toList();
+                throw new ParameterException(spec.commandLine(), "with this file, " + String.join(", and ", sentences)
+                        + ". If that is right, add: --drop " + String.join(" --drop ", losses.keySet()));
             }
         }
     }

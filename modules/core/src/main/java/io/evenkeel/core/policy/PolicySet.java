@@ -4,7 +4,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import java.util.Collections;
-import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -30,13 +30,27 @@ public record PolicySet(HealthPolicy others, SortedMap<String, HealthPolicy> clu
         return clusters.getOrDefault(cluster.value(), others);
     }
 
-    /** The services of the other policy that this one lacks. */
-    public List<String> unprotected(PolicySet before) {
-        return before.decision.services()
-                .stream()
-                .map(service -> service.id().value())
-                .filter(name -> decision.service(name).isEmpty())
-                .toList();
+    /** What each service would lose if this policy replaced the other one, by its name. */
+    public SortedMap<String, String> unprotected(PolicySet before) {
+        var losses = new TreeMap<String, String>();
+        for (var service : before.decision.services()) {
+            loss(service).ifPresent(loss -> losses.put(service.id().value(), loss));
+        }
+        return losses;
+    }
+
+    private Optional<String> loss(DecisionPolicy.Service before) {
+        var after = decision.service(before.id().value()).orElse(null);
+        if (after == null) {
+            return Optional.of("would no longer fail over");
+        }
+        if (!after.uses(before.primary())) {
+            return Optional.of("would no longer fail over from " + before.primary());
+        }
+        if (before.checksData() && !after.checksData()) {
+            return Optional.of("would fail over without a check of its data");
+        }
+        return Optional.of("would lose its fallback").filter(_ -> before.hasFallback() && !after.hasFallback());
     }
 
     /** The same policies in dry run. */
