@@ -20,7 +20,7 @@ services:
   - name: search
     primary: primary
     standby: standby
-    dns: {strategy: health-check, healthCheckId: 72ad814a-ceb0-3a85-9908-9fcdcc5e9dd4}
+    dns: {strategy: health-check, healthCheckId: 72ad814a-ceb0-3a85-9908-9fcdcc5e9dd4, checkRecords: false}
 writer:
   indices: [{service: search, name: products, partitions: 3}]
   metrics: {host: 0.0.0.0}

@@ -127,7 +127,7 @@ public record WritesBench(Supplier<Path> home) implements Bench {
             var config = Files.writeString(world.folder().resolve(index + ".yaml"), world.connections(index, "{}") + """
                     vantages: [{name: a, zone: a}]
                     clusters: [{id: primary, seeds: ["%s"]}, {id: standby, seeds: ["http://127.0.0.1:1"]}]
-                    services: [{name: search, primary: primary, standby: standby, dns: {healthCheckId: none}}]
+                    services: [{name: search, primary: primary, standby: standby, dns: {healthCheckId: none, checkRecords: false}}]
                     writer:
                       indices: [{service: search, name: %s, partitions: %d, groups: {standby: unused}}]
                       metrics: {enabled: false}

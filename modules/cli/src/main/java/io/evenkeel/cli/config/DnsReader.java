@@ -26,9 +26,16 @@ record DnsReader(Section section, ClusterId primary, ClusterId standby) {
         return switch (section.choice("strategy", "health-check", "cloudwatch-alarm", "health-check", "record-set")) {
             case "cloudwatch-alarm" -> cloudWatchAlarm(placement);
             case "record-set" -> recordSet();
-            default -> new Dns.HealthCheck(section.text("healthCheckId"), section.text("hostedZoneId", ""),
-                    section.text("recordName", ""));
+            default -> healthCheck();
         };
+    }
+
+    /** Without its records, a health check that no record uses would look like protection. */
+    private Dns healthCheck() {
+        String id = section.text("healthCheckId");
+        return section.flag("checkRecords", true)
+                ? new Dns.HealthCheck(id, section.text("hostedZoneId"), section.text("recordName"))
+                : new Dns.HealthCheck(id, "", "");
     }
 
     private Dns cloudWatchAlarm(Placement placement) {

@@ -107,7 +107,7 @@ final class ConfigText {
                   - name: search
                     primary: primary
                     standby: standby
-                    dns: {healthCheckId: YOUR-ID}  # CHANGE: see docs/operate/route53.md
+                    dns: {healthCheckId: ID, hostedZoneId: ID, recordName: NAME}  # CHANGE: see docs/operate/route53.md
                 """;
     }
 

@@ -21,7 +21,7 @@ class RouteTestCommandTest {
             schemaRegistry: {url: "http://registry:8081"}
             vantages: [{name: va, zone: z1}]
             clusters: [{id: primary, seeds: ["http://es-1:9200"]}, {id: standby, seeds: ["http://es-2:9200"]}]
-            services: [{name: search, primary: primary, standby: standby, dns: {healthCheckId: h}}]
+            services: [{name: search, primary: primary, standby: standby, dns: {healthCheckId: h, checkRecords: false}}]
             alerts:
               channels:
                 pager: {type: pagerduty, routingKey: {env: NOT_SET}, fallback: mail}

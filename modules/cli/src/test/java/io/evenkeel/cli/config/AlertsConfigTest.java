@@ -51,8 +51,8 @@ class AlertsConfigTest {
             vantages: [{name: va, zone: z1}]
             clusters: [{id: primary, seeds: ["http://es-1:9200"]}, {id: standby, seeds: ["http://es-2:9200"]}]
             services:
-              - {name: search, primary: primary, standby: standby, dns: {healthCheckId: h}}
-              - {name: logs, primary: primary, standby: standby, dns: {healthCheckId: h}}
+              - {name: search, primary: primary, standby: standby, dns: {healthCheckId: h, checkRecords: false}}
+              - {name: logs, primary: primary, standby: standby, dns: {healthCheckId: h, checkRecords: false}}
             """;
 
     private static final String EVERYTHING = BASE + """

@@ -253,7 +253,7 @@ class ConfigFileTest {
                     probe: {interval: soon}
                     canary: x
                 services:
-                  - {name: search, primary: primary, standby: nowhere, dns: {healthCheckId: h}}
+                  - {name: search, primary: primary, standby: nowhere, dns: {healthCheckId: h, checkRecords: false}}
                 decision: {maxAttempts: 0}
                 actions: {lease: 20s}
                 """)).isInstanceOf(ConfigException.class)

@@ -1,6 +1,7 @@
 package io.evenkeel.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.cli.Evenkeel;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +28,15 @@ class FirstDayTest {
 
     @TempDir
     Path folder;
+
+    @Test
+    void aHealthCheckNeedsItsRecordsUnlessTheFileSaysNotToCheckThem() {
+        String bare = FILE.substring(0, FILE.indexOf("strategy")) + "healthCheckId: h%s}}]";
+
+        assertThatThrownBy(() -> ConfigFile.parse("test.yaml", bare.formatted("")))
+                .hasMessageContainingAll("hostedZoneId: is missing", "recordName: is missing");
+        assertThat(ConfigFile.parse("test.yaml", bare.formatted(", checkRecords: false")).services()).hasSize(1);
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|',

@@ -29,7 +29,7 @@ final class WritesConfigTest {
                 schemaRegistry: {url: "http://r"}
                 vantages: [{name: a, zone: a}]
                 clusters: [{id: a, seeds: ["http://a"], apiKey: "${PROBE}"}, {id: b, seeds: ["http://b"]}]
-                services: [{name: search, primary: a, standby: b, dns: {healthCheckId: h},
+                services: [{name: search, primary: a, standby: b, dns: {healthCheckId: h, checkRecords: false},
                             catchUp: {indices: ["order*"], timeField: at}}]
                 writer:\s""" + writer, Optional::of).writes();
     }

@@ -76,7 +76,7 @@ final class RehearsalFaultIT {
             create(route53, zone, "unused.lab", right);
             create(route53, other, "elsewhere.lab", right);
 
-            dns.put("no-right", "strategy: health-check, healthCheckId: " + secret);
+            dns.put("no-right", "strategy: health-check, checkRecords: false, healthCheckId: " + secret);
             problems.put("no-right", "AccessDenied");
             dns.put("no-record",
                     "strategy: record-set, type: A, primaryValues: [127.0.0.1], standbyValues: [127.0.0.2],"

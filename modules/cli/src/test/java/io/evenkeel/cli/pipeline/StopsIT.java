@@ -129,7 +129,7 @@ final class StopsIT {
         var run = bench.run("run", "{name: vantage-a, zone: zone-a}",
                 clusters.stream().map(StopsIT::clusterItem).collect(Collectors.joining()),
                 """
-                        services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: %s}}]
+                        services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
                         decision: {armed: true, approval: [failover], actAfter: 0s, %s%s}
                         """
                         .formatted(createHealthCheck(), UNLIMITED, ALWAYS));

@@ -62,7 +62,7 @@ final class WhatIfIT {
         bench = new PipelineBench(folder.resolve("bench"), TOPICS, List.of());
         run = bench.run("run", "{name: vantage-a, zone: zone-a}", cluster("shop") + cluster("spare"),
                 """
-                        services: [{name: search, primary: shop, standby: spare, dns: {strategy: health-check, healthCheckId: h}}]
+                        services: [{name: search, primary: shop, standby: spare, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
                         decision: {armed: true, standbyProof: 0s, failOverAfter: 0s, facts: {use: optional}}
                         """);
         config = folder.resolve("bench").resolve("run.yaml");

@@ -49,7 +49,7 @@ final class WhyIT {
                             clusters:
                               - {id: primary, seeds: ["http://127.0.0.1:1"]}
                               - {id: standby, seeds: ["http://127.0.0.1:1"]}
-                            services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: h}}]
+                            services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
                             """
                             .formatted(bench.kafka().bootstrapServers(), TOPICS.prefix(), bench.registry().url()),
                     UTF_8).toString();
