@@ -1,7 +1,10 @@
 package io.evenkeel.cli.platform;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.actions.CallFailure;
 import io.evenkeel.actions.FailoverRehearsal;
 import io.evenkeel.actions.aws.AwsAdapters;
+import io.evenkeel.actions.aws.AwsAutoScalingGroups;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.cli.config.ChannelConfig;
 import io.evenkeel.cli.config.EvenkeelConfig;
@@ -42,17 +45,21 @@ record ClusterChecks(EvenkeelConfig config) {
         return findings;
     }
 
-    private static List<Finding> cluster(Cluster cluster) {
+    private List<Finding> cluster(Cluster cluster) throws JsonProcessingException {
         var seed = Stream.concat(cluster.seeds().stream(), cluster.nodes().stream().map(EvenkeelConfig.StaticNode::url))
                 .findFirst()
                 .orElseThrow();
         try (var http = new ProbeHttp(cluster.credentials(cluster.login()), 1)) {
             var reached = reached(cluster, seed, http.get(at(seed, "/_cluster/health"), TIMEOUT));
-            return reached.level() == Finding.Level.OK
-                    ? List.of(reached,
-                            canary(cluster, seed,
-                                    http.get(at(seed, "/" + cluster.canaryIndex() + "/_search?size=1"), TIMEOUT)))
-                    : List.of(reached);
+            var findings = new ArrayList<>(List.of(reached));
+            if (reached.level() == Finding.Level.OK) {
+                findings.add(canary(cluster, seed,
+                        http.get(at(seed, "/" + cluster.canaryIndex() + "/_search?size=1"), TIMEOUT)));
+                var access = new AccessChecks(config, cluster, seed.toString(), TIMEOUT);
+                findings.addAll(access.reads(http));
+                findings.addAll(access.privileges());
+            }
+            return findings;
         } catch (IllegalArgumentException | IllegalStateException unusable) {
             return List
                     .of(Finding.failed(cluster.id() + ": " + unusable.getMessage(), "correct it in the configuration"));
@@ -77,6 +84,10 @@ record ClusterChecks(EvenkeelConfig config) {
     }
 
     private static Finding canary(Cluster cluster, URI seed, ProbeResponse answer) {
+        if (answer instanceof ProbeResponse.Response(var status, _) && status == 403) {
+            return Finding.failed(cluster.id() + " refuses a search of " + cluster.canaryIndex() + " with 403",
+                    "grant read on it to the login of the agents");
+        }
         boolean missing = answer instanceof ProbeResponse.Response(var status, _) && status == 404;
         return Finding
                 .failed(cluster.id() + " has no index " + cluster.canaryIndex(),
@@ -106,11 +117,11 @@ record ClusterChecks(EvenkeelConfig config) {
         }
     }
 
-    private static Stream<Finding> groups(Cluster cluster, AwsAdapters aws) {
+    static Stream<Finding> groups(Cluster cluster, AwsAdapters aws) {
         var found = aws.autoScalingGroups().states(cluster.autoScalingGroups());
         var all = Finding.failed(cluster.id() + ": " + found.problem(),
                 "correct autoScalingGroups, aws.region or the rights on AWS").when(!found.problem().isEmpty());
-        return Stream.concat(Stream.of(all),
+        return Stream.concat(Stream.concat(Stream.of(all), replacementReads(found, aws).stream()),
                 found.groups()
                         .entrySet()
                         .stream()
@@ -120,6 +131,25 @@ record ClusterChecks(EvenkeelConfig config) {
                                                 + String.join(", ", group.getValue().suspended()),
                                         "aws autoscaling resume-processes --auto-scaling-group-name " + group.getKey())
                                 .when(!group.getValue().suspended().isEmpty())));
+    }
+
+    /** The reads that only a replacement makes, for one instance. Each process may have a role of its own. */
+    private static List<Finding> replacementReads(AwsAutoScalingGroups.States found, AwsAdapters aws) {
+        var group = found.groups().entrySet().stream().filter(each -> !each.getValue().instances().isEmpty()).findFirst();
+        if (group.isEmpty()) {
+            return List.of();
+        }
+        var problems = new ArrayList<String>();
+        String instance = group.get().getValue().instances().firstKey();
+        if (aws.instanceHealth().read(instance) instanceof CallFailure failure) {
+            problems.add("autoscaling:DescribeAutoScalingInstances: " + failure.detail());
+        }
+        try {
+            var _ = aws.autoScalingGroups().ended(group.get().getKey(), List.of(instance));
+        } catch (RuntimeException refused) {
+            problems.add("autoscaling:DescribeScalingActivities: " + AwsAdapters.text(refused));
+        }
+        return problems.stream().map(text -> Finding.warning(text, "check that the role of 'run' allows it")).toList();
     }
 
     List<Finding> traffic() throws InterruptedException {

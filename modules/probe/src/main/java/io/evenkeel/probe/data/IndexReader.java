@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 
 /** Reads indices through one node. An incomplete result is an {@link IOException}, never a smaller number. */
-record IndexReader(ProbeHttp http, String url, String timeField) {
+public record IndexReader(ProbeHttp http, String url, String timeField) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int SAMPLE_SIZE = 50;
@@ -36,6 +36,12 @@ record IndexReader(ProbeHttp http, String url, String timeField) {
         Documents documents() {
             return new Documents(count, times.isEmpty() ? Instant.EPOCH : times.firstEntry().getValue());
         }
+    }
+
+    /** Sends each kind of request once, to find out whether the cluster allows it. */
+    public void rehearse(String index) throws IOException {
+        var _ = readAll(index);
+        var _ = findFollowers(index);
     }
 
     Hits readAll(String index) throws IOException {
