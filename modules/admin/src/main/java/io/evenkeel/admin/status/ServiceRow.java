@@ -47,19 +47,21 @@ public record ServiceRow(String name, String active, String other, boolean onPri
 
     private static Failover check(DecisionSnapshot decision, Service service) {
         try {
-            return failover(decision.failover(service));
+            return failover(decision.failover(service), decision.obstacles());
         } catch (IllegalStateException ruleError) {
             // A rule that fails for one service must not hide the rest of the fleet.
             return new Failover(Readiness.BLOCKED, String.valueOf(ruleError.getMessage()), null);
         }
     }
 
-    private static Failover failover(FailoverCheck check) {
+    private static Failover failover(FailoverCheck check, List<String> obstacles) {
         var decision = check.decision();
         if (decision.verdict() != Decision.Verdict.ACT && decision.verdict() != Decision.Verdict.DRY_RUN) {
             var next = decision.nextCheckAt();
             boolean expires = next.isAfter(decision.at()) && next.isBefore(Instant.MAX);
-            return new Failover(Readiness.BLOCKED, decision.reason(), expires ? next : null);
+            return obstacles.isEmpty()
+                    ? new Failover(Readiness.BLOCKED, decision.reason(), expires ? next : null)
+                    : new Failover(Readiness.BLOCKED, obstacles.getFirst() + ". Also: " + decision.reason(), null);
         }
         if (!check.problems().isEmpty()) {
             return new Failover(Readiness.BLOCKED, check.problems().getFirst(), null);

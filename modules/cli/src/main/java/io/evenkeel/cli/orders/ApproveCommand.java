@@ -1,5 +1,7 @@
 package io.evenkeel.cli.orders;
 
+import io.evenkeel.admin.FleetView;
+import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.cli.AdminSessions;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -39,11 +41,18 @@ public final class ApproveCommand implements Callable<Integer> {
             } else {
                 options.print(decision.action().label() + " of " + decision.subject() + " is approved. It was "
                         + decision.verdict() + ": " + decision.reason());
-                session.fleet()
-                        .obstacles()
-                        .forEach(obstacle -> options.print("But nothing is done, because: " + obstacle));
+                printObstacles(session.fleet());
             }
         }
         return 0;
+    }
+
+    /** The approval is given, so a failed read must not fail the command. */
+    private void printObstacles(FleetView fleet) {
+        try {
+            fleet.decision().obstacles().forEach(why -> options.print("But nothing is done, because: " + why));
+        } catch (ReadFailedException failed) {
+            options.print("It is unknown whether Evenkeel can act: " + failed.getMessage());
+        }
     }
 }

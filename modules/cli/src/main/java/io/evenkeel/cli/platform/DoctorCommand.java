@@ -77,6 +77,7 @@ public final class DoctorCommand implements Callable<Integer> {
         if (!before) {
             groups.put("pipeline", () -> pipeline.pipeline(Instant.now()));
             groups.put("vantages", pipeline::vantages);
+            groups.put("failovers", pipeline::failovers);
             groups.put("replacements", pipeline::replacements);
             groups.put("orders", () -> pipeline.orders(Instant.now()));
             groups.put("deliveries", () -> pipeline.deliveries(Instant.now()));

@@ -6,8 +6,10 @@ import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.text.CommandLine;
 import io.evenkeel.core.text.ReportTimes;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
@@ -20,6 +22,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -68,6 +71,31 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
         Thread.sleep(TWO_TICKS);
         // Without a newer record, the clock may be right, and nothing writes.
         return fleet.newestInputAt().equals(newest) ? Duration.ZERO : ahead;
+    }
+
+    /** The answer of {@code can-failover}, for the services of the policy in force. */
+    List<Finding> failovers() {
+        try (var session = AdminSessions.open(config)) {
+            var present = session.fleet().decision();
+            var findings = new ArrayList<>(List.of(Finding.OK));
+            present.policies().decision().services().forEach(each -> findings.addAll(failover(present.failover(each))));
+            return findings;
+        }
+    }
+
+    /** Lists every reason, so that one repair does not only uncover the next. A dry run is a choice. */
+    private static List<Finding> failover(FailoverCheck check) {
+        String service = check.service().id().value();
+        String no = service + " could not fail over now: ";
+        String fix = CommandLine.evenkeel("can-failover", service);
+        var gates = check.decision()
+                .gates()
+                .stream()
+                .filter(gate -> !gate.isYes())
+                .map(gate -> new Finding(gate.gate().isDryRun() ? Finding.Level.WARNING : Finding.Level.FAILED,
+                        no + gate.gate() + ": " + gate.detail(), fix));
+        var all = Stream.concat(check.problems().stream().map(text -> Finding.failed(no + text, fix)), gates).toList();
+        return all.isEmpty() && !check.isYes() ? List.of(Finding.failed(no + check.decision().reason(), fix)) : all;
     }
 
     /** The newest receipt of each channel. */
