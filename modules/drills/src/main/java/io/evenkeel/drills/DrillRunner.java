@@ -1,41 +1,29 @@
 package io.evenkeel.drills;
 
-import io.evenkeel.actions.CallFailure;
-import io.evenkeel.actions.TrafficSwitch;
 import io.evenkeel.admin.AdminSession;
-import io.evenkeel.admin.OperationState;
-import io.evenkeel.admin.OrderDraft;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.text.CommandLine;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.drills.load.DrillClient;
-import io.evenkeel.drills.load.Ledger;
-import io.evenkeel.drills.load.Round;
-import io.evenkeel.drills.load.WriteKind;
 import io.evenkeel.drills.report.Report;
 import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.drills.stage.StageRunner;
 import io.evenkeel.events.kafka.KafkaFailures;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.KafkaException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one drill. Whatever happens, it undoes the fault. It moves traffic back only after a recovery, and only with a
@@ -50,8 +38,6 @@ public final class DrillRunner {
 
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration FIRST_WRITE_WITHIN = Duration.ofSeconds(30);
-    private static final Duration DIRECT_FOUND_WITHIN = Ledger.LATE_AFTER.plusSeconds(5);
-    private static final Duration QUEUED_FOUND_WITHIN = Duration.ofMinutes(2);
 
     private final DrillGates gates;
     private final Drill drill;
@@ -60,17 +46,14 @@ public final class DrillRunner {
     private final DrillRun.Target target;
     private final BooleanSupplier interrupted;
     private final StageRunner stages;
-    private final List<DrillClient> clients = new ArrayList<>();
+    private final DrillClients clients;
+    private final TrafficMoves moves;
     private final Measurement measurement;
     private final RunRecord record;
     private final Instant abortAt;
-    /** See {@link DrillClient#cluster}. */
-    private final Map<DrillClient, String> firstCluster = new HashMap<>();
     private Situation now;
     private String waitsFor = "";
     private boolean detected;
-    /** The switch that is ordered, and has not ended. */
-    private @Nullable OrderDraft ordered;
 
     private static final class Ended extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -102,7 +85,9 @@ public final class DrillRunner {
         abortAt = startedAt.plus(drill.abort().after());
         record = new RunRecord(session, new DrillRun(UUID.randomUUID().toString().substring(0, 8), drill.name(),
                 gates.author().name(), site.service().id(), target, DrillRun.Status.RUNNING, "", startedAt));
-        measurement = new Measurement(gates, record.run(), clients);
+        clients = new DrillClients(site, target.cluster(), this::await);
+        moves = new TrafficMoves(gates, this::await, this::watch);
+        measurement = new Measurement(gates, record.run(), clients.all());
     }
 
     /** For one use. */
@@ -119,27 +104,15 @@ public final class DrillRunner {
                         : failed.getMessage());
             } finally {
                 undoAtLast().ifPresent(reasons::add);
-                clients.forEach(DrillClient::close);
+                clients.all().forEach(DrillClient::close);
             }
             if (status != DrillRun.Status.PASSED && measurement.hasFault() && target.scope() != DrillRun.Scope.NODE) {
-                reasons.addAll(describeTraffic());
+                reasons.addAll(moves.describeRest(target.cluster()));
             }
             var report = measurement.report(status, reasons, stages.reached());
             store(run -> run.withStatus(Objects.requireNonNull(report.verdict())));
             return report;
         }
-    }
-
-    private List<String> describeTraffic() {
-        var lines = new ArrayList<String>();
-        Optional.ofNullable(ordered)
-                .flatMap(OrderDraft::stopCommand)
-                .ifPresent(stop -> lines
-                        .add("The switch that is ordered continues. To stop it before its call to AWS: " + stop));
-        lines.add("Check where traffic goes with 'evenkeel status'. The way back is: "
-                + CommandLine.evenkeel("switch", site.service().id().value(), "--to", target.cluster().value()) + " "
-                + CommandLine.REASON);
-        return lines;
     }
 
     private static DrillRun.Status statusAfter(RuntimeException failed) {
@@ -152,27 +125,19 @@ public final class DrillRunner {
 
     private void play() throws InterruptedException {
         requireGates();
-        site.clients()
-                .forEach(plan -> clients.add(new DrillClient(plan, site.access(), record.run().id() + clients.size())));
-        stages.awaitNone("the clients are served", () -> whyNotServed(clients, drill.before().served()),
-                drill.before().served().plus(FIRST_WRITE_WITHIN));
-        for (var client : clients) {
-            firstCluster.put(client,
-                    client.cluster()
-                            .orElseThrow(() -> new StageFailure(
-                                    "the login of the drill needs the privilege view_index_metadata on "
-                                            + client.plan().index())));
-        }
+        clients.start(record.run().id());
+        var served = drill.before().served();
+        await("the clients are served", () -> DrillClients.whyNotServed(clients.all(), served),
+                served.plus(FIRST_WRITE_WITHIN));
+        clients.rememberCluster();
         requireGates();
         int nodes = now.cluster(target.cluster()).nodes().size();
         causeFault();
         awaitRecovery(nodes);
-        await("the clients are served again",
-                () -> whyNotServed(awaited(), drill.observe()).or(() -> measurement.whyNotObserved(drill.observe())));
+        await("the clients are served again", () -> DrillClients.whyNotServed(awaited(), drill.observe())
+                .or(() -> measurement.whyNotObserved(drill.observe())));
         var readBackAt = Instant.now();
-        readBack(clients.stream()
-                .filter(client -> client.plan().judged() || client.whyNotServed(POLL).isEmpty())
-                .toList());
+        clients.readBack(client -> client.plan().judged() || client.whyNotServed(POLL).isEmpty());
         measurement.recovered();
         undo();
         awaitHealthy("both clusters are healthy", nodes);
@@ -180,8 +145,15 @@ public final class DrillRunner {
             goBack(readBackAt);
         }
         await("its alerts are resolved", () -> now.alertOf(record.run()));
-        clients.forEach(DrillClient::stop);
-        readBack(judged());
+        clients.all().forEach(DrillClient::stop);
+        clients.readBack(client -> client.plan().judged());
+    }
+
+    /** A client that is only compared must not keep the fault in place. */
+    private List<DrillClient> awaited() {
+        return measurement.sinceFault().compareTo(drill.abort().outage().plus(drill.observe())) < 0
+                ? clients.all()
+                : clients.judged();
     }
 
     private void requireGates() {
@@ -211,31 +183,9 @@ public final class DrillRunner {
                 site.terminate().apply(target.cluster(), target.instance()).ifPresent(failure -> {
                     throw new StageFailure("AWS has not terminated " + target.instance() + ": " + failure.detail());
                 });
-            case Fault.HealthCheck _ -> failHealthCheck();
-            case Fault.Switchover _ -> operate("switched to " + other(), () -> gates.draftSwitch(other()));
+            case Fault.HealthCheck _ -> moves.bypass(other(), () -> whyNotOn(other()));
+            case Fault.Switchover _ -> moves.switchTo(other());
         }
-    }
-
-    /** A metric must be repeated until Evenkeel has adopted it. The other strategies change nothing at a repeat. */
-    private void failHealthCheck() throws InterruptedException {
-        var traffic = site.traffic().get();
-        var calledAt = new AtomicReference<>(Instant.EPOCH);
-        var metric = site.service().metric();
-        await("Evenkeel has adopted the move", () -> {
-            if (calledAt.get().equals(Instant.EPOCH)
-                    || (metric != null && calledAt.get().plus(metric.publishEvery()).isBefore(Instant.now()))) {
-                calledAt.set(Instant.now());
-                switch (traffic.switchTo(other())) {
-                    case TrafficSwitch.Switching.Switched _ -> {
-                    }
-                    case TrafficSwitch.Switching.Unclear(var detail) ->
-                        throw new StageFailure("Route 53 was not changed: " + detail);
-                    case CallFailure failure ->
-                        throw new StageFailure("the call to AWS has failed: " + failure.detail());
-                }
-            }
-            return whyNotOn(other());
-        });
     }
 
     private void awaitRecovery(int nodes) throws InterruptedException {
@@ -255,7 +205,7 @@ public final class DrillRunner {
                                     && node.phase() == NodeTarget.Phase.EXPECTED));
         } else {
             await(other() + " is active", () -> whyNotOn(other()));
-            await("the clients have followed", () -> whyNotUsing(other()));
+            await("the clients have followed", () -> clients.whyNotUsing(other()));
         }
         measurement.observeFromNow();
     }
@@ -267,73 +217,16 @@ public final class DrillRunner {
                                 .filter(_ -> now.cluster(target.cluster()).nodes().size() < nodes)));
     }
 
-    private void readBack(List<DrillClient> whose) throws InterruptedException {
-        for (var client : whose) {
-            var readBack = client.readBack();
-            var givenUpAt = Instant.now()
-                    .plus(client.plan().writes() == WriteKind.QUEUED ? QUEUED_FOUND_WITHIN : DIRECT_FOUND_WITHIN);
-            await("read back: " + client.plan().name(),
-                    () -> (readBack.search() || Instant.now().isAfter(givenUpAt)) && readBack.finish()
-                            ? Optional.empty()
-                            : Optional.of("writes are missing"));
-        }
-    }
-
     private void goBack(Instant readBackAt) throws InterruptedException {
-        for (var client : judged()) {
-            if (client.plan().writes() == WriteKind.DIRECT && target.scope() != DrillRun.Scope.SWITCH) {
-                await("its lost writes are deleted", () -> deleteUncopied(client, readBackAt));
-            }
-        }
         if (target.scope() == DrillRun.Scope.SWITCH) {
-            unblock();
+            moves.unblock();
+        } else {
+            clients.deleteUncopied(readBackAt);
         }
-        operate("switched back to " + target.cluster(), () -> gates.draftSwitch(target.cluster()));
-        await("the clients are back", () -> whyNotUsing(target.cluster()).or(() -> whyNotServed(judged(), POLL)));
-        unblock();
-    }
-
-    private Optional<String> deleteUncopied(DrillClient client, Instant before) {
-        try {
-            client.deleteUncopied(target.cluster().value(), before);
-            return Optional.empty();
-        } catch (IOException failed) {
-            return Optional.of(target.cluster() + " answers: " + failed.getMessage());
-        }
-    }
-
-    /** A blocked cluster takes no replication either. */
-    private void unblock() throws InterruptedException {
-        if (site.service().catchUp() != null) {
-            operate("the write block is removed",
-                    () -> session.orders().draftUnblock(site.service().id().value(), gates.author()));
-        }
-    }
-
-    /** Waits for the gates, gives the order, and waits for its end. */
-    private void operate(String name, Supplier<OrderDraft> drafts) throws InterruptedException {
-        var draft = drafts.get();
-        if (draft.plan().blocking().isPresent()) {
-            await("the gates pass", () -> DrillGates.whyNoSwitch(drafts.get()));
-            draft = drafts.get();
-        }
-        watch();
-        ordered = draft;
-        session.orders().start(draft);
-        String incident = draft.incident();
-        var expiresAt = Instant.now().plus(OrderDraft.ANSWERED_WITHIN);
-        await(name, () -> {
-            var decisions = session.history().decisions(incident);
-            String step = decisions.isEmpty() ? "no run process has answered the order" : decisions.getLast().reason();
-            var state = OperationState.of(decisions);
-            if (state == OperationState.REFUSED
-                    || (state == OperationState.NOT_STARTED && Instant.now().isAfter(expiresAt))) {
-                throw new StageFailure(
-                        name + ": did not happen: " + step + ". See: " + CommandLine.evenkeel("why", incident));
-            }
-            return Optional.of(step).filter(_ -> state != OperationState.DONE);
-        });
-        ordered = null;
+        moves.switchTo(target.cluster());
+        await("the clients are back", () -> clients.whyNotUsing(target.cluster())
+                .or(() -> DrillClients.whyNotServed(clients.judged(), POLL)));
+        moves.unblock();
     }
 
     private void undo() throws InterruptedException {
@@ -383,7 +276,7 @@ public final class DrillRunner {
         detected |= measurement.hasFault() && now.hasDetected(target);
         now.whyUnprotected()
                 .or(() -> now.realFailure(record.run()))
-                .or(this::longOutage)
+                .or(() -> clients.outageOver(drill.abort().outage()).filter(_ -> measurement.hasFault()))
                 .or(() -> Optional
                         .of("the drill has taken longer than " + Durations.text(drill.abort().after()) + waitsFor)
                         .filter(_ -> Instant.now().isAfter(abortAt)))
@@ -392,47 +285,11 @@ public final class DrillRunner {
                 });
     }
 
-    private Optional<String> longOutage() {
-        var limit = drill.abort().outage();
-        return judged().stream()
-                .filter(client -> measurement.hasFault() && Round.outages(client.rounds())
-                        .stream()
-                        .anyMatch(outage -> outage.length().compareTo(limit) > 0))
-                .findFirst()
-                .map(client -> "the client '" + client.plan().name() + "' was not served for more than "
-                        + Durations.text(limit));
-    }
-
     private Optional<String> whyNotOn(ClusterId cluster) {
         return Optional
                 .of(site.service().id() + " does not run on " + cluster + ". See: "
                         + CommandLine.evenkeel("why", site.service().id().value()))
                 .filter(_ -> !now.active().equals(Optional.of(cluster)));
-    }
-
-    private Optional<String> whyNotUsing(ClusterId cluster) {
-        boolean first = cluster.equals(target.cluster());
-        return judged().stream()
-                .filter(client -> client.cluster()
-                        .filter(used -> used.equals(firstCluster.get(client)) == first)
-                        .isEmpty())
-                .findFirst()
-                .map(client -> "the client '" + client.plan().name() + "' does not use " + cluster + " yet");
-    }
-
-    private static Optional<String> whyNotServed(List<DrillClient> which, Duration time) {
-        return which.stream().flatMap(client -> client.whyNotServed(time).stream()).findFirst();
-    }
-
-    /** A client that is only compared must not keep the fault in place. */
-    private List<DrillClient> awaited() {
-        return measurement.sinceFault().compareTo(drill.abort().outage().plus(drill.observe())) < 0
-                ? clients
-                : judged();
-    }
-
-    private List<DrillClient> judged() {
-        return clients.stream().filter(client -> client.plan().judged()).toList();
     }
 
     private ClusterId other() {

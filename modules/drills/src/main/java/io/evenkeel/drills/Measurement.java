@@ -115,7 +115,11 @@ final class Measurement {
     }
 
     private Course readCourse() {
-        return Course.of(history.events(faultAtBroker, faultAtBroker.plus(sinceFault())), Site.names(site.service()), faultAtBroker, recoveredAt.equals(Instant.MAX) ? recoveredAt : faultAtBroker.plus(Duration.between(faultAt, recoveredAt)));
+        return Course.of(history.events(faultAtBroker, faultAtBroker.plus(sinceFault())), Site.names(site.service()),
+                faultAtBroker,
+                recoveredAt.equals(Instant.MAX)
+                        ? recoveredAt
+                        : faultAtBroker.plus(Duration.between(faultAt, recoveredAt)));
     }
 
     private ClientFigures figures(DrillClient client) {

@@ -33,7 +33,8 @@ class PartitioningTest {
     @Test
     void allEventsOfAClusterHaveTheSamePartition() {
         int home = Partitioning.SPREAD.forCluster(SampleEvents.CLUSTER);
-        var ofTheCluster = SampleEvents.events().stream().filter(event -> Keys.of(event).startsWith("search-eu")).toList();
+        var ofTheCluster =
+                SampleEvents.events().stream().filter(event -> Keys.of(event).startsWith("search-eu")).toList();
         assertThat(ofTheCluster).hasSize(15)
                 .allSatisfy(event -> assertThat(Partitioning.ofEvent(event, 12)).isEqualTo(home));
     }

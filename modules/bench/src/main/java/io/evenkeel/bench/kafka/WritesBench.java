@@ -124,14 +124,17 @@ public record WritesBench(Supplier<Path> home) implements Bench {
         /** Another group stands for the standby, so that the writer applies the topic once, like the reference. */
         ChildProcess startWriter() throws IOException {
             createIndex();
-            var config = Files.writeString(world.folder().resolve(index + ".yaml"), world.connections(index, "{}") + """
-                    vantages: [{name: a, zone: a}]
-                    clusters: [{id: primary, seeds: ["%s"]}, {id: standby, seeds: ["http://127.0.0.1:1"]}]
-                    services: [{name: search, primary: primary, standby: standby, dns: {healthCheckId: none, checkRecords: false}}]
-                    writer:
-                      indices: [{service: search, name: %s, partitions: %d, groups: {standby: unused}}]
-                      metrics: {enabled: false}
-                    """.formatted(cluster, index, PARTITIONS));
+            var config = Files.writeString(world.folder().resolve(index + ".yaml"),
+                    world.connections(index, "{}")
+                            + """
+                                    vantages: [{name: a, zone: a}]
+                                    clusters: [{id: primary, seeds: ["%s"]}, {id: standby, seeds: ["http://127.0.0.1:1"]}]
+                                    services: [{name: search, primary: primary, standby: standby, dns: {healthCheckId: none, checkRecords: false}}]
+                                    writer:
+                                      indices: [{service: search, name: %s, partitions: %d, groups: {standby: unused}}]
+                                      metrics: {enabled: false}
+                                    """
+                                    .formatted(cluster, index, PARTITIONS));
             return world.evenkeel(index, HEAP, List.of("writer", "--config", config.toString()));
         }
 

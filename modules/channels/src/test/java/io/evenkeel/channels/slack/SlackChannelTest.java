@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.stream.Gatherers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,7 +66,14 @@ class SlackChannelTest implements HttpContract {
 
     @Test
     void everyAlertMatchesItsGoldenFile() throws Exception {
-        Golden.checkJson("slack/every-name.json", taken(Notifications.ofEveryName()));
+        // One message cannot hold them all.
+        var all = Notifications.ofEveryName();
+        var messages = JSON.createArrayNode();
+        for (var alerts : all.alerts().stream().gather(Gatherers.windowFixed(Notification.MAX_ALERTS)).toList()) {
+            messages.add(taken(new Notification(all.incident(), 1, all.kind(), all.severity(), all.channels(),
+                    all.labels(), all.title(), alerts, alerts.size(), 0, "", all.links(), all.since(), all.at())));
+        }
+        Golden.checkJson("slack/every-name.json", messages);
     }
 
     @Test

@@ -135,7 +135,8 @@ record ClusterChecks(EvenkeelConfig config) {
 
     /** The reads that only a replacement makes, for one instance. Each process may have a role of its own. */
     private static List<Finding> replacementReads(AwsAutoScalingGroups.States found, AwsAdapters aws) {
-        var group = found.groups().entrySet().stream().filter(each -> !each.getValue().instances().isEmpty()).findFirst();
+        var group =
+                found.groups().entrySet().stream().filter(each -> !each.getValue().instances().isEmpty()).findFirst();
         if (group.isEmpty()) {
             return List.of();
         }

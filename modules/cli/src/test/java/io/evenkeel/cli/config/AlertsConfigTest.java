@@ -359,7 +359,7 @@ class AlertsConfigTest {
                           inhibit: [{sources: [Nonsense], targets: [], equal: [x]}]
                         """,
                 "evenkeel.yaml:11:5: alerts.route.channels: is missing",
-                "evenkeel.yaml:11:14: alerts.route.groupBy: label must be one of name, severity, cluster, service, zone, node, vantage, channel, was 'clutser'",
+                "evenkeel.yaml:11:14: alerts.route.groupBy: label must be one of name, severity, cluster, service, zone, node, vantage, channel, drill, was 'clutser'",
                 "evenkeel.yaml:13:31: alerts.route.escalate[0].channels: must not list a channel for heartbeats only",
                 "evenkeel.yaml:14:17: alerts.route.escalate[1].after: must be later than the step before it (5m), was 4m",
                 "alerts.route.escalate[1].channels: must list at least one channel",

@@ -90,9 +90,9 @@ final class LabClientIT {
         assertThat(proxy.isAlive()).isTrue();
     }
 
-    /** Last, because it leaves a write block behind. */
+    /** First, because the lab's small broker needs minutes to recover after a long load. */
     @Test
-    @Order(Integer.MAX_VALUE)
+    @Order(1)
     void anOperatorHandlesTheLabInTheBrowser() throws Exception {
         var folder = Path.of(lab.addresses().folder());
         var drill = lab.command(List.of("drill", "run", "terminate-instance", "--yes", "--wait", "3m", "--file",
@@ -104,6 +104,8 @@ final class LabClientIT {
         Browser.play("lab", lab.addresses().dashboardUrl().replaceFirst("/ui/.*", ""), folder,
                 Map.of("a node dies", node::kill9, "the node returns", lab::restore, "Kafka dies", lab.broker()::kill9,
                         "Kafka returns", lab.broker()::start));
+
+        assertThat(lab.command(List.of("switch", "search", "--unblock", "--reason", "test")).exitCode()).isZero();
     }
 
     /** @param mark names the documents of this run */

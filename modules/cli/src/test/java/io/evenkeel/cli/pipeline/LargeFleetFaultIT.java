@@ -117,8 +117,9 @@ final class LargeFleetFaultIT {
 
     private static String services() {
         return IntStream.range(0, SERVICES)
-                .mapToObj(i -> "  - {name: s%d, primary: c%d, standby: c%d, dns: {healthCheckId: none-%1$d, checkRecords: false}}\n"
-                        .formatted(i, 2 * i, 2 * i + 1))
+                .mapToObj(
+                        i -> "  - {name: s%d, primary: c%d, standby: c%d, dns: {healthCheckId: none-%1$d, checkRecords: false}}\n"
+                                .formatted(i, 2 * i, 2 * i + 1))
                 .collect(Collectors.joining("", "services:\n", ""));
     }
 

@@ -91,7 +91,8 @@ final class LostStateFaultIT {
                 """
                         services: [{name: search, primary: primary, standby: standby, dns: {healthCheckId: %s, checkRecords: false}}]
                         decision: {armed: true, standbyProof: 0s, failOverAfter: 0s, facts: {use: off}}
-                        """.formatted(healthCheck));
+                        """
+                        .formatted(healthCheck));
         CLUSTERS.forEach(
                 id -> send(topics.targets(), new HealthInput.ClusterExpected(new ClusterId(id), List.of(VANTAGE))));
         CLUSTERS.forEach(id -> send(topics.targets(), new NodeTarget(node(id), "i-" + id, "http://127.0.0.1:1",

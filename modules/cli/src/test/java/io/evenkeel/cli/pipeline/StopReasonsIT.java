@@ -218,9 +218,10 @@ final class StopReasonsIT {
                 ? new ClusterView(3, 3, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, "")
                 : new ClusterView(3, 0, Proof.GONE, ClusterView.Colour.UNKNOWN, ClusterView.Master.UNKNOWN, "");
         until(fleet -> {
-            send(topics.probeResults(), new ProbeResult.ClusterProbed(cluster,
-                    new ProbeSource(VANTAGE.name(), VANTAGE.zone(), "test", "boot", ++counter), view,
-                    new ProbeResult.Timing(Duration.ofMillis(3), Duration.ZERO, Duration.ofSeconds(2))));
+            send(topics.probeResults(),
+                    new ProbeResult.ClusterProbed(cluster,
+                            new ProbeSource(VANTAGE.name(), VANTAGE.zone(), "test", "boot", ++counter), view,
+                            new ProbeResult.Timing(Duration.ofMillis(3), Duration.ZERO, Duration.ofSeconds(2))));
             return fleet.decision().state().cluster(cluster).state() == state;
         });
     }

@@ -180,7 +180,7 @@ final class WhatIfIT {
             await().atMost(LIMIT)
                     .untilAsserted(() -> assertThat(call(0, "status", "--config", config.toString()))
                             .startsWith("OK: 1 service served, 2 clusters healthy, 6 nodes up")
-                            .contains("search   shop         HEALTHY  blocked: Route 53", "silence *")
+                            .contains("search   shop         HEALTHY  never       blocked: Route 53", "silence *")
                             .doesNotContain("NODES UP"));
             assertThat(call(0, "status", "--all", "--config", config.toString()))
                     .containsPattern("spare +HEALTHY .* 3/3");

@@ -89,7 +89,8 @@ class ClusterChecksTest {
             for (var index : entry.path("names")) {
                 entry.path("privileges")
                         .forEach(name -> onIndices.computeIfAbsent(index.asText(), _ -> new HashMap<>())
-                                .put(name.asText(), !lacking.equals(login + " " + index.asText() + " " + name.asText())));
+                                .put(name.asText(),
+                                        !lacking.equals(login + " " + index.asText() + " " + name.asText())));
             }
         }
         return Map.of("cluster", onCluster, "index", onIndices);
@@ -159,7 +160,8 @@ class ClusterChecksTest {
         login.forEach(System::setProperty);
         try (var endpoint = AwsEndpoint.start(AwsEndpointSettings.defaults(), new NoProcesses());
                 var aws = AwsAdapters.open(Duration.ofSeconds(30), endpoint.uri())) {
-            endpoint.defineGroup(new AutoScalingGroupSpec("hot", 1, 1, 1, List.of("z1"), Duration.ZERO, Map.of())).get();
+            endpoint.defineGroup(new AutoScalingGroupSpec("hot", 1, 1, 1, List.of("z1"), Duration.ZERO, Map.of()))
+                    .get();
             var hot = config(FILE).clusters().getFirst();
             assertThat(ClusterChecks.groups(hot, aws)).containsOnly(Finding.OK);
 

@@ -103,8 +103,8 @@ class StatusReportTest {
                         evenkeel why search-a@1
                   1 more alert is suppressed or only for information: evenkeel alerts
 
-                SERVICE  CLIENTS GET  STATE   FAILOVER NOW
-                search   search-a     FAILED  in 39 s: search-b healthy for 21 s of 60 s
+                SERVICE  CLIENTS GET  STATE   LAST DRILL  FAILOVER NOW
+                search   search-a     FAILED  never       in 39 s: search-b healthy for 21 s of 60 s
                 1 other is served by the primary and could fail over now
 
                 IN PROGRESS        SINCE  STEP

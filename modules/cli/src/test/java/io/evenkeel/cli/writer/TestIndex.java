@@ -140,9 +140,10 @@ final class TestIndex implements AutoCloseable {
                   indices: [{service: search, name: %s, partitions: %d, epoch: %d, groups: %s}]
                   clusters: {primary: {%s}, standby: {%s}}
                   metrics: {port: %d}
-                """.formatted(kafka.bootstrapServers(), topics.prefix(), registry, clusters.url(PRIMARY),
-                clusters.access(), standbyUrl, clusters.access(), name, PARTITIONS, epoch, groups, clusters.login(),
-                clusters.login(), metricsPort);
+                """
+                .formatted(kafka.bootstrapServers(), topics.prefix(), registry, clusters.url(PRIMARY),
+                        clusters.access(), standbyUrl, clusters.access(), name, PARTITIONS, epoch, groups,
+                        clusters.login(), clusters.login(), metricsPort);
     }
 
     private String configuration() {

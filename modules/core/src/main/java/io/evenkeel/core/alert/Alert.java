@@ -70,7 +70,7 @@ public record Alert(String key, int sequence, Status status, Severity severity, 
     }
 
     /** Whether a running drill explains it. */
-    public boolean isDrill() {
+    public boolean hasDrill() {
         return labels.containsKey(Labels.DRILL);
     }
 

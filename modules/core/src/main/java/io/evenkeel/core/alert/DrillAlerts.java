@@ -3,6 +3,7 @@ package io.evenkeel.core.alert;
 import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.text.CommandLine;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +17,9 @@ public final class DrillAlerts {
             AlertName.FAILOVER_INCOMPLETE, AlertName.WRITES_BLOCKED, AlertName.STANDBY_BEHIND);
     private static final Set<AlertName> OF_A_REGION =
             EnumSet.of(AlertName.VANTAGE_SILENT, AlertName.VANTAGE_UNRELIABLE, AlertName.ZONE_IMPAIRED);
+
+    /** If the topic of drills is lost, no undo can end the alert. What is still broken has its own alerts. */
+    private static final Duration FORGOTTEN_AFTER = Duration.ofDays(1);
 
     private final AlertStep step;
 
@@ -53,12 +57,19 @@ public final class DrillAlerts {
     }
 
     void onTick() {
-        step.state().drills().values().stream().filter(drill -> !drill.isAlive(step.now())).forEach(this::update);
+        for (var drill : step.state().drills().values()) {
+            if (step.now().isAfter(drill.seenAt().plus(FORGOTTEN_AFTER))) {
+                step.state().drills().remove(drill.run().id());
+                step.resolve(subject(drill.run()), "The drill was interrupted a day ago");
+            } else if (!drill.isAlive(step.now())) {
+                update(drill);
+            }
+        }
     }
 
     private void update(KnownDrill drill) {
         var run = drill.run();
-        String subject = "*/drill/" + run.id();
+        String subject = subject(run);
         if (run.isOpen() && !drill.isAlive(step.now())) {
             step.report(interrupted(subject, run));
         } else {
@@ -70,9 +81,13 @@ public final class DrillAlerts {
                 .values()
                 .stream()
                 .map(OpenAlert::alert)
-                .filter(Alert::isDrill)
+                .filter(Alert::hasDrill)
                 .map(Problem::of)
                 .forEach(step::report);
+    }
+
+    private static String subject(DrillRun run) {
+        return "*/drill/" + run.id();
     }
 
     private Problem interrupted(String subject, DrillRun run) {

@@ -102,7 +102,7 @@ record GroupAlerts(AlertGroup group, List<Alert> active, List<Alert> resolved, L
     /** The title of the only alert, or the number of alerts and the title of the most urgent one. */
     String title() {
         var named = active.isEmpty() ? resolved : active;
-        String mark = named.stream().allMatch(Alert::isDrill) ? "Drill: " : "";
+        String mark = named.stream().allMatch(Alert::hasDrill) ? "Drill: " : "";
         return Alert.fittingTitle(switch (named.size()) {
             case 0 -> "suppressed: " + String.join(" ", group.labels().values());
             case 1 -> mark + named.getFirst().title();

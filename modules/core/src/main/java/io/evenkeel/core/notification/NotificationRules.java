@@ -174,7 +174,7 @@ public final class NotificationRules {
     /** The person on call may have ignored its page, because it was marked as a drill. */
     private boolean outlastsDrill(Alert alert) {
         var before = state.alerts().get(alert.key());
-        return before != null && before.isDrill() && !alert.isDrill();
+        return before != null && before.hasDrill() && !alert.hasDrill();
     }
 
     private boolean becomesPage(Alert alert) {

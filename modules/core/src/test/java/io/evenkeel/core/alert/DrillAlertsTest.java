@@ -66,7 +66,7 @@ class DrillAlertsTest {
 
         apply(new AlertInput.Drilled(RUN.withUndo("").withStatus(DrillRun.Status.ABORTED)));
 
-        assertThat(alerts).extracting(Alert::isDrill).containsExactly(true, false);
+        assertThat(alerts).extracting(Alert::hasDrill).containsExactly(true, false);
         assertThat(alerts).extracting(Alert::key).containsOnly(alerts.getFirst().key());
     }
 
@@ -86,6 +86,16 @@ class DrillAlertsTest {
         assertThat(alerts.getFirst().severity()).isEqualTo(Alert.Severity.PAGE);
         assertThat(alerts.getFirst().command()).isEqualTo("evenkeel drill undo");
         assertThat(state.drills().values()).isEmpty();
+    }
+
+    @Test
+    void aDrillWhoseRecordIsLostDoesNotPageForEver() {
+        apply(new AlertInput.Drilled(RUN));
+
+        tickAfter(Duration.ofMinutes(1));
+        tickAfter(Duration.ofDays(1));
+
+        assertThat(alerts).extracting(Alert::status).containsExactly(Alert.Status.FIRING, Alert.Status.RESOLVED);
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
@@ -65,7 +66,7 @@ public record Course(List<Milestone> stages, int pages, int actions, List<Entry>
      * @param events oldest first
      * @param names of the clusters and services whose events count
      * @param faultAt by the broker's clock
- * @param wayBackAt from then on, decisions and actions are no stages of the recovery
+     * @param wayBackAt from then on, decisions and actions are no stages of the recovery
      */
     public static Course of(List<PastEvent> events, Set<String> names, Instant faultAt, Instant wayBackAt) {
         var stages = new EnumMap<Stage, Duration>(Stage.class);
@@ -75,13 +76,15 @@ public record Course(List<Milestone> stages, int pages, int actions, List<Entry>
         for (var past : relevant(events, names)) {
             var after = Duration.between(faultAt, past.at()).truncatedTo(ChronoUnit.MILLIS);
             // Evenkeel detects a move that it has not made by adopting it.
- boolean isAdoption = stages.isEmpty() && past.event() instanceof FailoverTransition move && !move.isSwitching();
- var stage = isAdoption ? Optional.of(Stage.DETECTED) : stage(past.event());
+            boolean isAdoption =
+                    stages.isEmpty() && past.event() instanceof FailoverTransition move && !move.isSwitching();
+            var stage = isAdoption ? Optional.of(Stage.DETECTED) : stage(past.event());
             // Only the last recovery counts, and only if no failure follows it.
             if (stage.isPresent() && (stage.get() == Stage.HEALTHY || stage.get() == Stage.DETECTED)) {
                 stages.remove(Stage.HEALTHY);
             }
-            stage.filter(reached -> reached == Stage.HEALTHY || past.at().isBefore(wayBackAt)).ifPresent(reached -> stages.putIfAbsent(reached, after));
+            stage.filter(reached -> reached == Stage.HEALTHY || past.at().isBefore(wayBackAt))
+                    .ifPresent(reached -> stages.putIfAbsent(reached, after));
             actions += stage.equals(Optional.of(Stage.ACTED)) ? 1 : 0;
             if (past.event() instanceof Notification sent && isPage(sent)
                     && pages.add(sent.incident() + "#" + sent.page())) {
@@ -96,13 +99,18 @@ public record Course(List<Milestone> stages, int pages, int actions, List<Entry>
 
     /** If a whole cluster fails, its single nodes would only hide what matters. */
     private static List<PastEvent> relevant(List<PastEvent> events, Set<String> names) {
-        var own = events.stream().filter(past -> subjects(past.event()).anyMatch(subject -> names.contains(subject.split("/", 2)[0]))).toList();
-        boolean clusterFails = own.stream().anyMatch(past -> past.event() instanceof ClusterTransition cluster && cluster.to() == ClusterState.FAILED);
+        var own = events.stream()
+                .filter(past -> subjects(past.event()).anyMatch(subject -> names.contains(subject.split("/", 2)[0])))
+                .toList();
+        boolean clusterFails = own.stream()
+                .anyMatch(past -> past.event() instanceof ClusterTransition cluster
+                        && cluster.to() == ClusterState.FAILED);
         return own.stream().filter(past -> !clusterFails || !isAboutNodes(past.event())).toList();
     }
 
     private static boolean isAboutNodes(Object event) {
-        return event instanceof NodeTransition || (event instanceof Decision decision && decision.action() != Decision.Action.FAIL_OVER && decision.requestId().isEmpty());
+        return event instanceof NodeTransition || (event instanceof Decision decision
+                && decision.action() != Decision.Action.FAIL_OVER && decision.requestId().isEmpty());
     }
 
     /** Adds what only the drill has seen. */
@@ -157,9 +165,11 @@ public record Course(List<Milestone> stages, int pages, int actions, List<Entry>
             case Decision decision when decision.verdict() == Decision.Verdict.DONE
                     && decision.step() == OperationStep.AWAITING_CLIENTS ->
                 Stage.NAME_MOVED;
-            case Decision decision when decision.verdict() == Decision.Verdict.IN_PROGRESS && decision.step() == OperationStep.BLOCKING_WRITES -> Stage.DECIDED;
- case Alert alert when !alert.fires() -> Stage.HEALTHY;
- case ActionOutcome outcome when outcome.status().isEffective()
+            case Decision decision when decision.verdict() == Decision.Verdict.IN_PROGRESS
+                    && decision.step() == OperationStep.BLOCKING_WRITES ->
+                Stage.DECIDED;
+            case Alert alert when !alert.fires() -> Stage.HEALTHY;
+            case ActionOutcome outcome when outcome.status().isEffective()
                     && !(outcome.request().command() instanceof Command.ClusterTask) ->
                 Stage.ACTED;
             default -> null;

@@ -44,7 +44,8 @@ public final class IncidentReports {
                         .max(Comparator.naturalOrder())
                         .orElseThrow();
         var to = Collections.min(List.of(end, from.plus(LONGEST)));
-        var course = Course.of(history.events(from, to.plus(MARGIN)), names(id.get(), alerts, services), from, Instant.MAX);
+        var course =
+                Course.of(history.events(from, to.plus(MARGIN)), names(id.get(), alerts, services), from, Instant.MAX);
         String summary = alerts.isEmpty() ? decisions.getLast().reason() : alerts.getFirst().title();
         return Optional.of(new Report(incident, "Incident of " + id.get().subject(),
                 (isOpen ? "Still open: " : "Ended: ") + summary, from, Duration.between(from, to), null, List.of(),

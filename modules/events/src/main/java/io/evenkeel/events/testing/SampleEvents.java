@@ -152,6 +152,9 @@ public final class SampleEvents {
 
     public static List<Object> events() {
         return List.of(nodeProbed(FailureReason.CONNECT_REFUSED),
+                new DrillRun("3f9a", "stop-node", "ann", new ServiceId("search"),
+                        new DrillRun.Target(DrillRun.Scope.NODE, CLUSTER, "data-1", "i-0abc", "10.0.0.1"),
+                        DrillRun.Status.RUNNING, "stop-node", Instant.EPOCH),
                 new NodeProbed(NODE, "i-0abc", SOURCE, Purpose.SCHEDULED, new Outcome.Success(), TIMING),
                 new ClusterProbed(CLUSTER, SOURCE,
                         new ClusterView(3, 2, Proof.FAILED, ClusterView.Colour.RED, ClusterView.Master.ABSENT,

@@ -74,7 +74,7 @@ final class DrillScenarios {
         stage.await("page", Alert.class, alert -> alert.fires() && alert.command().equals("evenkeel drill undo"),
                 Alert::title, STEP_WITHIN);
         stage.await("the failure is no longer marked", Alert.class,
-                alert -> alert.fires() && !alert.isDrill() && alert.subject().equals(LabPlan.PRIMARY.value()),
+                alert -> alert.fires() && !alert.hasDrill() && alert.subject().equals(LabPlan.PRIMARY.value()),
                 Alert::title, STEP_WITHIN);
         expect(startDrill("stop-node", "0s"), 1, "evenkeel drill undo");
         expect(start("drill", "undo"), 0, "The way back is: evenkeel switch search --to primary");

@@ -125,7 +125,10 @@ final class NodeProbeTest {
             connection.reset();
         })) {
             assertFailure(ask(server, PATIENT), FailureReason.RESET, "");
-            assertThat(server.requests()).as("no second attempt after a new connection").hasSize(1);
+            // The probe then tries TLS, and the server may record that handshake too.
+            assertThat(server.requests()).filteredOn(request -> request.startsWith("GET "))
+                    .as("no second attempt after a new connection")
+                    .hasSize(1);
         }
     }
 

@@ -29,7 +29,7 @@ function side(name, role, active, queues) {
     <div class="side ${role} ${active ? 'active' : ''}">
       <div class="wire"><span>${active ? 'active' : 'not active'}</span></div>
       <div class="box">
-        <div class="row"><p><b>${link('cluster', name)}</b> <span class="muted">${role}</span></p>${badge(health)}</div>
+        <div class="row"><p><b>${link('cluster', name)}</b> <span class="muted">${role === name ? '' : role}</span></p>${badge(health)}</div>
         <div class="zones">${zones.map(zoneView)}</div>
         ${queues.filter((queue) => queue.cluster === name).map(queueView)}
       </div>

@@ -1,0 +1,117 @@
+package io.evenkeel.drills;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.time.Durations;
+import io.evenkeel.drills.load.DrillClient;
+import io.evenkeel.drills.load.Ledger;
+import io.evenkeel.drills.load.Round;
+import io.evenkeel.drills.load.WriteKind;
+import io.evenkeel.drills.stage.StageFailure;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The clients of one run. Not thread-safe. */
+final class DrillClients {
+
+    private static final Duration DIRECT_FOUND_WITHIN = Ledger.LATE_AFTER.plusSeconds(5);
+    private static final Duration QUEUED_FOUND_WITHIN = Duration.ofMinutes(2);
+
+    private final Site site;
+    private final ClusterId first;
+    private final Waiter waiter;
+    private final List<DrillClient> clients = new ArrayList<>();
+    /** See {@link DrillClient#cluster}. */
+    private final Map<DrillClient, String> usedFirst = new HashMap<>();
+
+    /** @param first the active cluster at the start */
+    DrillClients(Site site, ClusterId first, Waiter waiter) {
+        this.site = site;
+        this.first = first;
+        this.waiter = waiter;
+    }
+
+    void start(String run) {
+        site.clients().forEach(plan -> clients.add(new DrillClient(plan, site.access(), run + clients.size())));
+    }
+
+    /** A live view. */
+    List<DrillClient> all() {
+        return Collections.unmodifiableList(clients);
+    }
+
+    List<DrillClient> judged() {
+        return clients.stream().filter(client -> client.plan().judged()).toList();
+    }
+
+    /** Call this before the fault. */
+    void rememberCluster() {
+        for (var client : clients) {
+            String problem =
+                    "the login of the drill needs the privilege view_index_metadata on " + client.plan().index();
+            usedFirst.put(client, client.cluster().orElseThrow(() -> new StageFailure(problem)));
+        }
+    }
+
+    Optional<String> whyNotUsing(ClusterId cluster) {
+        return find(client -> client.cluster()
+                .filter(used -> used.equals(usedFirst.get(client)) == cluster.equals(first))
+                .isEmpty(), "does not use " + cluster + " yet");
+    }
+
+    Optional<String> outageOver(Duration limit) {
+        return find(
+                client -> Round.outages(client.rounds())
+                        .stream()
+                        .anyMatch(outage -> outage.length().compareTo(limit) > 0),
+                "was not served for more than " + Durations.text(limit));
+    }
+
+    private Optional<String> find(Predicate<DrillClient> affected, String problem) {
+        return judged().stream()
+                .filter(affected)
+                .findFirst()
+                .map(client -> "the client '" + client.plan().name() + "' " + problem);
+    }
+
+    static Optional<String> whyNotServed(List<DrillClient> which, Duration time) {
+        return which.stream().flatMap(client -> client.whyNotServed(time).stream()).findFirst();
+    }
+
+    void readBack(Predicate<DrillClient> wanted) throws InterruptedException {
+        for (var client : clients.stream().filter(wanted).toList()) {
+            var readBack = client.readBack();
+            var givenUpAt = Instant.now()
+                    .plus(client.plan().writes() == WriteKind.QUEUED ? QUEUED_FOUND_WITHIN : DIRECT_FOUND_WITHIN);
+            waiter.await("read back: " + client.plan().name(), () -> {
+                boolean done = (readBack.search() || Instant.now().isAfter(givenUpAt)) && readBack.finish();
+                return done ? Optional.empty() : Optional.of("writes are missing");
+            });
+        }
+    }
+
+    /** See {@link DrillClient#deleteUncopied}. */
+    void deleteUncopied(Instant before) throws InterruptedException {
+        for (var client : judged()) {
+            if (client.plan().writes() == WriteKind.DIRECT) {
+                waiter.await("its lost writes are deleted", () -> deleteUncopied(client, before));
+            }
+        }
+    }
+
+    private Optional<String> deleteUncopied(DrillClient client, Instant before) {
+        try {
+            client.deleteUncopied(first.value(), before);
+            return Optional.empty();
+        } catch (IOException failed) {
+            return Optional.of(first + " answers: " + failed.getMessage());
+        }
+    }
+}

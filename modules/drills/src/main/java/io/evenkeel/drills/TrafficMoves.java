@@ -1,0 +1,111 @@
+package io.evenkeel.drills;
+
+import io.evenkeel.actions.CallFailure;
+import io.evenkeel.actions.TrafficSwitch;
+import io.evenkeel.admin.OperationState;
+import io.evenkeel.admin.OrderDraft;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.drills.stage.StageFailure;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The ways in which a drill moves traffic. Each method returns when the move has ended. Not thread-safe. */
+final class TrafficMoves {
+
+    private final DrillGates gates;
+    private final DecisionPolicy.Service service;
+    private final Waiter waiter;
+    private final Runnable watch;
+    /** The operation that is ordered, and has not ended. */
+    private @Nullable OrderDraft ordered;
+    private Instant callAt = Instant.EPOCH;
+
+    /** @param watch throws if the drill must abort */
+    TrafficMoves(DrillGates gates, Waiter waiter, Runnable watch) {
+        this.gates = gates;
+        this.service = gates.site().service();
+        this.waiter = waiter;
+        this.watch = watch;
+    }
+
+    void switchTo(ClusterId to) throws InterruptedException {
+        operate("switched to " + to, () -> gates.draftSwitch(to));
+    }
+
+    /** A blocked cluster takes no replication either. */
+    void unblock() throws InterruptedException {
+        if (service.catchUp() != null) {
+            operate("the write block is removed",
+                    () -> gates.session().orders().draftUnblock(service.id().value(), gates.author()));
+        }
+    }
+
+    /** Calls AWS without Evenkeel. A metric must be repeated until Evenkeel has adopted the move. */
+    void bypass(ClusterId to, Supplier<Optional<String>> whyNotAdopted) throws InterruptedException {
+        var traffic = gates.site().traffic().get();
+        var metric = service.metric();
+        waiter.await("Evenkeel has adopted the move", () -> {
+            if (Instant.now().isAfter(callAt)) {
+                callAt = metric == null ? Instant.MAX : Instant.now().plus(metric.publishEvery());
+                refusal(traffic.switchTo(to)).ifPresent(detail -> {
+                    throw new StageFailure("AWS has not moved the traffic: " + detail);
+                });
+            }
+            return whyNotAdopted.get();
+        });
+    }
+
+    private static Optional<String> refusal(TrafficSwitch.Switching result) {
+        return switch (result) {
+            case TrafficSwitch.Switching.Switched _ -> Optional.empty();
+            case TrafficSwitch.Switching.Unclear(var detail) -> Optional.of(detail);
+            case CallFailure failure -> Optional.of(failure.detail());
+        };
+    }
+
+    /** What a person must know if the drill ends before traffic is back on this cluster. */
+    List<String> describeRest(ClusterId first) {
+        var lines = new ArrayList<String>();
+        Optional.ofNullable(ordered)
+                .flatMap(OrderDraft::stopCommand)
+                .ifPresent(stop -> lines
+                        .add("The switch that is ordered continues. To stop it before its call to AWS: " + stop));
+        lines.add("Check where traffic goes with 'evenkeel status'. The way back is: "
+                + CommandLine.evenkeel("switch", service.id().value(), "--to", first.value()) + " "
+                + CommandLine.REASON);
+        return lines;
+    }
+
+    private void operate(String stage, Supplier<OrderDraft> drafts) throws InterruptedException {
+        if (drafts.get().plan().blocking().isPresent()) {
+            waiter.await("the gates pass", () -> DrillGates.whyNoSwitch(drafts.get()));
+        }
+        var draft = drafts.get();
+        watch.run();
+        ordered = draft;
+        gates.session().orders().start(draft);
+        var expiresAt = Instant.now().plus(OrderDraft.ANSWERED_WITHIN);
+        waiter.await(stage, () -> currentStep(draft.incident(), expiresAt));
+        ordered = null;
+    }
+
+    /** Empty when the operation is done. */
+    private Optional<String> currentStep(String incident, Instant expiresAt) {
+        var decisions = gates.session().history().decisions(incident);
+        String step = decisions.isEmpty() ? "no run process has answered the order" : decisions.getLast().reason();
+        var state = OperationState.of(decisions);
+        if (state == OperationState.REFUSED
+                || (state == OperationState.NOT_STARTED && Instant.now().isAfter(expiresAt))) {
+            ordered = null;
+            throw new StageFailure(
+                    "the order was not carried out: " + step + ". See: " + CommandLine.evenkeel("why", incident));
+        }
+        return Optional.of(step).filter(_ -> state != OperationState.DONE);
+    }
+}

@@ -1,0 +1,11 @@
+package io.evenkeel.drills;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Waits for a stage of a drill, and throws if the drill must abort meanwhile. */
+interface Waiter {
+
+    /** @param obstacle returns why the stage is not reached yet */
+    void await(String stage, Supplier<Optional<String>> obstacle) throws InterruptedException;
+}
