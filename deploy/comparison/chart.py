@@ -1,4 +1,4 @@
-"""Prints the chart of the README as SVG. Usage: chart.py FOLDER_WITH_THE_JSON_REPORTS"""
+"""Prints the chart of the comparison as SVG. Usage: chart.py FOLDER_WITH_THE_JSON_REPORTS"""
 
 import json
 import re
