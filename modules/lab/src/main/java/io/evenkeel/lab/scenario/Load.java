@@ -24,7 +24,7 @@ final class Load implements AutoCloseable {
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor();
     private final Instant startedAt = Instant.now();
-    /** When each successful call ended, in order. */
+    /** The end times of the successful calls, oldest first. */
     private final List<Instant> ok = new ArrayList<>();
     private int stale;
     private int failed;
