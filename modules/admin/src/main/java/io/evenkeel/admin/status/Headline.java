@@ -25,7 +25,16 @@ public record Headline(Verdict verdict, String text) {
         if (unjudged > 0) {
             return unknown("Evenkeel cannot judge " + count(unjudged, "cluster"));
         }
-        return new Headline(Verdict.OK, "OK: " + totals(status));
+        return new Headline(Verdict.OK, "OK: " + totals(status) + unprotected(status));
+    }
+
+    /** A hold or a dry run needs no attention. But a reader of the first line must not feel protected. */
+    private static String unprotected(FleetStatus status) {
+        var names = status.services().stream().filter(service -> !service.canFailOver()).map(ServiceRow::name).toList();
+        return names.isEmpty()
+                ? ""
+                : ". But " + (names.size() == 1 ? names.getFirst() : count(names.size(), "service"))
+                        + " would not fail over now.";
     }
 
     private static Headline unknown(String why) {

@@ -23,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class StatusReportTest {
     private static final Instant NOW = Instant.parse("2026-11-22T10:32:42Z");
@@ -72,6 +74,15 @@ class StatusReportTest {
 
                 as of 10:32:41 UTC (0.8 s ago), policy 3f9c01
                 """);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "READY", mode = EnumSource.Mode.EXCLUDE)
+    void theFirstLineNamesAServiceThatIsNotProtected(Readiness readiness) {
+        services.add(new ServiceRow("shop", "logs-a", "logs-b", true, ClusterState.HEALTHY,
+                new Failover(readiness, "ann holds shop", null), null));
+
+        assertThat(status().headline().text()).startsWith("OK: ").endsWith("But shop would not fail over now.");
     }
 
     @Test
