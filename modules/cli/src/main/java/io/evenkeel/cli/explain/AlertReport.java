@@ -9,12 +9,16 @@ import java.time.Instant;
 record AlertReport(PrintWriter out, Instant now) {
 
     void print(Alert alert) {
+        print(alert, alert.command());
+    }
+
+    void print(Alert alert, String command) {
         out.println(alert.title());
         out.println("  " + (alert.fires() ? "fires, " + alert.severity().label() : "resolved") + ", began "
                 + ReportTimes.relative(alert.since(), now));
         alert.lines().forEach(line -> out.println("  " + line));
-        if (!alert.command().isEmpty()) {
-            out.println("  now: " + alert.command());
+        if (!command.isEmpty()) {
+            out.println("  now: " + command);
         }
         out.println();
     }

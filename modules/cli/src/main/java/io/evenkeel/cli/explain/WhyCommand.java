@@ -7,6 +7,7 @@ import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.config.EvenkeelConfig;
+import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
@@ -20,6 +21,7 @@ import io.evenkeel.core.health.NodeHealth;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.health.policy.NodePolicy;
+import io.evenkeel.core.text.CommandLine;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.topology.replay.ClusterReplay;
@@ -43,7 +45,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 @Command(name = "why", header = "Explain a node, a cluster, a service or an incident", description = """
-        For a cluster or a node: probe results, votes of the vantages, thresholds, policy and next check. \
+        For a cluster or a node: probe results, votes of the vantages, thresholds, policy, next check and alerts. \
         For an incident: the answer of each gate, and what was done.""", footer = """
         evenkeel why primary
         evenkeel why ClusterFailed
@@ -189,6 +191,7 @@ public final class WhyCommand implements Callable<Integer> {
             print(status, explanation, replay, from, records);
         } else {
             new NodeReport(spec.commandLine().getOut(), replay.moment().now()).print(status, explanation);
+            printAlerts(session, id.toString());
             footer(status.map(NodeStatus::state).map(Enum::name), explanation.state().name(), from, records);
         }
     }
@@ -221,6 +224,7 @@ public final class WhyCommand implements Callable<Integer> {
                     .sorted(Comparator.comparing((NodeExplanation node) -> node.target().node()))
                     .toList();
             new ClusterReport(spec.commandLine().getOut(), replay.moment().now()).print(status, explanation, nodes);
+            printAlerts(session, id.value());
             footer(status.map(ClusterStatus::state).map(Enum::name), explanation.state().name(), from, records);
         }
     }
@@ -237,9 +241,21 @@ public final class WhyCommand implements Callable<Integer> {
         output.printJson(report);
     }
 
-    private void footer(Optional<String> state, String replayed, Instant from, long records) {
+    /** They say what Evenkeel does about a failure, or why it does nothing. */
+    private void printAlerts(AdminSession session, String about) {
         var out = spec.commandLine().getOut();
         out.println();
+        var report = new AlertReport(out, Instant.now());
+        session.fleet()
+                .alerts()
+                .stream()
+                .filter(alert -> alert.subject().equals(about))
+                .sorted(Alert.MOST_URGENT_FIRST)
+                .forEach(alert -> report.print(alert, CommandLine.evenkeel("why", alert.key())));
+    }
+
+    private void footer(Optional<String> state, String replayed, Instant from, long records) {
+        var out = spec.commandLine().getOut();
         out.println("based on " + records + " records since " + from);
         state.filter(known -> !known.equals(replayed))
                 .ifPresent(known -> out

@@ -23,7 +23,6 @@ import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.lab.aws.AutoScalingGroupSpec;
-import io.evenkeel.lab.aws.InstanceLauncher;
 import io.evenkeel.lab.kafka.SharedKafka;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,14 +106,6 @@ final class StopsIT {
             this.gate = gate;
             this.yaml = yaml;
         }
-    }
-
-    private record InstancesWithoutProcess() implements InstanceLauncher {
-        @Override
-        public void launch(String instanceId, String groupName, String availabilityZone) {}
-
-        @Override
-        public void terminate(String instanceId) {}
     }
 
     private static String cluster(Enum<?> stop) {
