@@ -4,12 +4,12 @@ import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.Author;
 import io.evenkeel.admin.OrderDraft;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeSearch;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.FactGroup;
-import io.evenkeel.core.text.CommandLine;
 import io.evenkeel.core.whatif.AssumedLoss;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import io.evenkeel.core.whatif.WhatIf;
@@ -36,7 +36,7 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
     }
 
     /**
-     * @param node its name or instance id; empty for any data node that the cluster can lose
+     * @param node its name or node id; empty for any data node that the cluster can lose
      * @param ownRun the id of the run that asks; empty before it has one
      */
     public Answer check(String node, String ownRun) {
@@ -140,13 +140,16 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
     }
 
     private Answer chooseNode(DecisionSnapshot present, ClusterId cluster, String wanted) {
-        var candidates = dataNodes(cluster).stream()
-                .filter(target -> wanted.isEmpty() || wanted.equals(target.node().name())
-                        || wanted.equals(target.node().toString()) || wanted.equals(target.incarnation()))
-                .toList();
+        var candidates = dataNodes(cluster);
         if (candidates.isEmpty()) {
-            return new Answer.Refused(cluster + " has no data node" + (wanted.isEmpty() ? "" : " '" + wanted + "'")
-                    + ". To see its nodes: " + CommandLine.evenkeel("status", cluster.value()), true);
+            return new Answer.Refused(cluster + " has no data node", true);
+        }
+        if (!wanted.isEmpty()) {
+            try {
+                candidates = List.of(NodeSearch.find(cluster, wanted, candidates));
+            } catch (IllegalArgumentException unknown) {
+                return new Answer.Refused("--node must name a data node, but " + unknown.getMessage(), true);
+            }
         }
         var obstacles = new ArrayList<String>();
         for (var target : candidates) {

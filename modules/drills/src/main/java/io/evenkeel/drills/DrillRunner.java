@@ -38,6 +38,8 @@ public final class DrillRunner {
 
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration FIRST_WRITE_WITHIN = Duration.ofSeconds(30);
+    /** After the undo. A node that restarts is down for much longer than its fault has lasted. */
+    private static final Duration DETECTED_WITHIN = Duration.ofMinutes(2);
 
     private final DrillGates gates;
     private final Drill drill;
@@ -107,7 +109,7 @@ public final class DrillRunner {
                 clients.all().forEach(DrillClient::close);
             }
             if (status != DrillRun.Status.PASSED && measurement.hasFault() && target.scope() != DrillRun.Scope.NODE) {
-                reasons.addAll(moves.describeRest(target.cluster()));
+                reasons.addAll(moves.describeRest(record.run()));
             }
             var report = measurement.report(status, reasons, stages.reached());
             store(run -> run.withStatus(Objects.requireNonNull(report.verdict())));
@@ -192,10 +194,10 @@ public final class DrillRunner {
         if (drill.lasts().isPresent()) {
             stages.stays("the fault lasts", () -> true, drill.lasts().get().minus(measurement.sinceFault()));
             undo();
-            stages.require("Evenkeel has noticed the fault", () -> detected);
+            await("detected", this::whyNotDetected, DETECTED_WITHIN);
             awaitHealthy("the cluster is healthy again", nodes);
         } else if (target.scope() == DrillRun.Scope.NODE) {
-            await("detected", () -> Optional.of("Evenkeel has not noticed the fault").filter(_ -> !detected));
+            await("detected", this::whyNotDetected);
             awaitHealthy("the cluster is healthy again", nodes);
             stages.require("the instance was replaced",
                     () -> session.fleet()
@@ -208,6 +210,10 @@ public final class DrillRunner {
             await("the clients have followed", () -> clients.whyNotUsing(other()));
         }
         measurement.observeFromNow();
+    }
+
+    private Optional<String> whyNotDetected() {
+        return Optional.of("Evenkeel has not noticed the fault").filter(_ -> !detected);
     }
 
     private void awaitHealthy(String name, int nodes) throws InterruptedException {

@@ -94,11 +94,14 @@ final class Measurement {
             reasons.add("The report is incomplete: " + failed.getMessage());
         }
         var objectives = new ArrayList<Report.Objective>();
-        // Unless it came to its end, writes were not read back, and nothing may count as met.
-        clients.stream()
-                .filter(client -> client.plan().judged() && status == DrillRun.Status.PASSED)
-                .map(this::figures)
-                .forEach(client -> judge(client, objectives, reasons));
+        var figures = new ArrayList<ClientFigures>();
+        for (var client : clients) {
+            figures.add(figures(client));
+            // Unless it came to its end, writes were not read back, and nothing may count as met.
+            if (client.plan().judged() && status == DrillRun.Status.PASSED) {
+                judge(figures.getLast(), objectives, reasons);
+            }
+        }
         objectives.stream()
                 .filter(objective -> !objective.isMet())
                 .map(Report.Objective::describe)
@@ -110,8 +113,7 @@ final class Measurement {
                 .toList();
         return new Report(run.id(), title, description, faultAt, sinceFault().truncatedTo(ChronoUnit.MILLIS),
                 status == DrillRun.Status.PASSED && !reasons.isEmpty() ? DrillRun.Status.FAILED : status, reasons,
-                objectives, clients.stream().map(this::figures).toList(),
-                course.with(served().stream().toList(), steps));
+                objectives, figures, course.with(served().stream().toList(), steps));
     }
 
     private Course readCourse() {

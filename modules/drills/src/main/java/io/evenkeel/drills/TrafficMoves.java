@@ -6,6 +6,7 @@ import io.evenkeel.admin.OperationState;
 import io.evenkeel.admin.OrderDraft;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.text.CommandLine;
 import io.evenkeel.drills.stage.StageFailure;
 import java.time.Instant;
@@ -69,16 +70,14 @@ final class TrafficMoves {
         };
     }
 
-    /** What a person must know if the drill ends before traffic is back on this cluster. */
-    List<String> describeRest(ClusterId first) {
+    /** What a person must know if the drill ends before traffic is back. */
+    List<String> describeRest(DrillRun run) {
         var lines = new ArrayList<String>();
         Optional.ofNullable(ordered)
                 .flatMap(OrderDraft::stopCommand)
                 .ifPresent(stop -> lines
                         .add("The switch that is ordered continues. To stop it before its call to AWS: " + stop));
-        lines.add("Check where traffic goes with 'evenkeel status'. The way back is: "
-                + CommandLine.evenkeel("switch", service.id().value(), "--to", first.value()) + " "
-                + CommandLine.REASON);
+        lines.add("Check where traffic goes with 'evenkeel status'. The way back is: " + run.wayBack());
         return lines;
     }
 

@@ -6,6 +6,7 @@ import io.evenkeel.core.notification.Notification;
 import io.evenkeel.embedded.registry.SchemaRegistry;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.TopicBootstrap;
+import io.evenkeel.events.rights.Rights;
 import io.evenkeel.events.rights.Role;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.lab.aws.AutoScalingGroupSpec;
@@ -221,6 +222,10 @@ public final class Lab implements AutoCloseable {
         try {
             for (var role : List.of(Role.RUN, Role.AGENT, Role.WRITER, Role.SERVE, Role.OPERATOR)) {
                 secured.users().addUser(EvenkeelProcesses.user(role), "lab-secret", role, new Topics());
+            }
+            // A drill queues writes.
+            for (var right : Rights.of(Role.PRODUCER, new Topics())) {
+                secured.users().grant(EvenkeelProcesses.user(Role.OPERATOR), right);
             }
         } catch (Exception failed) {
             throw new LabException("can't create a user on Kafka: " + failed.getMessage(), failed);

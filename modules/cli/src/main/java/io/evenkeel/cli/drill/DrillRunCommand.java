@@ -1,10 +1,9 @@
 package io.evenkeel.cli.drill;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.evenkeel.admin.Author;
 import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
+import io.evenkeel.cli.Confirmation;
 import io.evenkeel.cli.ShutdownSignal;
 import io.evenkeel.cli.config.DrillFile;
 import io.evenkeel.core.drill.DrillRun;
@@ -13,9 +12,7 @@ import io.evenkeel.drills.DrillGates;
 import io.evenkeel.drills.DrillRunner;
 import io.evenkeel.drills.report.Course;
 import io.evenkeel.drills.report.Report;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -99,9 +96,11 @@ final class DrillRunCommand implements Callable<Integer> {
         var answer = gates.check(node, "");
         while (answer instanceof DrillGates.Answer.Refused(var reason, var lasting) && !lasting
                 && System.nanoTime() - end < 0) {
-            if (!reason.equals(printed)) {
+            // A reason that counts seconds would otherwise be new each time.
+            String words = reason.replaceAll("\\d", "");
+            if (!words.equals(printed)) {
                 output.print("waiting, because " + reason);
-                printed = reason;
+                printed = words;
             }
             Thread.sleep(POLL);
             answer = gates.check(node, "");
@@ -115,7 +114,7 @@ final class DrillRunCommand implements Callable<Integer> {
             output.print("Nothing was changed, because of --dry-run.");
             return 0;
         }
-        if (!confirmed && !isConfirmed(gates.site().service().id().value())) {
+        if (!confirmed && !Confirmation.ask(gates.site().service().id().value(), output::print)) {
             return refuse(gates.drill(), "it was not confirmed. To skip the question, add: --yes");
         }
         try (var signal = new ShutdownSignal(UNDONE_WITHIN)) {
@@ -123,12 +122,6 @@ final class DrillRunCommand implements Callable<Integer> {
             output.write(report, "drill-" + gates.drill().name() + "-" + report.id());
             return report.verdict() == DrillRun.Status.PASSED ? 0 : 1;
         }
-    }
-
-    private boolean isConfirmed(String expected) throws IOException {
-        output.print("To start, type the name of the service (" + expected + "):");
-        String answer = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
-        return answer != null && answer.strip().equals(expected);
     }
 
     private int refuse(Drill drill, String reason) throws IOException {

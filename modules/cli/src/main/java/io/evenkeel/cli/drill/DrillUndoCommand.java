@@ -5,7 +5,6 @@ import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.core.drill.DrillRun;
-import io.evenkeel.core.text.CommandLine;
 import io.evenkeel.drills.Fault;
 import io.evenkeel.drills.ShellCommand;
 import io.evenkeel.drills.stage.StageFailure;
@@ -44,8 +43,7 @@ final class DrillUndoCommand implements Callable<Integer> {
                         .service(run.service())
                         .filter(status -> !status.active().equals(run.target().cluster()))
                         .isPresent()) {
-                    out.println("Traffic has moved. The way back is: " + CommandLine.evenkeel("switch",
-                            run.service().value(), "--to", run.target().cluster().value()) + " " + CommandLine.REASON);
+                    out.println("Traffic has moved. The way back is: " + run.wayBack());
                 }
             }
             out.println(open.isEmpty()

@@ -3,7 +3,6 @@ package io.evenkeel.cli.drill;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.drill.DrillRun;
-import io.evenkeel.core.text.ReportTimes;
 import io.evenkeel.drills.report.Report;
 import io.evenkeel.drills.report.ReportPage;
 import java.io.IOException;
@@ -72,12 +71,12 @@ final class ReportOutput {
         var stages = new TextTable("STAGE", "AFTER");
         report.course()
                 .stages()
-                .forEach(reached -> stages.row(reached.stage().title(), ReportTimes.length(reached.after())));
+                .forEach(reached -> stages.row(reached.stage().title(), Report.seconds(reached.after())));
         var clients =
                 new TextTable("CLIENT", "OUTAGE", "FAILED READS", "STALE READS", "WRITES", "LOST", "DOUBLED", "LATE");
         for (var client : report.clients()) {
             var writes = client.writes();
-            clients.row(client.name(), ReportTimes.length(client.outage()),
+            clients.row(client.name(), Report.seconds(client.outage()),
                     client.reads().failed() + " of " + client.reads().total(), Integer.toString(client.reads().stale()),
                     writes.acknowledged() + " " + client.kind().label(), writes.describeLost(),
                     Integer.toString(writes.doubled()), Integer.toString(writes.late()));

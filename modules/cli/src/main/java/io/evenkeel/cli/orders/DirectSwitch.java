@@ -1,17 +1,14 @@
 package io.evenkeel.cli.orders;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.evenkeel.actions.CallFailure;
 import io.evenkeel.actions.DnsRouting;
 import io.evenkeel.actions.FailoverRehearsal;
 import io.evenkeel.actions.TrafficSwitch;
 import io.evenkeel.admin.OperationState;
+import io.evenkeel.cli.Confirmation;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.time.Durations;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;
@@ -39,17 +36,10 @@ record DirectSwitch(FailoverRehearsal rehearsal, ClusterId to, PrintWriter out) 
         if (dryRun) {
             return report(OperationState.NOT_STARTED, name, "Nothing was changed, because of --dry-run.");
         }
-        if (!confirmed && !isConfirmed()) {
+        if (!confirmed && !Confirmation.ask(service(), out::println)) {
             return report(OperationState.REFUSED, name, "Nothing was changed. To skip the question, add: --yes");
         }
         return move(route, within);
-    }
-
-    private boolean isConfirmed() throws IOException {
-        out.print("To continue, type the name of the service: ");
-        out.flush();
-        String answer = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
-        return answer != null && answer.strip().equals(service());
     }
 
     private Report move(DnsRouting route, Duration within) throws InterruptedException {

@@ -85,6 +85,12 @@ public record DrillRun(String id, String drill, String by, ServiceId service, Ta
         return status == Status.RUNNING || !undo.isEmpty();
     }
 
+    /** The command that moves traffic back to the cluster on which it was before the drill. */
+    public String wayBack() {
+        return CommandLine.evenkeel("switch", service.value(), "--to", target.cluster().value()) + " "
+                + CommandLine.REASON;
+    }
+
     public DrillRun withStatus(Status next) {
         return new DrillRun(id, drill, by, service, target, next, undo, startedAt);
     }

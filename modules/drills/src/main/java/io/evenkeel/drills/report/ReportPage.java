@@ -86,7 +86,8 @@ public record ReportPage(Report report) {
                             "<p class=\"muted\">The topics do not know what clients saw, or which writes were lost. A drill measures both.</p>")
                     : "";
         }
-        String outages = table(List.of("Client", "Outage", "On the way back", "Moves", "Searches", "Failed", "Stale"),
+        String outages = table(
+                List.of("Client", "Outage", "On the way back", "Moves until recovery", "Searches", "Failed", "Stale"),
                 report.clients(),
                 client -> List.of(escape(client.name()), seconds(client.outage()), seconds(client.outageOnWayBack()),
                         client.moves(), client.reads().total(), client.reads().failed(), client.reads().stale()));
@@ -101,7 +102,7 @@ public record ReportPage(Report report) {
                 + section("What the clients saw", outages + writes
                         + """
                                 <p class="muted">Each client sends five searches and five numbered writes a second. An outage lasts from a failed call until the next one that works. \
-                                A write is lost if it was acknowledged, and missing after the recovery. It is late if searches found it only after 10 s. \
+                                A failed write counts as outage, not as lost. A write is lost if it was acknowledged, and missing after the recovery. It is late if searches found it only after 10 s. \
                                 An answer is stale if it lacks a write of 10 s ago.</p>""");
     }
 
@@ -133,7 +134,7 @@ public record ReportPage(Report report) {
     }
 
     private static String seconds(Duration time) {
-        return String.format(Locale.ROOT, "%.1f&nbsp;s", time.toMillis() / 1000.0);
+        return Report.seconds(time).replace(" ", "&nbsp;");
     }
 
     private static String escape(String text) {

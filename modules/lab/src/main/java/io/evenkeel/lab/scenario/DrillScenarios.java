@@ -43,7 +43,7 @@ final class DrillScenarios {
                 sent -> sent.severity() == Alert.Severity.PAGE && sent.title().startsWith("Drill: "),
                 Notification::title, STEP_WITHIN);
         var report = expect(start("report", page.incident()), 0, "Decided");
-        stage.require("the report knows the failover", () -> report.contains("Actions on AWS: 2"));
+        stage.require("the report knows the failover", () -> report.contains("Actions on AWS: 1"));
     }
 
     void regionDrill() throws InterruptedException {
