@@ -69,17 +69,22 @@ final class LargeFleetFaultIT {
                     services() + "api: {port: 0, tokens: [{name: ann, token: {file: %s}}]}"
                             .formatted(Files.writeString(folder.resolve("token"), token)));
             await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
-            CLUSTERS.forEach(cluster -> reportHealthy(agent, cluster));
+            CLUSTERS.forEach(cluster -> expect(agent, cluster));
             var serve =
                     bench.evenkeel("serve", List.of("serve", "--config", folder.resolve("bench/run.yaml").toString()));
             try (var api = ApiClient.of(serve, token); var lines = api.lines("/api/v1/events")) {
                 var events = lines.filter(line -> line.startsWith("data: "))
                         .map(line -> Json.tree(line.substring(6)))
                         .iterator();
-                await().atMost(LIMIT)
-                        .ignoreExceptions()
-                        .untilAsserted(() -> assertThat(upNodes(api.get(200, "/api/v1/status")))
-                                .isEqualTo(CLUSTERS.size() * NODES));
+                // HEALTH drops a result that it reads before its target. An agent repeats its results too.
+                await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> {
+                    CLUSTERS.forEach(cluster -> reportHealthy(agent, cluster));
+                    awaitSent();
+                    await().atMost(Duration.ofSeconds(30))
+                            .pollInterval(Duration.ofSeconds(2))
+                            .untilAsserted(() -> assertThat(upNodes(api.get(200, "/api/v1/status")))
+                                    .isEqualTo(CLUSTERS.size() * NODES));
+                });
                 var delays = new ArrayList<Long>();
                 for (var cluster : CLUSTERS.subList(0, CHANGES)) {
                     delays.add(killNode(agent, cluster, events, api).toMillis());
@@ -123,15 +128,22 @@ final class LargeFleetFaultIT {
                 .collect(Collectors.joining("", "services:\n", ""));
     }
 
-    private void reportHealthy(EventPublisher agent, ClusterId cluster) {
+    private static List<NodeId> nodes(ClusterId cluster) {
+        return IntStream.range(0, NODES).mapToObj(i -> new NodeId(cluster, "n" + i)).toList();
+    }
+
+    private void expect(EventPublisher agent, ClusterId cluster) {
         send(agent, TOPICS.targets(), new HealthInput.ClusterExpected(cluster, List.of(VANTAGE)));
-        var nodes = IntStream.range(0, NODES).mapToObj(i -> new NodeId(cluster, "n" + i)).toList();
+        var nodes = nodes(cluster);
         nodes.forEach(node -> send(agent, TOPICS.targets(),
                 new NodeTarget(node, "i-" + node, "http://127.0.0.1:1",
                         "us-east-1" + "abc".charAt(nodes.indexOf(node) % 3), List.of("data"), "", List.of(VANTAGE),
                         NodeTarget.Phase.EXPECTED)));
         awaitSent();
-        nodes.forEach(node -> report(agent, node, new ProbeResult.Outcome.Success()));
+    }
+
+    private void reportHealthy(EventPublisher agent, ClusterId cluster) {
+        nodes(cluster).forEach(node -> report(agent, node, new ProbeResult.Outcome.Success()));
         send(agent, TOPICS.probeResults(), new ProbeResult.ClusterProbed(cluster, source(),
                 new ClusterView(3, 3, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, ""), TIMING));
     }
