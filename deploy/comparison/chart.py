@@ -8,7 +8,7 @@ from pathlib import Path
 FAULTS = {
     "dead": "The primary dies",
     "hanging": "The primary hangs",
-    "restart": "The primary restarts",
+    "restart": "The primary restarts at once",
     "old-data": "The primary returns with old data",
 }
 CLIENTS = {
@@ -16,7 +16,7 @@ CLIENTS = {
     "DNS": ("Evenkeel with DNS only", "#7ba7e8"),
     "plain.evenkeel.test": ("Route 53 health checks alone", "#8a94a3"),
 }
-BAR_LEFT, BAR_WIDTH, MOVES_RIGHT, LOST_RIGHT, ROW = 220, 320, 680, 780, 22
+BAR_LEFT, BAR_WIDTH, MOVES_RIGHT, LOST_RIGHT, ROW = 245, 295, 680, 780, 22
 
 
 def seconds(duration):
@@ -36,7 +36,7 @@ def row(y, name, client, longest):
     yield f'<rect x="{BAR_LEFT}" y="{y - 13}" width="{width:.0f}" height="17" rx="2" fill="{colour}"/>'
     yield text(BAR_LEFT + width + 6, y, f"{outage:.0f} s")
     yield text(MOVES_RIGHT, y, client["moves"], "end")
-    yield text(LOST_RIGHT, y, client["writes"]["lost"], "end")
+    yield text(LOST_RIGHT, y, f"{client['writes']['lost']:,}", "end")
 
 
 def draw(results):

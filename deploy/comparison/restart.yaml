@@ -1,6 +1,6 @@
-description: The primary restarts in about 60 s.
+description: The primary restarts at once. Its five nodes need about 80 s on two cores.
 before: {active: primary}
-fault: {name: kill-cluster, lasts: 10s}
+fault: {name: kill-cluster, lasts: 1s}
 observe: 2m
 objectives:
   rto: 4m

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs four drills in a lab with the default times, and draws docs/images/comparison.svg. Takes about 40 minutes. Needs Python 3.
+# Runs four drills in a lab with the default times, and draws docs/images/comparison.svg. Takes about 35 minutes. Needs Python 3.
 # Usage: deploy/comparison/run.sh [FOLDER FOR THE REPORTS]
 set -euo pipefail
 reports=$(realpath "${1:-$(mktemp -d)}")

@@ -51,7 +51,7 @@ public final class WatchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var watched = clusters.connect();
-        progress("Connected. Starting Kafka, the pipeline and an agent in this process");
+        progress("Connected. Starting an embedded Kafka, the pipeline and an agent in this process");
         try (var signal = new ShutdownSignal(); var local = new LocalEvenkeel(signal)) {
             // From now on, Ctrl-C waits until the temporary folder is removed.
             if (signal.await(Duration.ZERO)) {

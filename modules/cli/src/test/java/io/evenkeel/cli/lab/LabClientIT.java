@@ -90,7 +90,7 @@ final class LabClientIT {
         assertThat(proxy.isAlive()).isTrue();
     }
 
-    /** First, because the lab's small broker needs minutes to recover after a long load. */
+    /** First, because HEALTH was once far behind when the broker was killed after a long load. See limits.md. */
     @Test
     @Order(1)
     void anOperatorHandlesTheLabInTheBrowser() throws Exception {
