@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 @Command(name = "doctor", header = "Check the whole installation, and print how to repair it", description = """
-        Checks run at the same time, for 10 s at most. Nothing is changed.""", exitCodeListHeading = "%nExit codes:%n",
+        Checks run at the same time. Nothing is changed.""", exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:nothing failed", " 1:a check failed", " 2:wrong command line or configuration"},
         footer = """
                 evenkeel doctor
@@ -33,7 +33,6 @@ import picocli.CommandLine.Spec;
 public final class DoctorCommand implements Callable<Integer> {
 
     private static final String KAFKA = "kafka";
-    private static final Duration LIMIT = Duration.ofSeconds(9);
 
     @Mixin
     private ConfigOption config = new ConfigOption();
@@ -41,6 +40,10 @@ public final class DoctorCommand implements Callable<Integer> {
     private OutputOption output = new OutputOption();
     @Option(names = "--before", description = "skip checks that need running processes")
     private boolean before;
+    @Option(names = "--timeout", paramLabel = "DURATION", defaultValue = "9s",
+            description = "for all checks together; default: ${DEFAULT-VALUE}")
+    private Duration timeout = Duration.ZERO;
+
     @Spec
     private CommandSpec spec;
 
@@ -53,7 +56,7 @@ public final class DoctorCommand implements Callable<Integer> {
         groups(read).forEach((name, check) -> running.put(name, started(check)));
         for (var group : running.entrySet()) {
             results.put(group.getKey(),
-                    result(read, group.getKey(), group.getValue(), LIMIT.toNanos() - (System.nanoTime() - start)));
+                    result(read, group.getKey(), group.getValue(), timeout.toNanos() - (System.nanoTime() - start)));
         }
         var seconds = (System.nanoTime() - start) / 1e9;
         if (output.isJson()) {
@@ -105,16 +108,16 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     /** What can't be checked is unknown, not well. */
-    private static List<Finding> result(EvenkeelConfig read, String group, CompletableFuture<List<Finding>> running,
+    private List<Finding> result(EvenkeelConfig read, String group, CompletableFuture<List<Finding>> running,
             long nanos) throws InterruptedException {
         try {
             return running.get(Math.max(1, nanos), TimeUnit.NANOSECONDS);
         } catch (TimeoutException late) {
-            String text = "no answer within " + LIMIT.toSeconds() + " s";
+            String text = "no answer within " + timeout.toSeconds() + " s";
             // Everything else needs Kafka, so its silence is the failure to repair.
             return List.of(group.equals(KAFKA)
                     ? Finding.failed("Kafka at " + read.kafka().bootstrapServers() + ": " + text,
-                            "correct kafka.bootstrapServers, or start Kafka")
+                            "correct kafka.bootstrapServers, or start Kafka. On a busy machine, add: --timeout 1m")
                     : Finding.skipped(text));
         } catch (ExecutionException failed) {
             return List.of(Finding.skipped(KafkaFailures.text(failed.getCause() == null ? failed : failed.getCause())));

@@ -1,0 +1,81 @@
+package io.evenkeel.cli.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.cli.Evenkeel;
+import io.evenkeel.lab.ApiKey;
+import io.evenkeel.lab.Indices;
+import io.evenkeel.lab.elasticsearch.ElasticsearchDistribution;
+import io.evenkeel.lab.elasticsearch.ElasticsearchHealth;
+import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
+import io.evenkeel.lab.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.lab.elasticsearch.Engine;
+import io.evenkeel.lab.process.FreePorts;
+import io.evenkeel.lab.process.LabProcesses;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+
+/** What {@code doctor} says about the logins of a real Elasticsearch 8. */
+@EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "downloads a server")
+final class SecuredDoctorIT {
+
+    private static final List<String> HOSTS = List.of("127.79.1.1");
+
+    @AutoClose
+    private LabProcesses processes;
+    private ElasticsearchDistribution distribution;
+    private ElasticsearchNode node;
+
+    @BeforeEach
+    void startNode() throws IOException {
+        processes = LabProcesses.over(Files.createTempDirectory("evenkeel-doctor-"));
+        distribution = ElasticsearchDistribution.unpack(Path.of("target/dist"), processes.folder(),
+                Engine.ELASTICSEARCH_8, HOSTS);
+        node = new ElasticsearchNode(ElasticsearchNodeSpec.alone("node", "shop", HOSTS.getFirst(),
+                FreePorts.find(HOSTS), FreePorts.find(HOSTS), "zone-a"), distribution, processes);
+        node.start();
+        ElasticsearchHealth.awaitGreen(List.of(node), Duration.ofMinutes(5), _ -> {});
+        Indices.fill(node.url(), 0);
+    }
+
+    @Test
+    void theDocumentedPrivilegesAreEnoughAndMissingOnesAreNamed() throws IOException {
+        assertThat(doctor(ApiKey.ADMIN)).doesNotContain(" lacks ", "is not checked", "a read of the agents fails");
+        assertThat(doctor(ApiKey.AGENT)).contains("primary: the admin login lacks manage on the cluster");
+    }
+
+    private String doctor(ApiKey admin) throws IOException {
+        var config = Files.writeString(processes.folder().resolve("evenkeel.yaml"), """
+                kafka: {bootstrapServers: "127.0.0.1:1"}
+                schemaRegistry: {url: "http://127.0.0.1:1"}
+                vantages: [{name: a, zone: a}]
+                clusters:
+                  - id: primary
+                    seeds: ["%s"]
+                    caCertificate: %s
+                    apiKey: {file: %s}
+                    admin: {apiKey: {file: %s}}
+                """.formatted(node.url(), distribution.certificate(), keyFile(ApiKey.AGENT), keyFile(admin)));
+        var printed = new StringWriter();
+        var out = new PrintWriter(printed, true);
+        Evenkeel.commandLine()
+                .setOut(out)
+                .setErr(out)
+                .execute("doctor", "--before", "--timeout", "30s", "--config", config.toString());
+        System.out.println(printed);
+        return printed.toString();
+    }
+
+    private Path keyFile(ApiKey key) throws IOException {
+        return Files.writeString(processes.folder().resolve(key + ".key"), key.create(node.url()));
+    }
+}
