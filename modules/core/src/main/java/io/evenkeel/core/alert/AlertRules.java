@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * <pre>
  * node     DOWN: WARN, and PAGE after two minutes if it is master-eligible and no further voter may fail
  *          UNREACHABLE: WARN, and PAGE after two minutes
+ *          both times start again when its cluster returns from FAILED or QUORUM_LOST
  *          FLAPPING, UNKNOWN: WARN.   RECOVERING: INFO
  *          it was replaced, and the new one is not UP yet: WARN, and PAGE once that takes too long
  * vantage  SILENT, UNRELIABLE: WARN, once for all clusters

@@ -45,9 +45,12 @@ final class ClusterAlerts {
             return;
         }
         var before = state.clusters().get(transition.cluster().value());
-        state.clusters()
-                .put(transition.cluster().value(),
-                        before == null ? KnownCluster.of(transition) : KnownCluster.of(transition).after(before));
+        var known = before == null ? KnownCluster.of(transition) : KnownCluster.of(transition).after(before);
+        state.clusters().put(transition.cluster().value(), known);
+        if (known.isRecovering()) {
+            // First, while the alert of the cluster still inhibits theirs.
+            new NodeAlerts(step).onClusterReturned(transition.cluster());
+        }
         if (transition.to() == ClusterState.HEALTHY) {
             step.policy()
                     .using(transition.cluster())

@@ -3,6 +3,7 @@ package io.evenkeel.core.alert;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert.Severity;
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.health.event.NodeState;
@@ -101,6 +102,15 @@ final class NodeAlerts {
                 .forEach(node -> update(node.node().toString()));
     }
 
+    /** Pages become warnings again: see {@link #outlastsRestart}. */
+    void onClusterReturned(ClusterId cluster) {
+        state.nodes()
+                .values()
+                .stream()
+                .filter(node -> node.node().cluster().equals(cluster))
+                .forEach(node -> update(node.node().toString()));
+    }
+
     /** A warning becomes a page when it lasts. */
     void onTick() {
         forgetLeft();
@@ -109,10 +119,17 @@ final class NodeAlerts {
                 .stream()
                 .filter(node -> node.state() == NodeState.UNREACHABLE
                         || (node.state() == NodeState.DOWN && node.masterEligible()))
-                .filter(node -> step.outlastsRestart(node.since()))
+                .filter(this::outlastsRestart)
                 .map(node -> node.node().toString())
                 .filter(this::isWarning)
                 .forEach(this::update);
+    }
+
+    /** A cluster serves again before all of its nodes are seen to be up. So their time starts again with it. */
+    private boolean outlastsRestart(KnownNode node) {
+        var cluster = state.clusters().get(node.node().cluster().value());
+        return step.outlastsRestart(node.since())
+                && (cluster == null || !cluster.isRecovering() || step.outlastsRestart(cluster.since()));
     }
 
     private boolean isWarning(String subject) {
@@ -174,7 +191,7 @@ final class NodeAlerts {
     }
 
     private void report(KnownNode node, String subject) {
-        boolean lasts = step.outlastsRestart(node.since());
+        boolean lasts = outlastsRestart(node);
         var decision = state.decisions().get(subject);
         var texts =
                 new NodeTexts(node, decision == null ? null : state.withObstacle(decision), served(node), step.now());

@@ -1,6 +1,7 @@
 package io.evenkeel.core.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class AlertRulesTest {
@@ -122,6 +124,27 @@ class AlertRulesTest {
                 .extracting(Alert::severity)
                 .containsExactly(Severity.WARN, Severity.PAGE);
         assertThat(alerts.getLast().lines()).contains("2 of 3 masters up, 2 needed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FAILED,DOWN", "QUORUM_LOST,DOWN", "FAILED,UNREACHABLE"})
+    void aNodeGetsTwoMoreMinutesWhenItsClusterReturns(ClusterState lost, NodeState away) {
+        node("m2", NodeState.SUSPECT, away);
+        cluster(ClusterState.HEALTHY, lost);
+        tickAfter(Duration.ofMinutes(5));
+        alerts.clear();
+
+        apply(new AlertInput.Shared(new DecisionInput.ClusterChanged(
+                DecisionWorld.transition(DecisionWorld.PRIMARY, lost, ClusterState.DEGRADED, now, version++))));
+        tickAfter(Duration.ofSeconds(119));
+        assertThat(alerts).as("the node is first, because the cluster no longer inhibits it")
+                .extracting(Alert::subject, Alert::severity)
+                .containsExactly(tuple("primary/m2", Severity.WARN), tuple("primary", Severity.WARN));
+
+        tickAfter(Duration.ofSeconds(1));
+        assertThat(alerts).filteredOn(alert -> alert.subject().equals("primary/m2"))
+                .extracting(Alert::severity)
+                .containsExactly(Severity.WARN, Severity.PAGE);
     }
 
     @Test
