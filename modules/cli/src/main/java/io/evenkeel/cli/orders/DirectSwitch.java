@@ -7,10 +7,12 @@ import io.evenkeel.actions.TrafficSwitch;
 import io.evenkeel.admin.OperationState;
 import io.evenkeel.cli.Confirmation;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.MetricRules;
 import io.evenkeel.core.time.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -39,15 +41,24 @@ record DirectSwitch(FailoverRehearsal rehearsal, ClusterId to, PrintWriter out) 
         if (!confirmed && !Confirmation.ask(service(), out::println)) {
             return report(OperationState.REFUSED, name, "Nothing was changed. To skip the question, add: --yes");
         }
-        return move(route, within);
+        return move(route, earlierMove(route, name), within);
     }
 
-    private Report move(DnsRouting route, Duration within) throws InterruptedException {
+    /** How long an earlier move may still take the name away from the target. Zero if none is in flight. */
+    private Duration earlierMove(DnsRouting route, String name) {
+        var rules = MetricRules.of(rehearsal.service(), route.metric(), name, Instant.now())
+                .filter(metric -> metric.isLeaving(to));
+        rules.ifPresent(_ -> out.println("An earlier move is in flight, so the name may first leave " + to + "."));
+        return rules.map(metric -> metric.policy().proof()).orElse(Duration.ZERO);
+    }
+
+    private Report move(DnsRouting route, Duration earlierMove, Duration within) throws InterruptedException {
         long began = System.nanoTime();
         var metric = rehearsal.service().metric();
         var callAt = Duration.ZERO;
         var remindAt = REMIND_AFTER;
         boolean accepted = false;
+        boolean hasLeft = false;
         while (true) {
             var elapsed = Duration.ofNanos(System.nanoTime() - began);
             if (elapsed.compareTo(callAt) >= 0 && (metric != null || !accepted)) {
@@ -64,15 +75,16 @@ record DirectSwitch(FailoverRehearsal rehearsal, ClusterId to, PrintWriter out) 
                 callAt = elapsed.plus(metric != null && accepted ? metric.publishEvery() : POLL);
             }
             String name = rehearsal.followed(route);
-            if (accepted && name.equals(to.value())) {
+            hasLeft |= !name.isEmpty() && !name.equals(to.value());
+            if (accepted && name.equals(to.value()) && (hasLeft || elapsed.compareTo(earlierMove) >= 0)) {
                 return report(OperationState.DONE, name, "Done: the name leads to " + to + ". Evenkeel follows.");
             }
             if (elapsed.compareTo(within) >= 0) {
-                return report(OperationState.OVERDUE, name, "The name does not lead to " + to + " after "
+                return report(OperationState.OVERDUE, name, "The name has not settled on " + to + " after "
                         + Durations.text(within) + ". Check the records and their health checks in Route 53.");
             }
             if (elapsed.compareTo(remindAt) >= 0) {
-                step(elapsed, "the name has not moved yet");
+                step(elapsed, "the name has not settled yet");
                 remindAt = elapsed.plus(REMIND_AFTER);
             }
             Thread.sleep(POLL);

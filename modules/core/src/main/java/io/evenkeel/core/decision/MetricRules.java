@@ -51,6 +51,11 @@ public record MetricRules(Service service, MetricPolicy policy, MetricHistory hi
         return hasPassed(policy.silentAfter(), history.newest());
     }
 
+    /** Whether the name still leads to a cluster that a current value of the metric moves traffic away from. */
+    public boolean isLeaving(ClusterId cluster) {
+        return leadsTo(cluster) && !isSilent() && history.endsWithZero() == cluster.equals(service.primary());
+    }
+
     /**
      * The cluster that gets the traffic, or is about to. It differs from the state if a person or Route 53 has moved
      * it.

@@ -1,0 +1,105 @@
+package io.evenkeel.cli.orders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.actions.DnsRouting;
+import io.evenkeel.actions.FailoverRehearsal;
+import io.evenkeel.actions.NameLookup;
+import io.evenkeel.actions.TrafficSwitch;
+import io.evenkeel.actions.testing.InMemoryPreflight;
+import io.evenkeel.admin.OperationState;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.MetricPolicy;
+import io.evenkeel.core.decision.policy.Placement;
+import io.evenkeel.core.facts.MetricHistory;
+import io.evenkeel.lab.aws.PublishedZone;
+import io.evenkeel.lab.aws.PublishedZones;
+import io.evenkeel.lab.aws.ResourceRecordSet;
+import io.evenkeel.lab.dns.DnsServer;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class DirectSwitchTest {
+
+    private static final ClusterId PRIMARY = new ClusterId("primary");
+    private static final ClusterId STANDBY = new ClusterId("standby");
+    private static final Map<ClusterId, List<String>> ADDRESSES =
+            Map.of(PRIMARY, List.of("127.0.0.2"), STANDBY, List.of("127.0.0.3"));
+    private static final Service SERVICE = new Service(new ServiceId("search"), PRIMARY, STANDBY, null,
+            Placement.UNKNOWN, new MetricPolicy("us-west-2", Duration.ofSeconds(2), true));
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # the metric ends with | to | the name, after each call
+            1 | standby | primary primary standby
+            1 | primary | primary primary
+            0 | standby | standby standby
+            0 | primary | primary primary standby primary
+            1 | standby | standby standby primary standby
+            """)
+    void itEndsWhenTheNameHasMovedAndNoEarlierMoveIsInFlight(int value, String to, String names) throws Exception {
+        var route53 = new ScriptedRoute53(value, Stream.of(names.split(" ")).map(ClusterId::new).toList());
+        try (var dns = DnsServer.start(route53, 0)) {
+            var rehearsal = new FailoverRehearsal(SERVICE, route53,
+                    new NameLookup("127.0.0.1:" + dns.address().getPort()), new InMemoryPreflight(), LIMIT);
+
+            var report = new DirectSwitch(rehearsal, new ClusterId(to), new PrintWriter(Writer.nullWriter())).run(false,
+                    true, LIMIT);
+
+            assertThat(report.state()).isEqualTo(OperationState.DONE);
+            assertThat(route53.calls()).hasValue(route53.names().size() - 1);
+        }
+    }
+
+    /** @param names where the name leads at first, and after each call */
+    private record ScriptedRoute53(int value, List<ClusterId> names, AtomicInteger calls)
+            implements TrafficSwitch, PublishedZones {
+
+        ScriptedRoute53(int value, List<ClusterId> names) {
+            this(value, names, new AtomicInteger());
+        }
+
+        @Override
+        public Position position(ClusterId to) {
+            throw new AssertionError("only the name counts");
+        }
+
+        @Override
+        public Switching switchTo(ClusterId to) {
+            calls.incrementAndGet();
+            return new Switching.Switched("");
+        }
+
+        @Override
+        public DnsRouting route(Runnable turn) {
+            var current = List.of(Instant.now().plus(LIMIT));
+            var history = value == 0 ? MetricHistory.of(current, List.of()) : MetricHistory.of(List.of(), current);
+            return new DnsRouting("", "search.lab", ADDRESSES, List.of(), List.of(), true, history);
+        }
+
+        @Override
+        public List<PublishedZone> zones() {
+            var addresses = Objects.requireNonNull(ADDRESSES.get(names.get(calls.get())));
+            return List.of(new PublishedZone("lab.", List.of(new ResourceRecordSet("search.lab.", "A", Optional.empty(),
+                    Optional.empty(), 1, addresses, Optional.empty()))));
+        }
+
+        @Override
+        public boolean healthy(String healthCheckId) {
+            return true;
+        }
+    }
+}
