@@ -1,25 +1,28 @@
 package io.evenkeel.cli.explain;
 
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.text.CommandLine;
 import io.evenkeel.core.text.ReportTimes;
 import java.io.PrintWriter;
 import java.time.Instant;
+import java.util.stream.Stream;
 
-/** An alert as text, with the command that it suggests. */
-record AlertReport(PrintWriter out, Instant now) {
+/**
+ * An alert as text, with the next command to type.
+ *
+ * @param asked the subject of {@code evenkeel why}, so that the next command is not the same one
+ */
+record AlertReport(PrintWriter out, String asked, Instant now) {
 
     void print(Alert alert) {
-        print(alert, alert.command());
-    }
-
-    void print(Alert alert, String command) {
         out.println(alert.title());
         out.println("  " + (alert.fires() ? "fires, " + alert.severity().label() : "resolved") + ", began "
                 + ReportTimes.relative(alert.since(), now));
         alert.lines().forEach(line -> out.println("  " + line));
-        if (!command.isEmpty()) {
-            out.println("  now: " + command);
-        }
+        Stream.of(alert.command(), CommandLine.evenkeel("why", alert.key()))
+                .filter(command -> !command.isEmpty() && !command.equals(CommandLine.evenkeel("why", asked)))
+                .findFirst()
+                .ifPresent(command -> out.println("  now: " + command));
         out.println();
     }
 }

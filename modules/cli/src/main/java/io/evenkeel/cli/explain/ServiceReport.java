@@ -33,6 +33,6 @@ record ServiceReport(PrintWriter out, Instant now) {
         if (alerts.isEmpty()) {
             out.println("No alert about it or its clusters fires.");
         }
-        alerts.stream().sorted(Alert.MOST_URGENT_FIRST).forEach(new AlertReport(out, now)::print);
+        alerts.stream().sorted(Alert.MOST_URGENT_FIRST).forEach(new AlertReport(out, service, now)::print);
     }
 }

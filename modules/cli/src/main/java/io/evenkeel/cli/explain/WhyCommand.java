@@ -21,7 +21,6 @@ import io.evenkeel.core.health.NodeHealth;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.health.policy.NodePolicy;
-import io.evenkeel.core.text.CommandLine;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.topology.replay.ClusterReplay;
@@ -120,7 +119,7 @@ public final class WhyCommand implements Callable<Integer> {
             output.printJson(decisions.isEmpty() ? alerts : decisions);
             return;
         }
-        alerts.forEach(new AlertReport(out, Instant.now())::print);
+        alerts.forEach(new AlertReport(out, subject, Instant.now())::print);
         if (!decisions.isEmpty()) {
             new IncidentReport(out, Instant.now()).print(decisions);
         }
@@ -135,7 +134,7 @@ public final class WhyCommand implements Callable<Integer> {
         } else if (alerts.isEmpty()) {
             out.println("no " + subject + " alert fires. To list all that do: evenkeel alerts");
         } else {
-            alerts.forEach(new AlertReport(out, Instant.now())::print);
+            alerts.forEach(new AlertReport(out, subject, Instant.now())::print);
         }
     }
 
@@ -245,13 +244,12 @@ public final class WhyCommand implements Callable<Integer> {
     private void printAlerts(AdminSession session, String about) {
         var out = spec.commandLine().getOut();
         out.println();
-        var report = new AlertReport(out, Instant.now());
         session.fleet()
                 .alerts()
                 .stream()
                 .filter(alert -> alert.subject().equals(about))
                 .sorted(Alert.MOST_URGENT_FIRST)
-                .forEach(alert -> report.print(alert, CommandLine.evenkeel("why", alert.key())));
+                .forEach(new AlertReport(out, about, Instant.now())::print);
     }
 
     private void footer(Optional<String> state, String replayed, Instant from, long records) {
