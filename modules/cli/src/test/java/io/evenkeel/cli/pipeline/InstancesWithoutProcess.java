@@ -3,7 +3,7 @@ package io.evenkeel.cli.pipeline;
 import io.evenkeel.lab.aws.InstanceLauncher;
 
 /** For tests that only need AWS to know the instances. */
-record InstancesWithoutProcess() implements InstanceLauncher {
+public record InstancesWithoutProcess() implements InstanceLauncher {
 
     @Override
     public void launch(String instanceId, String groupName, String availabilityZone) {}

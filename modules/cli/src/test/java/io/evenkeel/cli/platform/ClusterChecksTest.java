@@ -7,11 +7,11 @@ import com.sun.net.httpserver.HttpServer;
 import io.evenkeel.actions.aws.AwsAdapters;
 import io.evenkeel.cli.config.ConfigFile;
 import io.evenkeel.cli.config.EvenkeelConfig;
+import io.evenkeel.cli.pipeline.InstancesWithoutProcess;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.aws.AutoScalingGroupSpec;
 import io.evenkeel.lab.aws.AwsEndpoint;
 import io.evenkeel.lab.aws.AwsEndpointSettings;
-import io.evenkeel.lab.aws.InstanceLauncher;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -158,7 +158,7 @@ class ClusterChecksTest {
     void aRefusedReadOfAReplacementIsNamed(String action) throws Exception {
         var login = Map.of("aws.region", "us-east-1", "aws.accessKeyId", "test", "aws.secretAccessKey", "test");
         login.forEach(System::setProperty);
-        try (var endpoint = AwsEndpoint.start(AwsEndpointSettings.defaults(), new NoProcesses());
+        try (var endpoint = AwsEndpoint.start(AwsEndpointSettings.defaults(), new InstancesWithoutProcess());
                 var aws = AwsAdapters.open(Duration.ofSeconds(30), endpoint.uri())) {
             endpoint.defineGroup(new AutoScalingGroupSpec("hot", 1, 1, 1, List.of("z1"), Duration.ZERO, Map.of()))
                     .get();
@@ -171,13 +171,5 @@ class ClusterChecksTest {
         } finally {
             login.keySet().forEach(System::clearProperty);
         }
-    }
-
-    private record NoProcesses() implements InstanceLauncher {
-        @Override
-        public void launch(String instanceId, String groupName, String availabilityZone) {}
-
-        @Override
-        public void terminate(String instanceId) {}
     }
 }

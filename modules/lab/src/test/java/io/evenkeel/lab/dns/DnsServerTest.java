@@ -42,7 +42,7 @@ class DnsServerTest {
     private final AwsEndpoint aws = AwsEndpoint.start(AwsEndpointSettings.defaults()
             .withChangeDelay(Duration.ofMillis(800))
             .withRoute53RequestsPerSecond(1000)
-            .withListener(lines::add), new NoInstances());
+            .withListener(lines::add), InstanceLauncher.NONE);
     private final Route53Client route53 = new SdkClients(aws.uri()).route53();
     private final DnsServer dns = DnsServer.start(aws.publishedZones(), 0);
     private final LabResolver resolver = new LabResolver(dns.address());
@@ -187,18 +187,5 @@ class DnsServerTest {
 
     private List<String> addresses(String name) {
         return resolver.resolve(name).stream().map(InetAddress::getHostAddress).toList();
-    }
-
-    /** These tests have no groups. */
-    private static final class NoInstances implements InstanceLauncher {
-        @Override
-        public void launch(String instanceId, String groupName, String availabilityZone) {
-            throw new AssertionError("no group");
-        }
-
-        @Override
-        public void terminate(String instanceId) {
-            throw new AssertionError("no group");
-        }
     }
 }
