@@ -3,6 +3,7 @@ package io.evenkeel.cli.drill;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.text.ReportTimes;
 import io.evenkeel.drills.report.Report;
 import io.evenkeel.drills.report.ReportPage;
 import java.io.IOException;
@@ -62,7 +63,7 @@ final class ReportOutput {
         print(report.title() + (verdict == null ? ". " + report.description() : ": " + verdict));
         report.reasons().forEach(reason -> print("  " + reason));
         if (verdict != DrillRun.Status.REFUSED) {
-            Files.writeString(file(name), new ReportPage(report).html());
+            Files.writeString(file(name), new ReportPage(report, spec.root().version()[0]).html());
             print("Report: " + file(name));
         }
     }
@@ -71,12 +72,12 @@ final class ReportOutput {
         var stages = new TextTable("STAGE", "AFTER");
         report.course()
                 .stages()
-                .forEach(reached -> stages.row(reached.stage().title(), Report.seconds(reached.after())));
+                .forEach(reached -> stages.row(reached.stage().title(), ReportTimes.seconds(reached.after())));
         var clients =
                 new TextTable("CLIENT", "OUTAGE", "FAILED READS", "STALE READS", "WRITES", "LOST", "DOUBLED", "LATE");
         for (var client : report.clients()) {
             var writes = client.writes();
-            clients.row(client.name(), Report.seconds(client.outage()),
+            clients.row(client.name(), ReportTimes.seconds(client.outage()),
                     client.reads().failed() + " of " + client.reads().total(), Integer.toString(client.reads().stale()),
                     writes.acknowledged() + " " + client.kind().label(), writes.describeLost(),
                     Integer.toString(writes.doubled()), Integer.toString(writes.late()));

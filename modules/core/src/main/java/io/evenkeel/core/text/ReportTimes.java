@@ -28,10 +28,15 @@ public final class ReportTimes {
         return between.isNegative() ? "in " + length(between.negated()) : length(between) + " ago";
     }
 
+    /** Formats a measurement, such as {@code 150.6 s}. Whole minutes would hide by how much an objective is missed. */
+    public static String seconds(Duration duration) {
+        return String.format(Locale.ROOT, "%.1f s", duration.toMillis() / 1_000.0);
+    }
+
     public static String length(Duration duration) {
         long seconds = duration.toSeconds();
         if (seconds < 10) {
-            return String.format(Locale.ROOT, "%.1f s", duration.toMillis() / 1_000.0);
+            return seconds(duration);
         }
         if (seconds < 120) {
             return seconds + " s";

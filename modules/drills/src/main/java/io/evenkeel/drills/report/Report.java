@@ -1,11 +1,11 @@
 package io.evenkeel.drills.report;
 
 import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.text.ReportTimes;
 import io.evenkeel.core.time.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,12 +28,7 @@ public record Report(String id, String title, String description, Instant starte
         }
 
         public String describe() {
-            return name + " was " + seconds(measured) + ", the objective is " + Durations.text(limit);
+            return name + " was " + ReportTimes.seconds(measured) + ", the objective is " + Durations.text(limit);
         }
-    }
-
-    /** Formats a measurement, such as {@code 150.6 s}. Whole minutes would hide by how much an objective is missed. */
-    public static String seconds(Duration time) {
-        return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
     }
 }

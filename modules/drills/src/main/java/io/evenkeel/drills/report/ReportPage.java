@@ -15,8 +15,12 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** A report as one HTML file. It has no script and no reference to another file. */
-public record ReportPage(Report report) {
+/**
+ * A report as one HTML file. It has no script and no reference to another file.
+ *
+ * @param program that writes it, with its version
+ */
+public record ReportPage(Report report, String program) {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -50,9 +54,9 @@ public record ReportPage(Report report) {
     }
 
     private String facts() {
-        return "Began at %s, and took %s. Pages: %d. Actions on AWS: %d. Id: %s".formatted(
+        return "Began at %s, and took %s. Pages: %d. Actions on AWS: %d. Id: %s. Written by %s.".formatted(
                 TIME.format(report.startedAt()), ReportTimes.length(report.length()), report.course().pages(),
-                report.course().actions(), report.id());
+                report.course().actions(), report.id(), program);
     }
 
     private String objectives() {
@@ -134,7 +138,7 @@ public record ReportPage(Report report) {
     }
 
     private static String seconds(Duration time) {
-        return Report.seconds(time).replace(" ", "&nbsp;");
+        return ReportTimes.seconds(time).replace(" ", "&nbsp;");
     }
 
     private static String escape(String text) {

@@ -81,7 +81,8 @@ class ReportTest {
                 List.of("<script>"), List.of(new Report.Objective("<script>", Duration.ZERO, Duration.ofSeconds(3))),
                 List.of(figures("..xxx...", 60)), course);
 
-        assertThat(new ReportPage(report).html()).contains("FAILED", "missed", "&lt;script&gt;alert(1)", "<svg")
+        assertThat(new ReportPage(report, "evenkeel 1.2.3").html())
+                .contains("evenkeel 1.2.3", "FAILED", "missed", "&lt;script&gt;alert(1)", "<svg")
                 .doesNotContain("<script", "href=", "src=", "url(");
     }
 }
