@@ -36,7 +36,7 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
     }
 
     /**
-     * @param node its name or node id; empty for any data node that the cluster can lose
+     * @param node its name or node id, also as {@code CLUSTER/NODE}; empty for any data node that the cluster can lose
      * @param ownRun the id of the run that asks; empty before it has one
      */
     public Answer check(String node, String ownRun) {
@@ -146,7 +146,8 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
         }
         if (!wanted.isEmpty()) {
             try {
-                candidates = List.of(NodeSearch.find(cluster, wanted, candidates));
+                String name = wanted.startsWith(cluster + "/") ? wanted.substring(wanted.indexOf('/') + 1) : wanted;
+                candidates = List.of(NodeSearch.find(cluster, name, candidates));
             } catch (IllegalArgumentException unknown) {
                 return new Answer.Refused("--node must name a data node, but " + unknown.getMessage(), true);
             }

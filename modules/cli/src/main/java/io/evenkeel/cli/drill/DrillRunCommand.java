@@ -12,6 +12,7 @@ import io.evenkeel.drills.DrillGates;
 import io.evenkeel.drills.DrillRunner;
 import io.evenkeel.drills.report.Course;
 import io.evenkeel.drills.report.Report;
+import io.evenkeel.drills.stage.StageRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,15 +93,13 @@ final class DrillRunCommand implements Callable<Integer> {
 
     private DrillGates.Answer awaitAnswer(DrillGates gates) throws InterruptedException {
         long end = System.nanoTime() + patience.toNanos();
-        String printed = "";
+        long remindAt = System.nanoTime();
         var answer = gates.check(node, "");
         while (answer instanceof DrillGates.Answer.Refused(var reason, var lasting) && !lasting
                 && System.nanoTime() - end < 0) {
-            // A reason that counts seconds would otherwise be new each time.
-            String words = reason.replaceAll("\\d", "");
-            if (!words.equals(printed)) {
+            if (System.nanoTime() - remindAt >= 0) {
                 output.print("waiting, because " + reason);
-                printed = words;
+                remindAt += StageRunner.REMIND_AFTER.toNanos();
             }
             Thread.sleep(POLL);
             answer = gates.check(node, "");

@@ -12,7 +12,8 @@ import java.util.function.Supplier;
 /** Waits for one stage after the other, and prints each with its time. Not thread-safe. */
 public final class StageRunner {
 
-    private static final Duration REMIND_AFTER = Duration.ofSeconds(30);
+    /** How often a long wait says what it waits for. */
+    public static final Duration REMIND_AFTER = Duration.ofSeconds(30);
 
     private final Consumer<String> out;
     private final Duration poll;
