@@ -11,8 +11,9 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Writes {@code lib/} and a small Java {@code runtime/} into a folder. Jars lose the native libraries of other platforms, which
- * are half of their size. Maven runs this file as it is: java Bundle.java JARS FOLDER archive|image
+ * Writes {@code lib/} and a small Java {@code runtime/} into a folder. Jars lose the native libraries of other
+ * platforms, which are half of their size. Maven runs this file as it is:
+ * java Bundle.java JARS FOLDER archive|image
  */
 final class Bundle {
 

@@ -39,7 +39,8 @@ import java.util.Optional;
  *   RECOVERING -> UP          a quorum has voted UP for minimumHealthy
  *   UP, SUSPECT, RECOVERING -> FLAPPING  the flap score reaches its high mark; also instead of DOWN
  *   FLAPPING   -> UP          the score is below its low mark, and a quorum has voted UP for minimumHealthy
- *   any        -> UNKNOWN     it has no address for probes; no vantage reports; or fewer than a quorum, and it was not UP or SUSPECT
+ *   any        -> UNKNOWN     it has no address for probes; no vantage reports; or fewer than a quorum, and it was
+ *                             not UP or SUSPECT
  *   UNKNOWN    -> UP          a quorum votes UP
  * target RETIRING: any -> DRAINING.   target RETIRED: any -> RETIRED.   A new incarnation starts in JOINING.
  * </pre>

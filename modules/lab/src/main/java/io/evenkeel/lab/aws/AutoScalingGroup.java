@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <pre>
  * Pending -- launched --> InService -- unhealthy, scale-in or user request --> Terminating -- terminated --> gone
- *    \-- launch failed --> gone, another one after a pause                        \-- failed --> tried again after a pause
+ *    \-- launch failed --> gone, another one after a pause                        \-- failed --> tried again later
  * </pre>
  */
 final class AutoScalingGroup {
