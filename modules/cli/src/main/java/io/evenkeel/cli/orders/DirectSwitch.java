@@ -35,20 +35,22 @@ record DirectSwitch(FailoverRehearsal rehearsal, ClusterId to, PrintWriter out) 
                 .forEach(problem -> out.println("Warning: " + problem));
         out.println(
                 "This moves its traffic to " + to + ". It checks no gate, hold or data, and removes no write block.");
+        var earlierMove = earlierMove(route, name);
         if (dryRun) {
             return report(OperationState.NOT_STARTED, name, "Nothing was changed, because of --dry-run.");
         }
         if (!confirmed && !Confirmation.ask(service(), out::println)) {
             return report(OperationState.REFUSED, name, "Nothing was changed. To skip the question, add: --yes");
         }
-        return move(route, earlierMove(route, name), within);
+        return move(route, earlierMove, within.plus(earlierMove));
     }
 
     /** How long an earlier move may still take the name away from the target. Zero if none is in flight. */
     private Duration earlierMove(DnsRouting route, String name) {
         var rules = MetricRules.of(rehearsal.service(), route.metric(), name, Instant.now())
                 .filter(metric -> metric.isLeaving(to));
-        rules.ifPresent(_ -> out.println("An earlier move is in flight, so the name may first leave " + to + "."));
+        rules.ifPresent(_ -> out
+                .println("Warning: an earlier move is in flight. The name may first lead to the other cluster."));
         return rules.map(metric -> metric.policy().proof()).orElse(Duration.ZERO);
     }
 
@@ -80,11 +82,11 @@ record DirectSwitch(FailoverRehearsal rehearsal, ClusterId to, PrintWriter out) 
                 return report(OperationState.DONE, name, "Done: the name leads to " + to + ". Evenkeel follows.");
             }
             if (elapsed.compareTo(within) >= 0) {
-                return report(OperationState.OVERDUE, name, "The name has not settled on " + to + " after "
+                return report(OperationState.OVERDUE, name, "The name does not lead to " + to + " after "
                         + Durations.text(within) + ". Check the records and their health checks in Route 53.");
             }
             if (elapsed.compareTo(remindAt) >= 0) {
-                step(elapsed, "the name has not settled yet");
+                step(elapsed, name.equals(to.value()) ? "waiting for the earlier move" : "the name has not moved yet");
                 remindAt = elapsed.plus(REMIND_AFTER);
             }
             Thread.sleep(POLL);

@@ -22,12 +22,14 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,15 +54,24 @@ final class DirectSwitchTest {
             """)
     void itEndsWhenTheNameHasMovedAndNoEarlierMoveIsInFlight(int value, String to, String names) throws Exception {
         var route53 = new ScriptedRoute53(value, Stream.of(names.split(" ")).map(ClusterId::new).toList());
+
+        assertThat(run(route53, new ClusterId(to), LIMIT)).isEqualTo(OperationState.DONE);
+        assertThat(route53.calls()).hasValue(route53.names().size() - 1);
+    }
+
+    @Test
+    void itEndsIfTheEarlierMoveNeverArrives() throws Exception {
+        var route53 = new ScriptedRoute53(0, Collections.nCopies(100, PRIMARY));
+
+        assertThat(run(route53, PRIMARY, Duration.ofSeconds(1))).isEqualTo(OperationState.DONE);
+    }
+
+    private static OperationState run(ScriptedRoute53 route53, ClusterId to, Duration within) throws Exception {
         try (var dns = DnsServer.start(route53, 0)) {
             var rehearsal = new FailoverRehearsal(SERVICE, route53,
                     new NameLookup("127.0.0.1:" + dns.address().getPort()), new InMemoryPreflight(), LIMIT);
-
-            var report = new DirectSwitch(rehearsal, new ClusterId(to), new PrintWriter(Writer.nullWriter())).run(false,
-                    true, LIMIT);
-
-            assertThat(report.state()).isEqualTo(OperationState.DONE);
-            assertThat(route53.calls()).hasValue(route53.names().size() - 1);
+            return new DirectSwitch(rehearsal, to, new PrintWriter(Writer.nullWriter())).run(false, true, within)
+                    .state();
         }
     }
 

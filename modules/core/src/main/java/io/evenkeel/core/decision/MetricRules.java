@@ -51,7 +51,7 @@ public record MetricRules(Service service, MetricPolicy policy, MetricHistory hi
         return hasPassed(policy.silentAfter(), history.newest());
     }
 
-    /** Whether the name still leads to a cluster that a current value of the metric moves traffic away from. */
+    /** Whether the metric moves traffic away from this cluster, and the name has not followed yet. */
     public boolean isLeaving(ClusterId cluster) {
         return leadsTo(cluster) && !isSilent() && history.endsWithZero() == cluster.equals(service.primary());
     }
