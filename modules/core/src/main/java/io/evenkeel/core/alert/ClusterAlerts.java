@@ -41,14 +41,15 @@ final class ClusterAlerts {
         state.comparisons().noteOutage(transition);
         if (transition.to() == ClusterState.RETIRED) {
             state.clusters().remove(transition.cluster().value());
+            new NodeAlerts(step).onClusterRetired(transition.cluster());
             step.resolve(transition.cluster().value(), transition.cluster() + " is retired");
             return;
         }
         var before = state.clusters().get(transition.cluster().value());
         var known = before == null ? KnownCluster.of(transition) : KnownCluster.of(transition).after(before);
         state.clusters().put(transition.cluster().value(), known);
-        if (known.isRecovering()) {
-            // First, while the alert of the cluster still inhibits theirs.
+        if (before != null && before.isLost() && !known.isLost()) {
+            // The alerts of its nodes change first, while that of the cluster still inhibits them.
             new NodeAlerts(step).onClusterReturned(transition.cluster());
         }
         if (transition.to() == ClusterState.HEALTHY) {

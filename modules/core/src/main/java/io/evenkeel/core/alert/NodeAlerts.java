@@ -17,6 +17,7 @@ final class NodeAlerts {
 
     private static final String PROGRESS = "/progress";
     private static final String LEFT = "left/";
+    private static final String RETURNED = "returned/";
     private static final Duration LEFT_FOR = Duration.ofHours(1);
 
     private final AlertStep step;
@@ -104,11 +105,16 @@ final class NodeAlerts {
 
     /** Pages become warnings again: see {@link #outlastsRestart}. */
     void onClusterReturned(ClusterId cluster) {
+        state.begun().put(RETURNED + cluster, step.now());
         state.nodes()
                 .values()
                 .stream()
                 .filter(node -> node.node().cluster().equals(cluster))
                 .forEach(node -> update(node.node().toString()));
+    }
+
+    void onClusterRetired(ClusterId cluster) {
+        state.begun().remove(RETURNED + cluster);
     }
 
     /** A warning becomes a page when it lasts. */
@@ -125,11 +131,10 @@ final class NodeAlerts {
                 .forEach(this::update);
     }
 
-    /** A cluster serves again before all of its nodes are seen to be up. So their time starts again with it. */
+    /** A cluster serves again before all of its nodes are seen to be up. So the delay restarts when it returns. */
     private boolean outlastsRestart(KnownNode node) {
-        var cluster = state.clusters().get(node.node().cluster().value());
-        return step.outlastsRestart(node.since())
-                && (cluster == null || !cluster.isRecovering() || step.outlastsRestart(cluster.since()));
+        var returned = state.begun().get(RETURNED + node.node().cluster());
+        return step.outlastsRestart(node.since()) && (returned == null || step.outlastsRestart(returned));
     }
 
     private boolean isWarning(String subject) {
