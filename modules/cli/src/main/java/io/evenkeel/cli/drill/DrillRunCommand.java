@@ -50,7 +50,7 @@ final class DrillRunCommand implements Callable<Integer> {
     @Option(names = "--service", paramLabel = "NAME", description = "default: the only one")
     private String service = "";
 
-    @Option(names = "--node", paramLabel = "NAME",
+    @Option(names = "--node", paramLabel = "[CLUSTER/]NODE",
             description = "default: a data node that the active cluster can afford to lose")
     private String node = "";
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /**
  * A report as one HTML file. It has no script and no reference to another file.
  *
- * @param program that writes it, with its version
+ * @param program name and version of the program that writes it
  */
 public record ReportPage(Report report, String program) {
 
