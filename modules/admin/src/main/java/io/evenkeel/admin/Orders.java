@@ -306,8 +306,7 @@ public final class Orders {
                 : decision.gates()
                         .stream()
                         .filter(gate -> gate.answer() == GateAnswer.Answer.NO)
-                        .filter(gate -> gate.gate() != GateName.ATTEMPTS && !gate.gate().isDryRun()
-                                && !gate.command().contains(" approve "))
+                        .filter(gate -> gate.gate() != GateName.ATTEMPTS && !gate.gate().isDryRun())
                         .findFirst()
                         .map(gate -> gate.gate() + ": " + gate.detail());
         if (reason.isPresent()) {

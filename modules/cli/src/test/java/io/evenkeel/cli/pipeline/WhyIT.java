@@ -19,7 +19,6 @@ import io.evenkeel.events.kafka.TopicBootstrap;
 import io.evenkeel.lab.kafka.SharedKafka;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -74,8 +73,7 @@ final class WhyIT {
 
             // The cluster was DEGRADED before it FAILED, so the alert began before the incident that was decided on.
             send(publisher, TOPICS.alerts(), SampleAlerts.failed());
-            var gate = new GateAnswer(GateName.APPROVAL, GateAnswer.Answer.WAIT, "a person must approve it",
-                    Instant.EPOCH, "");
+            var gate = new GateAnswer(GateName.APPROVAL, GateAnswer.Answer.WAIT, "a person must approve it");
             send(publisher, TOPICS.decisions(),
                     new Decision("primary@1795342504000000", "search", Decision.Action.FAIL_OVER, Decision.Verdict.WAIT,
                             "approval", List.of(gate), "", SampleAlerts.T0, SampleAlerts.T0, 2, "r1"));

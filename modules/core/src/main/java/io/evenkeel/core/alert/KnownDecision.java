@@ -49,7 +49,7 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
     }
 
     private static boolean isBrief(GateAnswer block) {
-        return BRIEF.contains(block.gate()) && !block.detail().startsWith("no data");
+        return BRIEF.contains(block.gate()) && !block.lacksData();
     }
 
     /** When the action follows, if no block lasts: such as {@code at 20:37 UTC}. */

@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
  * UNKNOWN      a rule threw for it within TRUSTED_AFTER
  * UNKNOWN      fewer than a quorum report and can judge it
  * FAILED       two vantages or more, and a quorum was refused or reset by all nodes three times within seconds
- * FAILED       failureThreshold times in a row clients got errors or no answer; or the canary did not work so often, and
- *              all data nodes are DOWN
+ * FAILED       failureThreshold times in a row clients got errors or no answer; or the canary did not work so often,
+ *              and all data nodes are DOWN
  * OVERLOADED   the same, but some of these searches were rejected with 429
  * UNKNOWN      it was FAILED or OVERLOADED, no quorum confirms that now, and one vantage found it usable more than
  *              recoveryThreshold times in a row; the same for QUORUM_LOST and a master
- * no change    it was FAILED or OVERLOADED, and not usable recoveryThreshold times in a row; QUORUM_LOST, and a master not
- *              seen so often
+ * no change    it was FAILED or OVERLOADED, and not usable recoveryThreshold times in a row; QUORUM_LOST, and a master
+ *              not seen so often
  * QUORUM_LOST  failureThreshold times in a row no elected master
  * DEGRADED     failureThreshold times in a row unhealthy (red, canary refused), but usable
  * HEALTHY      recoveryThreshold times in a row healthy; if it was FAILED, OVERLOADED or QUORUM_LOST since it was last
@@ -173,16 +173,16 @@ final class ClusterRules {
         if (!agreed(ClusterCounts::unserved, better)) {
             return ClusterCause.NONE;
         }
-        if (isNamedByQuorum(LoginProblem.UNAVAILABLE)) {
+        if (isSeenByQuorum(LoginProblem.UNAVAILABLE)) {
             return ClusterCause.LOGINS_FAIL;
         }
-        return isNamedByQuorum(LoginProblem.REFUSED) ? ClusterCause.LOGIN_REFUSED : ClusterCause.CANARY_REFUSED;
+        return isSeenByQuorum(LoginProblem.REFUSED) ? ClusterCause.LOGIN_REFUSED : ClusterCause.CANARY_REFUSED;
     }
 
-    private boolean isNamedByQuorum(LoginProblem problem) {
+    private boolean isSeenByQuorum(LoginProblem problem) {
         return ballot.decides(vote -> Optional.ofNullable(counted(vote.vantage()))
-                .flatMap(tally -> LoginProblem.in(tally.newest().summary()))
-                .equals(Optional.of(problem)));
+                .filter(tally -> tally.login() == problem)
+                .isPresent());
     }
 
     private Verdict unchanged() {

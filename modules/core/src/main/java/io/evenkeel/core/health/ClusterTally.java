@@ -7,6 +7,7 @@ import io.evenkeel.core.health.policy.ClusterPolicy;
 import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.probe.ClusterView;
+import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.core.probe.Proof;
 import java.time.Duration;
@@ -23,11 +24,17 @@ import org.jspecify.annotations.Nullable;
  *     none
  * @param answered whether the vantage has ever had an answer from this cluster. If not, it has no vote
  * @param provenEndpoint the last URL through which the vantage could search; null if there is none
+ * @param login of the newest scheduled result that counts
  * @param doubt why the newest result does not count
  * @param newest the newest result
  */
 public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant failingSince, boolean answered,
-        @Nullable String provenEndpoint, Doubt doubt, Evidence newest) {
+        @Nullable String provenEndpoint, LoginProblem login, Doubt doubt, Evidence newest) {
+
+    public ClusterTally {
+        // State of an earlier version has none.
+        login = Objects.requireNonNullElse(login, LoginProblem.NONE);
+    }
 
     /** @param vote the vote of a vantage with this doubt; UP stands for no doubt */
     public record Doubt(Vote.State vote, String reason) {
@@ -41,14 +48,14 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
 
     /** Before the first result that counts. */
     static ClusterTally none(Evidence evidence) {
-        return new ClusterTally(ClusterCounts.NONE, evidence.observedAt(), Instant.MAX, false, null, Doubt.NONE,
-                evidence);
+        return new ClusterTally(ClusterCounts.NONE, evidence.observedAt(), Instant.MAX, false, null, LoginProblem.NONE,
+                Doubt.NONE, evidence);
     }
 
     /** Forgets the results, but not what has answered. */
     ClusterTally restarted(Evidence evidence) {
         return new ClusterTally(ClusterCounts.NONE, evidence.observedAt(), Instant.MAX, answered, provenEndpoint,
-                Doubt.NONE, evidence);
+                LoginProblem.NONE, Doubt.NONE, evidence);
     }
 
     /** An endpoint that has never worked from here may be misspelled or behind a firewall, so it cannot fail. */
@@ -78,7 +85,7 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
         var next = counts.plus(view);
         boolean known = answered || view.isOwnAnswer();
         return new ClusterTally(next, same ? streakSince : evidence.observedAt(), failingSince(next, evidence), known,
-                provenEndpointAfter(view),
+                provenEndpointAfter(view), view.login(),
                 known ? Doubt.NONE : new Doubt(Vote.State.UNRELIABLE, "has never had an answer from this cluster"),
                 evidence);
     }
@@ -86,7 +93,7 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
     /** With a probe that follows a first sign of death. See {@link ClusterCounts#plusConfirmation}. */
     ClusterTally confirmed(boolean refused, Evidence evidence) {
         var next = counts.plusConfirmation(refused);
-        return new ClusterTally(next, streakSince, failingSince(next, evidence), answered, provenEndpoint, doubt,
+        return new ClusterTally(next, streakSince, failingSince(next, evidence), answered, provenEndpoint, login, doubt,
                 evidence);
     }
 
@@ -99,7 +106,7 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
 
     /** With a result that does not count. */
     ClusterTally doubted(Doubt why, Evidence evidence) {
-        return new ClusterTally(counts, streakSince, failingSince, answered, provenEndpoint, why, evidence);
+        return new ClusterTally(counts, streakSince, failingSince, answered, provenEndpoint, login, why, evidence);
     }
 
     Vote vote(Vantage vantage, HealthPolicy policy, EvaluationTime moment) {
@@ -129,6 +136,7 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
         int most = Math.max(policy.failureThreshold(), policy.recoveryThreshold() + 1);
         return counts.upTo(most).equals(other.counts.upTo(most)) && streakSince.equals(other.streakSince)
                 && failingSince.equals(other.failingSince) && answered == other.answered
-                && Objects.equals(provenEndpoint, other.provenEndpoint) && doubt.vote() == other.doubt.vote();
+                && Objects.equals(provenEndpoint, other.provenEndpoint) && login == other.login
+                && doubt.vote() == other.doubt.vote();
     }
 }

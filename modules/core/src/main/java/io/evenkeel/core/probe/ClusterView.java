@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param colour cluster status; UNKNOWN if no node answered
  * @param master whether a node that answered sees an elected master
  * @param members nodes in the cluster state of the elected master
+ * @param login why the canary query was refused with 401; the worst answer of these nodes
  * @param detail what went wrong, in one line of at most 300 characters; empty if nothing did
  * @param endpoint null if the cluster has none
  */
 public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colour colour, Master master,
-        Members members, String detail, @Nullable Endpoint endpoint) {
+        Members members, LoginProblem login, String detail, @Nullable Endpoint endpoint) {
 
     /** @param canary what the canary query proved through the load balancer that clients use */
     public record Endpoint(String url, Proof canary) {}
@@ -52,10 +53,10 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colou
         this(nodesTried, nodesAnswered, canary, colour, master, new Members.Unknown(), detail);
     }
 
-    /** Without an endpoint. */
+    /** Without an endpoint, and without a problem with the login. */
     public ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colour colour, Master master, Members members,
             String detail) {
-        this(nodesTried, nodesAnswered, canary, colour, master, members, detail, null);
+        this(nodesTried, nodesAnswered, canary, colour, master, members, LoginProblem.NONE, detail, null);
     }
 
     public ClusterView {
@@ -81,7 +82,7 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colou
     }
 
     private ClusterView withCanary(Proof next) {
-        return new ClusterView(nodesTried, nodesAnswered, next, colour, master, members, detail, endpoint);
+        return new ClusterView(nodesTried, nodesAnswered, next, colour, master, members, login, detail, endpoint);
     }
 
     private boolean canaryWorks() {

@@ -131,8 +131,8 @@ public final class SampleAlerts {
                 .on(new AlertInput.Decided(
                         new Decision(INCIDENT, "search", Decision.Action.FAIL_OVER, Decision.Verdict.WAIT, "hold",
                                 List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.WAIT,
-                                        "ann holds search until 20:37 UTC (index rebuild)", T0.plusSeconds(3600),
-                                        "evenkeel release search --id 3f9a1c2b")),
+                                        "ann holds search until 20:37 UTC (index rebuild)", T0.plusSeconds(3600))
+                                        .endedBy("evenkeel release search --id 3f9a1c2b")),
                                 "", T0, T0, 2, "r1")));
     }
 

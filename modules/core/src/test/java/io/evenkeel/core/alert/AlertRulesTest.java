@@ -136,10 +136,13 @@ class AlertRulesTest {
 
         apply(new AlertInput.Shared(new DecisionInput.ClusterChanged(
                 DecisionWorld.transition(DecisionWorld.PRIMARY, lost, ClusterState.DEGRADED, now, version++))));
-        tickAfter(Duration.ofSeconds(119));
+        tickAfter(Duration.ofSeconds(60));
+        cluster(ClusterState.DEGRADED, ClusterState.HEALTHY);
+        tickAfter(Duration.ofSeconds(59));
         assertThat(alerts).as("the node is first, because the cluster no longer inhibits it")
                 .extracting(Alert::subject, Alert::severity)
-                .containsExactly(tuple("primary/m2", Severity.WARN), tuple("primary", Severity.WARN));
+                .startsWith(tuple("primary/m2", Severity.WARN))
+                .doesNotContain(tuple("primary/m2", Severity.PAGE));
 
         tickAfter(Duration.ofSeconds(1));
         assertThat(alerts).filteredOn(alert -> alert.subject().equals("primary/m2"))
@@ -238,11 +241,24 @@ class AlertRulesTest {
     void anActionThatWaitsForApprovalShowsTheCommand() {
         var down = DecisionWorld.transition("d1", NodeState.UP, NodeState.DOWN, T0, 1);
         apply(new AlertInput.Shared(new DecisionInput.NodeChanged(down)));
-        decided(down, Decision.Verdict.WAIT, new GateAnswer(GateName.APPROVAL, GateAnswer.Answer.WAIT,
-                "a person must approve it", Instant.EPOCH, "evenkeel approve"));
+        decided(down, Decision.Verdict.WAIT,
+                new GateAnswer(GateName.APPROVAL, GateAnswer.Answer.WAIT, "a person must approve it")
+                        .endedBy("evenkeel approve"));
         assertThat(alerts.getLast().title())
                 .isEqualTo("primary/d1 is down and is NOT replaced: a person must approve it");
         assertThat(alerts.getLast().command()).isEqualTo("evenkeel approve");
+    }
+
+    @Test
+    void aGateThatUsuallyPassesSoonIsNamedOnlyIfItLacksData() {
+        var down = DecisionWorld.transition("d1", NodeState.UP, NodeState.DOWN, T0, 1);
+        apply(new AlertInput.Shared(new DecisionInput.NodeChanged(down)));
+
+        decided(down, Decision.Verdict.WAIT, GateAnswer.notYet(GateName.ALLOCATION, "1 delayed"));
+        assertThat(alerts.getLast().title()).contains("Evenkeel replaces it soon");
+
+        decided(down, Decision.Verdict.WAIT, GateAnswer.noData(GateName.ALLOCATION, "too old"));
+        assertThat(alerts.getLast().title()).endsWith("NOT replaced: no data: too old");
     }
 
     @Test
@@ -278,8 +294,9 @@ class AlertRulesTest {
         assertThat(alerts).hasSize(3);
         assertThat(alerts.getLast().lines()).first().asString().contains("delayed", "ExpiredToken");
         assertThat(alerts.getLast().severity()).isEqualTo(Alert.Severity.WARN);
-        decided(down, Decision.Verdict.REFUSE, new GateAnswer(GateName.ATTEMPTS, GateAnswer.Answer.NO,
-                "tried for 60 min", Instant.EPOCH, "evenkeel approve"));
+        decided(down, Decision.Verdict.REFUSE,
+                new GateAnswer(GateName.ATTEMPTS, GateAnswer.Answer.NO, "tried for 60 min")
+                        .endedBy("evenkeel approve"));
         assertThat(alerts.getLast().severity()).isEqualTo(Alert.Severity.PAGE);
         assertThat(alerts.getLast().command()).isEqualTo("evenkeel approve");
     }

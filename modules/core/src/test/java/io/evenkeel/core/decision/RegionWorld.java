@@ -34,6 +34,7 @@ import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ClusterView.Colour;
 import io.evenkeel.core.probe.ClusterView.Master;
+import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.core.probe.Proof;
@@ -289,7 +290,8 @@ final class RegionWorld {
 
     private static ClusterView served(boolean red, Proof balancer) {
         return new ClusterView(3, 3, Proof.SERVED, red ? Colour.RED : Colour.GREEN, Master.SEEN,
-                new ClusterView.Members.Unknown(), "", new ClusterView.Endpoint("https://balancer", balancer));
+                new ClusterView.Members.Unknown(), LoginProblem.NONE, "",
+                new ClusterView.Endpoint("https://balancer", balancer));
     }
 
     private void report(ClusterId cluster, Vantage vantage, ClusterView view) {

@@ -65,12 +65,12 @@ final class DecisionCodec {
     private static io.evenkeel.events.avro.GateAnswer gate(GateAnswer answer) {
         return new io.evenkeel.events.avro.GateAnswer(answer.gate().label(),
                 AvroValues.same(GateVerdict.class, answer.answer()), answer.detail(),
-                AvroValues.micros(answer.nextCheckAt()), answer.command());
+                AvroValues.micros(answer.nextCheckAt()), answer.command(), answer.lacksData());
     }
 
     private static GateAnswer gate(io.evenkeel.events.avro.GateAnswer avro) {
         return new GateAnswer(GateName.parse(avro.getGate()).orElse(GateName.UNKNOWN),
                 AvroValues.same(GateAnswer.Answer.class, avro.getAnswer()), avro.getDetail(),
-                AvroValues.instant(avro.getNextCheckAtMicros()), avro.getCommand());
+                AvroValues.instant(avro.getNextCheckAtMicros()), avro.getCommand(), avro.getLacksData());
     }
 }

@@ -4,6 +4,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeResult.ClusterProbed;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
@@ -126,6 +127,7 @@ final class ProbeCodec {
                 .setColour(AvroValues.same(Colour.class, view.colour()))
                 .setMaster(AvroValues.same(Master.class, view.master()))
                 .setMembers(members(view.members()))
+                .setLogin(AvroValues.same(io.evenkeel.events.avro.LoginProblem.class, view.login()))
                 .setDetail(view.detail())
                 .setEndpoint(endpoint.url())
                 .setEndpointCanary(AvroValues.same(io.evenkeel.events.avro.Proof.class, endpoint.canary()))
@@ -148,7 +150,7 @@ final class ProbeCodec {
                 AvroValues.sameOr(Proof.NOTHING, avro.getCanary()),
                 AvroValues.same(ClusterView.Colour.class, avro.getColour()),
                 AvroValues.same(ClusterView.Master.class, avro.getMaster()), members(avro.getMembers()),
-                cut(avro.getDetail()),
+                AvroValues.sameOr(LoginProblem.NONE, avro.getLogin()), cut(avro.getDetail()),
                 avro.getEndpoint().isEmpty()
                         ? null
                         : new ClusterView.Endpoint(avro.getEndpoint(),

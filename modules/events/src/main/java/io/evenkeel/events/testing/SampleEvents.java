@@ -54,6 +54,7 @@ import io.evenkeel.core.notification.Link;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.ProbeResult.ClusterProbed;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.core.probe.ProbeResult.NodeReported;
@@ -162,8 +163,8 @@ public final class SampleEvents {
                         TIMING),
                 new ClusterProbed(CLUSTER, SOURCE,
                         new ClusterView(3, 3, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN,
-                                new ClusterView.Members.Listed(new TreeSet<>(List.of("data-1", "data-2"))), "",
-                                new ClusterView.Endpoint("https://lb", Proof.GONE)),
+                                new ClusterView.Members.Listed(new TreeSet<>(List.of("data-1", "data-2"))),
+                                LoginProblem.REFUSED, "", new ClusterView.Endpoint("https://lb", Proof.GONE)),
                         TIMING),
                 new NodeReported(NODE, "i-0abc", SOURCE, new Outcome.Failure(FailureReason.SLOW, "2 s"), TIMING),
                 new Tick("run-1", 99, new Tick.PolicyPointer("rev-1", 3), "search-eu"), TARGET,
@@ -187,7 +188,8 @@ public final class SampleEvents {
                         "not armed",
                         List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.YES, "none"),
                                 new GateAnswer(GateName.ACT_AFTER, GateAnswer.Answer.WAIT, "1 of 60 s",
-                                        T0.plusSeconds(59), "evenkeel why inc-1")),
+                                        T0.plusSeconds(59)).endedBy("evenkeel why inc-1"),
+                                GateAnswer.noData(GateName.ALLOCATION, "too old")),
                         "req-1", T0, T0.plusSeconds(5), 12, "rev-1",
                         List.of(new Decision.FactAge("COPIES", Duration.ofMillis(1_500))), OperationStep.LAUNCHING,
                         null),

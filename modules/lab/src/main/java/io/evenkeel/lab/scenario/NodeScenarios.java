@@ -7,6 +7,7 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.drills.stage.StageFailure;
@@ -37,8 +38,8 @@ final class NodeScenarios {
         stage.fault("kill -9 " + victim.spec().name(), victim::kill9);
         replacement.awaitDown(victim.spec().name());
         stage.await("decided to wait: held", Decision.class,
-                decision -> decision.verdict() == Verdict.WAIT && decision.reason().startsWith("hold"),
-                Decision::reason, ACTED_WITHIN);
+                decision -> decision.verdict() == Verdict.WAIT && decision.isDecidedBy(GateName.HOLD), Decision::reason,
+                ACTED_WITHIN);
         stage.stays("no action", () -> stage.calls("SetInstanceHealth") == 0,
                 LabPlan.ACT_AFTER.plus(Duration.ofSeconds(5)));
         stage.act("released", () -> stage.command("release", LabPlan.PRIMARY.value(), "--by", "lab"));

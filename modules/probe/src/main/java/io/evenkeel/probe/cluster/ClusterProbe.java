@@ -7,6 +7,7 @@ import io.evenkeel.core.probe.ClusterView.Colour;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.ClusterView.Members;
 import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.ClusterIdentity.Origin;
@@ -122,7 +123,7 @@ public final class ClusterProbe implements AutoCloseable {
                         .line("endpoint " + problem + (nodes.detail().isEmpty() ? "" : "; " + nodes.detail())))
                 .orElse(nodes.detail());
         return new ClusterView(nodes.nodesTried(), nodes.nodesAnswered(), nodes.canary(), nodes.colour(),
-                nodes.master(), nodes.members(), detail,
+                nodes.master(), nodes.members(), nodes.login(), detail,
                 new ClusterView.Endpoint(endpoint.url(), endpoint.endpointProof()));
     }
 
@@ -252,12 +253,19 @@ public final class ClusterProbe implements AutoCloseable {
         int responded = (int) nodes.stream().filter(NodeAnswers::responded).count();
         var canary = canary(nodes);
         return new ClusterView(nodes.size(), responded, canary, colour(nodes), master(nodes), members(nodes),
-                detail(nodes, canary));
+                canary == Proof.SERVED ? LoginProblem.NONE : login(nodes), detail(nodes, canary), null);
     }
 
     /** One node that serves searches is enough. */
     private static Proof canary(List<NodeAnswers> nodes) {
         return nodes.stream().map(NodeAnswers::canaryProof).max(Comparator.naturalOrder()).orElse(Proof.NOTHING);
+    }
+
+    private static LoginProblem login(List<NodeAnswers> nodes) {
+        return nodes.stream()
+                .map(node -> Elasticsearch.login(node.canary()))
+                .max(Comparator.naturalOrder())
+                .orElse(LoginProblem.NONE);
     }
 
     /** The worst colour that nodes with a master report. A node without a master always reports red. */

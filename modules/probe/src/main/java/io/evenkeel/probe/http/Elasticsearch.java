@@ -3,6 +3,7 @@ package io.evenkeel.probe.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.probe.ClusterView.Colour;
 import io.evenkeel.core.probe.ClusterView.Master;
+import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.events.json.Json;
 import java.net.URI;
@@ -54,6 +55,12 @@ public final class Elasticsearch {
                     .map(error -> Proof.ofError(error.status(), error.type(), error.causes()))
                     .orElseGet(() -> Proof.ofForeign(answer.status()));
         };
+    }
+
+    public static LoginProblem login(ProbeResponse response) {
+        return response instanceof ProbeResponse.Response answer
+                ? ServerError.in(answer).map(ServerError::login).orElse(LoginProblem.NONE)
+                : LoginProblem.NONE;
     }
 
     /** What went wrong, for people. */

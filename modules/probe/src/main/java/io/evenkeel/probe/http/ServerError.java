@@ -39,16 +39,24 @@ record ServerError(int status, String type, String reason, List<String> causes, 
     public String toString() {
         String cause =
                 causes.stream().filter(other -> !other.equals(type)).findFirst().map(other -> ", " + other).orElse("");
-        return login() + "HTTP " + status + (type.isEmpty() ? "" : " " + type) + cause
+        return describeLogin() + "HTTP " + status + (type.isEmpty() ? "" : " " + type) + cause
                 + (reason.isEmpty() ? "" : ", " + reason);
     }
 
     /** Elasticsearch says that it "encountered a failure" if it could not read the key from its security index. */
-    private String login() {
+    LoginProblem login() {
         if (status != 401) {
-            return "";
+            return LoginProblem.NONE;
         }
-        var problem = credentials.contains("encountered a failure") ? LoginProblem.UNAVAILABLE : LoginProblem.REFUSED;
-        return problem.text() + (credentials.isEmpty() ? "" : " (" + credentials + ")") + ": ";
+        return credentials.contains("encountered a failure") ? LoginProblem.UNAVAILABLE : LoginProblem.REFUSED;
+    }
+
+    private String describeLogin() {
+        String why = credentials.isEmpty() ? ": " : " (" + credentials + "): ";
+        return switch (login()) {
+            case NONE -> "";
+            case REFUSED -> "Agents cannot log in" + why;
+            case UNAVAILABLE -> "All API keys fail" + why;
+        };
     }
 }

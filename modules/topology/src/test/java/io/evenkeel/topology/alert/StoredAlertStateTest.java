@@ -17,7 +17,7 @@ class StoredAlertStateTest {
     void aDecisionIsReadAsItWasWritten() {
         var known = new KnownDecision(
                 "primary@1", Decision.Verdict.WAIT, List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.WAIT,
-                        "ann holds search", Instant.EPOCH.plusSeconds(60), "evenkeel release search")),
+                        "ann holds search", Instant.EPOCH.plusSeconds(60)).endedBy("evenkeel release search")),
                 "the last attempt failed");
         assertThat(StateJson.read(KnownDecision.class, StateJson.write(known))).isEqualTo(known);
     }

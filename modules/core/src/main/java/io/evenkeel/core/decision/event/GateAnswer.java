@@ -9,8 +9,10 @@ import java.time.Instant;
  *     do
  * @param nextCheckAt when time alone may change the answer; {@link Instant#EPOCH} when it does not
  * @param command what a person types to end the block; empty if no command does
+ * @param lacksData whether the facts that the gate needs are missing or too old
  */
-public record GateAnswer(GateName gate, Answer answer, String detail, Instant nextCheckAt, String command) {
+public record GateAnswer(GateName gate, Answer answer, String detail, Instant nextCheckAt, String command,
+        boolean lacksData) {
 
     public enum Answer {
         YES,
@@ -28,11 +30,11 @@ public record GateAnswer(GateName gate, Answer answer, String detail, Instant ne
 
     /** An answer that no command changes. */
     public GateAnswer(GateName gate, Answer answer, String detail, Instant nextCheckAt) {
-        this(gate, answer, detail, nextCheckAt, "");
+        this(gate, answer, detail, nextCheckAt, "", false);
     }
 
     public GateAnswer endedBy(String next) {
-        return new GateAnswer(gate, answer, detail, nextCheckAt, next);
+        return new GateAnswer(gate, answer, detail, nextCheckAt, next, lacksData);
     }
 
     public static GateAnswer yes(GateName gate, String detail) {
@@ -51,9 +53,15 @@ public record GateAnswer(GateName gate, Answer answer, String detail, Instant ne
         return new GateAnswer(gate, Answer.NO, detail);
     }
 
+    /** The gate blocks without data, because facts are required. */
+    public static GateAnswer noData(GateName gate, String why) {
+        return new GateAnswer(gate, Answer.WAIT, "no data: " + why, Instant.EPOCH, "", true);
+    }
+
     /** The gate passes without data, because facts are optional. */
     public static GateAnswer skipped(GateName gate, String why) {
-        return new GateAnswer(gate, Answer.SKIPPED, "no data: " + why + "; skipped, facts are optional");
+        return new GateAnswer(gate, Answer.SKIPPED, "no data: " + why + "; skipped, facts are optional", Instant.EPOCH,
+                "", true);
     }
 
     public boolean isYes() {

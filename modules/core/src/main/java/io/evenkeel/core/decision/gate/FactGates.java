@@ -240,7 +240,7 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
     /** Without data the gate blocks, or is skipped while facts are optional. */
     static GateAnswer unknown(GateName gate, String why, Use use) {
         return switch (use) {
-            case REQUIRED -> notYet(gate, "no data: " + why);
+            case REQUIRED -> GateAnswer.noData(gate, why);
             case OPTIONAL -> GateAnswer.skipped(gate, why);
             case OFF -> yes(gate, "skipped: facts are off");
         };
