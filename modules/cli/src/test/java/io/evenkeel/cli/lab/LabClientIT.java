@@ -90,9 +90,9 @@ final class LabClientIT {
         assertThat(proxy.isAlive()).isTrue();
     }
 
-    /** First, because HEALTH was once far behind when the broker was killed after a long load. See limits.md. */
+    /** Last, because HEALTH was once far behind when the broker was killed after a long load. See limits.md. */
     @Test
-    @Order(1)
+    @Order(Integer.MAX_VALUE)
     void anOperatorHandlesTheLabInTheBrowser() throws Exception {
         var folder = Path.of(lab.addresses().folder());
         var drill = lab.command(List.of("drill", "run", "terminate-instance", "--yes", "--wait", "3m", "--file",

@@ -74,12 +74,7 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
         partition.checkAll();
     }
 
-    /**
-     * A key is {@code <cluster>/
-     *
-    <table>
-     * /<key of the row>}.
-     */
+    /** A key is {@code CLUSTER/TABLE/ROW}. */
     private void restore() {
         try (var entries = store.all()) {
             entries.forEachRemaining(entry -> {
