@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Rule 11: an order changes AWS at most once, and never ends a living master. Traffic only moves to a blocked cluster
- * if the other one is dead and the block could not be removed. No write block stays on the active cluster, and no
- * exclusion stays after its replacement.
+ * Rule 11: at most one request of an order changes AWS, and it never ends a living master. Traffic only moves to a
+ * blocked cluster if the other one is dead and the block could not be removed. No write block stays on the active
+ * cluster, and no exclusion stays after its replacement.
  */
 final class OperationRule extends Rule {
 
@@ -25,6 +25,7 @@ final class OperationRule extends Rule {
     private final RuleContext context;
     private final Set<String> unusedOrders = new HashSet<>();
     private final Set<String> knownOrders = new HashSet<>();
+    private final Set<String> effectiveRequests = new HashSet<>();
     /** Incidents in which a clean-up has failed. */
     private final Set<String> stillBlocked = new HashSet<>();
     /** Since when a restriction has been unwanted. */
@@ -73,7 +74,10 @@ final class OperationRule extends Rule {
         if (request.mandate() == null || request.command() instanceof Command.ClusterTask) {
             return;
         }
-        require(unusedOrders.remove(request.incident()), request.id() + " has no order of its own");
+        // Rule 2 counts the effects of one request.
+        if (effectiveRequests.add(request.id())) {
+            require(unusedOrders.remove(request.incident()), request.id() + " has no order of its own");
+        }
         if (request.command() instanceof Command.ReplaceInstance replace
                 && context.world().node(replace.node()).isMaster()) {
             require(!new Truth(context.world()).isWrong(request), request.id() + " ended a living master");
