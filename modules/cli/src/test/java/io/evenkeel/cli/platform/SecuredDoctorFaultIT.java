@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /** What {@code doctor} says about the logins of a real Elasticsearch 8. */
 @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "downloads a server")
-final class SecuredDoctorIT {
+final class SecuredDoctorFaultIT {
 
     private static final List<String> HOSTS = List.of("127.79.1.1");
 
