@@ -35,7 +35,7 @@ final class Names {
     }
 
     /** Called for every probe result; a regular expression would be slower. */
-    private static boolean isAllowed(String value) {
+    static boolean isAllowed(String value) {
         if (value.isEmpty() || value.length() > LONGEST) {
             return false;
         }

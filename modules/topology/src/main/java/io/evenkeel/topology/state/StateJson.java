@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.operation.OperationCause;
@@ -24,7 +25,7 @@ public final class StateJson {
 
     /** Their JSON names the record that implements them. */
     private static final List<Class<?>> SEALED =
-            List.of(Command.class, Operation.class, OperationCause.class, ServicePhase.class);
+            List.of(Command.class, Operation.class, OperationCause.class, ServicePhase.class, Subject.class);
     private static final ObjectMapper JSON = mapper();
 
     private StateJson() {}

@@ -1,0 +1,97 @@
+package io.evenkeel.core.cluster;
+
+/**
+ * What an order or a question is about. Only this type reads and writes the text of a subject. The command line, the
+ * API and the codecs parse it, and all other code passes the value on.
+ */
+public sealed interface Subject {
+
+    Subject EVERYTHING = new Everything();
+
+    /** All clusters, nodes and services: {@code *}. */
+    record Everything() implements Subject {
+
+        @Override
+        public String toString() {
+            return "*";
+        }
+    }
+
+    /** A cluster or a service. They are written alike, so only the configuration knows which one it is, if any. */
+    record Named(String name) implements Subject {
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    /**
+     * {@code cluster/name}.
+     *
+     * @param name as in {@link NodeId}. A person may also type the node id or the {@code node.name}, which
+     *     {@link NodeSearch} resolves
+     */
+    record Node(ClusterId cluster, String name) implements Subject {
+
+        @Override
+        public String toString() {
+            return cluster + "/" + name;
+        }
+    }
+
+    /** An Availability Zone: {@code zone:NAME}. */
+    record Zone(String name) implements Subject {
+
+        private static final String PREFIX = "zone:";
+
+        @Override
+        public String toString() {
+            return PREFIX + name;
+        }
+    }
+
+    /** The alerts that match conditions on labels, such as {@code cluster=primary,severity!=page}. */
+    record Matching(String conditions) implements Subject {
+
+        @Override
+        public String toString() {
+            return conditions;
+        }
+    }
+
+    static Subject of(ClusterId cluster) {
+        return new Named(cluster.value());
+    }
+
+    static Subject of(ServiceId service) {
+        return new Named(service.value());
+    }
+
+    static Subject of(NodeId node) {
+        return new Node(node.cluster(), node.name());
+    }
+
+    /**
+     * The opposite of {@code toString}. It accepts any text, so that a misspelt subject is refused by code that can
+     * list the subjects that exist.
+     */
+    static Subject parse(String text) {
+        int slash = text.indexOf('/');
+        if (slash > 0 && Names.isAllowed(text.substring(0, slash))) {
+            return new Node(new ClusterId(text.substring(0, slash)), text.substring(slash + 1));
+        }
+        if (text.indexOf('=') >= 0 || text.indexOf('~') >= 0) {
+            return new Matching(text);
+        }
+        if (text.startsWith(Zone.PREFIX)) {
+            return new Zone(text.substring(Zone.PREFIX.length()));
+        }
+        return text.equals(EVERYTHING.toString()) ? EVERYTHING : new Named(text);
+    }
+
+    /** The cluster of a node. Any other subject is its own. */
+    default Subject withoutNode() {
+        return this instanceof Node node ? of(node.cluster()) : this;
+    }
+}
