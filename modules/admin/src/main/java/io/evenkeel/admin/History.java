@@ -5,7 +5,7 @@ import io.evenkeel.admin.log.LogRecord;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;

@@ -1,7 +1,7 @@
 package io.evenkeel.admin;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.OperationPlan;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.OperationOptions;
 import io.evenkeel.core.text.CommandLine;

@@ -1,9 +1,9 @@
 package io.evenkeel.admin;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.notification.Silences;
 import io.evenkeel.core.order.Subjects;
@@ -47,7 +47,7 @@ record OrderSubjects(FleetView fleet) implements Subjects.Nodes {
         if (action == null) {
             return name;
         }
-        var actions = SafetyPolicy.doable().stream().map(Decision.Action::label).toList();
+        var actions = SafetyPolicy.doable().stream().map(Action::label).toList();
         if (!actions.contains(action)) {
             throw new OrderRefusedException(
                     "ACTION must be " + String.join(" or ", actions) + ", was '" + action + "'");

@@ -1,6 +1,7 @@
 package io.evenkeel.admin;
 
 import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
@@ -8,7 +9,6 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.OperationPlan;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.order.OneTimeOrder;

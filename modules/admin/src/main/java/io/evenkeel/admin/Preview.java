@@ -2,9 +2,9 @@ package io.evenkeel.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.order.StandingOrder;

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.admin.testing.InMemoryLog;
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
-import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.events.Topics;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,8 +28,8 @@ class ApprovalsTest {
     private final Orders orders = new Orders(log.view("primary"), new History(new Topics(), log, clock), log, clock);
 
     private void assertRefused(Decision.Verdict verdict, List<GateAnswer> gates, String reason) {
-        log.publish(new Topics().decisions(), new Decision(INCIDENT, "primary/d1", Decision.Action.REPLACE_INSTANCE,
-                verdict, "the node is UP", gates, "", T0, T0, 1, "r1"));
+        log.publish(new Topics().decisions(), new Decision(INCIDENT, "primary/d1", Action.REPLACE_INSTANCE, verdict,
+                "the node is UP", gates, "", T0, T0, 1, "r1"));
 
         assertThatThrownBy(() -> orders.approve(INCIDENT, "", Duration.ofMinutes(1), new Author("ann", "looked")))
                 .hasMessage("nothing waits for approval of primary/d1: " + reason);

@@ -1,10 +1,10 @@
 package io.evenkeel.simulator;
 
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.OperationOptions;

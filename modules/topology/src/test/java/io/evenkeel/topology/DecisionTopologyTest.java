@@ -9,14 +9,15 @@ import static io.evenkeel.topology.Samples.TOPICS;
 import static io.evenkeel.topology.Samples.moved;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -121,7 +122,7 @@ class DecisionTopologyTest {
             driver.write(TOPICS.nodeTransitions(), moved("d1", NodeState.UP, NodeState.DOWN, T0, 2, "data"), T0);
             assertThat(driver.deadLetters()).hasSize(1);
             assertThat(driver.read(TOPICS.decisions(), Decision.class)).singleElement().satisfies(isolated -> {
-                assertThat(isolated.action()).isEqualTo(Decision.Action.FREEZE);
+                assertThat(isolated.action()).isEqualTo(Action.FREEZE);
                 assertThat(isolated.subject()).isEqualTo(CLUSTER + "/*/rule-error");
             });
             driver.write(TOPICS.clusterTransitions(), failed(T0), T0);

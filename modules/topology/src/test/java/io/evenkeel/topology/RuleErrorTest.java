@@ -9,6 +9,7 @@ import static io.evenkeel.topology.Samples.TOPICS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
@@ -168,7 +169,7 @@ class RuleErrorTest {
                 new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, Samples.SOURCE).get())) {
             decision.write(TOPICS.clusterTransitions(), thrown, now);
             assertThat(decision.read(TOPICS.decisions(), Decision.class)).singleElement().satisfies(isolated -> {
-                assertThat(isolated.action()).isEqualTo(Decision.Action.FREEZE);
+                assertThat(isolated.action()).isEqualTo(Action.FREEZE);
                 assertThat(isolated.subject()).isEqualTo(BAD + "/*/rule-error");
             });
         }

@@ -2,9 +2,10 @@ package io.evenkeel.admin.status;
 
 import io.evenkeel.admin.Change;
 import io.evenkeel.admin.FleetView;
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
@@ -55,7 +56,7 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
             var service = decision.policies().decision().service(row.name()).orElseThrow();
             var data = decision.state().comparisons().judge(service, new ClusterId(row.other()), decision.asOf());
             return new Service(row,
-                    isArmed(decision, Decision.Action.FAIL_OVER, List.of(row.name(), row.active()),
+                    isArmed(decision, Action.FAIL_OVER, List.of(row.name(), row.active()),
                             List.of(row.name(), row.active(), row.other())),
                     data.detail(), queues.stream().filter(queue -> queue.service().equals(row.name())).toList());
         }
@@ -81,8 +82,8 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
                     .collect(Collectors.groupingBy(ClusterRow.Node::zone, TreeMap::new, Collectors.toList()))
                     .forEach((name, nodes) -> zones.add(Zone.of(name, nodes)));
             var names = List.of(row.name());
-            return new Cluster(row.name(), row.state(),
-                    isArmed(decision, Decision.Action.REPLACE_INSTANCE, names, names), zones);
+            return new Cluster(row.name(), row.state(), isArmed(decision, Action.REPLACE_INSTANCE, names, names),
+                    zones);
         }
     }
 
@@ -117,7 +118,7 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
                 status.clusters().stream().map(row -> Cluster.of(row, decision)).toList(), changes);
     }
 
-    private static boolean isArmed(DecisionSnapshot decision, Decision.Action action, List<String> armingNames,
+    private static boolean isArmed(DecisionSnapshot decision, Action action, List<String> armingNames,
             List<String> subjects) {
         var orders = new OrdersInForce(decision.state().standingOrders().values(), decision.asOf());
         return (decision.policies().decision().armed() || orders.arming(action, armingNames).isPresent())

@@ -1,6 +1,6 @@
 package io.evenkeel.cli.config;
 
-import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import java.time.Duration;
 import java.util.EnumSet;

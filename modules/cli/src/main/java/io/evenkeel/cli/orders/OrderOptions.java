@@ -3,7 +3,7 @@ package io.evenkeel.cli.orders;
 import io.evenkeel.admin.Author;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.config.EvenkeelConfig;
-import io.evenkeel.core.order.OrderScope;
+import io.evenkeel.core.decision.OrderScope;
 import io.evenkeel.core.order.StandingOrder;
 import java.util.List;
 import picocli.CommandLine.Mixin;

@@ -2,10 +2,11 @@ package io.evenkeel.cli.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.GateAnswer.Answer;
-import io.evenkeel.core.decision.event.GateName;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -18,8 +19,8 @@ class IncidentReportTest {
     private static final Instant T0 = Instant.parse("2026-11-22T10:00:00Z");
 
     private static Decision decision(Decision.Verdict verdict, String reason, List<GateAnswer> gates, Instant next) {
-        return new Decision("primary/d1@1", "primary/d1", Decision.Action.REPLACE_INSTANCE, verdict, reason, gates, "",
-                T0, next, 7, "r1", List.of(new Decision.FactAge("COPIES", Duration.ofSeconds(4))), null, null);
+        return new Decision("primary/d1@1", "primary/d1", Action.REPLACE_INSTANCE, verdict, reason, gates, "", T0, next,
+                7, "r1", List.of(new Decision.FactAge("COPIES", Duration.ofSeconds(4))), null, null);
     }
 
     @Test

@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.cli.PrintedCommands;
 import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.FailureReason;

@@ -4,12 +4,13 @@ import static io.evenkeel.cli.pipeline.PipelineBench.call;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.testing.SampleAlerts;
 import io.evenkeel.events.TopicSpec;
@@ -74,16 +75,15 @@ final class WhyIT {
             // The cluster was DEGRADED before it FAILED, so the alert began before the incident that was decided on.
             send(publisher, TOPICS.alerts(), SampleAlerts.failed());
             var gate = new GateAnswer(GateName.APPROVAL, GateAnswer.Answer.WAIT, "a person must approve it");
-            send(publisher, TOPICS.decisions(),
-                    new Decision("primary@1795342504000000", "search", Decision.Action.FAIL_OVER, Decision.Verdict.WAIT,
-                            "approval", List.of(gate), "", SampleAlerts.T0, SampleAlerts.T0, 2, "r1"));
+            send(publisher, TOPICS.decisions(), new Decision("primary@1795342504000000", "search", Action.FAIL_OVER,
+                    Decision.Verdict.WAIT, "approval", List.of(gate), "", SampleAlerts.T0, SampleAlerts.T0, 2, "r1"));
             assertThat(call(0, "why", SampleAlerts.INCIDENT, "--config", config)).contains("a person must approve it");
             assertThat(call(0, "approve", SampleAlerts.INCIDENT, "--reason", "r", "--config", config))
                     .contains("failover of search is approved");
 
             // An alert can outlast a failure. A command that names the first one must not approve the next.
             send(publisher, TOPICS.decisions(),
-                    new Decision(SampleAlerts.INCIDENT, "search", Decision.Action.FAIL_OVER, Decision.Verdict.CLOSED,
+                    new Decision(SampleAlerts.INCIDENT, "search", Action.FAIL_OVER, Decision.Verdict.CLOSED,
                             "the first failure", List.of(gate), "", SampleAlerts.T0, SampleAlerts.T0, 2, "r1"));
             assertThat(call(2, "approve", SampleAlerts.INCIDENT, "--reason", "r", "--config", config))
                     .contains("nothing waits for approval of search: the first failure");

@@ -1,6 +1,5 @@
 package io.evenkeel.core.action;
 
-import io.evenkeel.core.decision.event.GateName;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

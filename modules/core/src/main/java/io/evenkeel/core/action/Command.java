@@ -3,8 +3,6 @@ package io.evenkeel.core.action;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.GateName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +12,7 @@ public sealed interface Command {
     /** The Auto Scaling group or the service. Requests with the same key never run at the same time. */
     String serialKey();
 
-    Decision.Action action();
+    Action action();
 
     /** What decisions about it name: {@code cluster/node}, or the service. */
     String subject();
@@ -60,8 +58,8 @@ public sealed interface Command {
         }
 
         @Override
-        public Decision.Action action() {
-            return Decision.Action.REPLACE_INSTANCE;
+        public Action action() {
+            return Action.REPLACE_INSTANCE;
         }
 
         @Override
@@ -97,8 +95,8 @@ public sealed interface Command {
         }
 
         @Override
-        public Decision.Action action() {
-            return Decision.Action.FAIL_OVER;
+        public Action action() {
+            return Action.FAIL_OVER;
         }
 
         @Override
@@ -168,7 +166,7 @@ public sealed interface Command {
         }
 
         @Override
-        public Decision.Action action() {
+        public Action action() {
             return change.action();
         }
 

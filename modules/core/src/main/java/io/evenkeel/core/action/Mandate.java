@@ -1,6 +1,5 @@
 package io.evenkeel.core.action;
 
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Instant;
 import java.util.List;

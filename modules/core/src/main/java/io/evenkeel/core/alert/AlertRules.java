@@ -1,11 +1,12 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
 import java.time.Instant;
@@ -177,7 +178,7 @@ public final class AlertRules {
     private void onProgress(Decision decision, OperationStep.Stage stage) {
         if (stage == OperationStep.Stage.CLEAN_UP) {
             new CleanupAlerts(step).on(decision);
-        } else if (stage == OperationStep.Stage.FOLLOW && decision.action() == Decision.Action.FAIL_OVER) {
+        } else if (stage == OperationStep.Stage.FOLLOW && decision.action() == Action.FAIL_OVER) {
             new TrafficAlerts(step).on(decision);
         } else if (stage == OperationStep.Stage.FOLLOW) {
             new NodeAlerts(step).on(decision);

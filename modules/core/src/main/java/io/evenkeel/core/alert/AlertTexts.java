@@ -1,5 +1,6 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.event.Decision;
@@ -177,8 +178,7 @@ final class AlertTexts {
 
     static String ended(ActionOutcome outcome) {
         var command = outcome.request().command();
-        String action = (command.action() == Decision.Action.FAIL_OVER ? "failover of " : "replacement of ")
-                + command.subject();
+        String action = (command.action() == Action.FAIL_OVER ? "failover of " : "replacement of ") + command.subject();
         return switch (outcome.status()) {
             case SUCCEEDED, STARTED -> "AWS has accepted the " + action + ": ";
             case ALREADY_DONE -> "No " + action + " was necessary: ";

@@ -6,8 +6,8 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.order.OneTimeOrder;
 import java.util.SortedMap;
 

@@ -2,15 +2,15 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.GateName;
-import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;

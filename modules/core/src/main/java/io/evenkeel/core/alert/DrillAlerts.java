@@ -1,7 +1,7 @@
 package io.evenkeel.core.alert;
 
-import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.text.CommandLine;
 import java.time.Duration;
 import java.util.EnumSet;

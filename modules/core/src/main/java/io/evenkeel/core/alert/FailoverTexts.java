@@ -1,8 +1,8 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.text.CommandLine;
 import java.time.Instant;

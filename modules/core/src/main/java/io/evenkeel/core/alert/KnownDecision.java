@@ -1,9 +1,9 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.text.Times;
 import java.time.Instant;
 import java.util.Comparator;

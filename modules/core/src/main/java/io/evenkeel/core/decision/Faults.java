@@ -1,16 +1,16 @@
 package io.evenkeel.core.decision;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.GateAnswer.Answer;
-import io.evenkeel.core.decision.event.GateName;
-import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.state.Fault;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeTransition;

@@ -1,7 +1,7 @@
 package io.evenkeel.core.decision;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.gate.GateContext;

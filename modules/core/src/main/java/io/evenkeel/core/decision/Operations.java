@@ -1,5 +1,6 @@
 package io.evenkeel.core.decision;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
@@ -60,9 +61,7 @@ final class Operations {
 
     private void refuse(OneTimeOrder order, OperationPlan plan) {
         var gate = plan.blocking().orElseThrow();
-        var action = order.kind() == OneTimeOrder.Kind.REPLACE
-                ? Decision.Action.REPLACE_INSTANCE
-                : Decision.Action.FAIL_OVER;
+        var action = order.kind() == OneTimeOrder.Kind.REPLACE ? Action.REPLACE_INSTANCE : Action.FAIL_OVER;
         String reason = "the order of " + order.by() + " is refused. " + gate.gate() + ": " + gate.detail();
         step.publish(new Decision(order.incident(), order.subject(), action, Verdict.REFUSE, reason, plan.gates(), "",
                 step.now(), step.now(), 0, step.policy().revision(), List.of(), plan.steps().getFirst(), null));

@@ -1,7 +1,7 @@
 package io.evenkeel.core.decision;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.Steering;
 import io.evenkeel.core.decision.event.Steering.Mode;

@@ -1,9 +1,9 @@
 package io.evenkeel.core.order;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.Decision.Action;
-import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.text.CommandLine;
 import java.time.Duration;
 import java.time.Instant;

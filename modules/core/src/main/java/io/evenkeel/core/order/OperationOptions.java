@@ -1,6 +1,6 @@
 package io.evenkeel.core.order;
 
-import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.action.GateName;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;

@@ -1,6 +1,6 @@
 package io.evenkeel.core.order;
 
-import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import java.time.Instant;
 import java.util.Collection;

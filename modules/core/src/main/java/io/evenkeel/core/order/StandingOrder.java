@@ -1,6 +1,6 @@
 package io.evenkeel.core.order;
 
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.text.CommandLine;
 import java.time.Duration;
 import java.time.Instant;
@@ -137,11 +137,11 @@ public record StandingOrder(String id, Kind kind, String subject, String by, Str
     }
 
     /** The subject, of ARM and DISARM without the action. */
-    String armedName() {
+    public String armedName() {
         if (kind != Kind.ARM && kind != Kind.DISARM) {
             return subject;
         }
-        return Arrays.stream(Decision.Action.values())
+        return Arrays.stream(Action.values())
                 .map(action -> "/" + action.label())
                 .filter(subject::endsWith)
                 .map(end -> subject.substring(0, subject.length() - end.length()))
@@ -150,7 +150,7 @@ public record StandingOrder(String id, Kind kind, String subject, String by, Str
     }
 
     /** Of ARM and DISARM: whether it is about this action of the name, or about all of its actions. */
-    boolean arms(String name, Decision.Action action) {
+    boolean arms(String name, Action action) {
         String named = armedName();
         return (named.equals(EVERYTHING) || named.equals(name))
                 && (named.equals(subject) || subject.equals(named + "/" + action.label()));

@@ -1,8 +1,10 @@
 package io.evenkeel.core.testing;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertInput;
 import io.evenkeel.core.alert.AlertName;
@@ -22,7 +24,6 @@ import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
@@ -106,7 +107,7 @@ public final class SampleAlerts {
                 VantageState.VOTING, to, T0, 2, 1, reason, "r1")));
     }
 
-    private SampleAlerts decision(String incident, String subject, Decision.Action action, Decision.Verdict verdict,
+    private SampleAlerts decision(String incident, String subject, Action action, Decision.Verdict verdict,
             String reason) {
         return on(new AlertInput.Decided(
                 new Decision(incident, subject, action, verdict, reason, List.of(), "", T0, T0, 2, "r1")));
@@ -127,23 +128,22 @@ public final class SampleAlerts {
     }
 
     private SampleAlerts held() {
-        return cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", "")
-                .on(new AlertInput.Decided(
-                        new Decision(INCIDENT, "search", Decision.Action.FAIL_OVER, Decision.Verdict.WAIT, "hold",
-                                List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.WAIT,
-                                        "ann holds search until 20:37 UTC (index rebuild)", T0.plusSeconds(3600))
-                                        .endedBy("evenkeel release search --id 3f9a1c2b")),
-                                "", T0, T0, 2, "r1")));
+        return cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", "").on(
+                new AlertInput.Decided(new Decision(INCIDENT, "search", Action.FAIL_OVER, Decision.Verdict.WAIT, "hold",
+                        List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.WAIT,
+                                "ann holds search until 20:37 UTC (index rebuild)", T0.plusSeconds(3600))
+                                .endedBy("evenkeel release search --id 3f9a1c2b")),
+                        "", T0, T0, 2, "r1")));
     }
 
     /** The same, after a failover. */
     public static Alert failedAndFailedOver(Alert.Status status) {
-        var sample = new SampleAlerts()
-                .cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", "")
-                .decision(INCIDENT, "search", Decision.Action.FAIL_OVER, Decision.Verdict.ACT, "all 14 gates passed")
-                .failedOver()
-                .onStandby()
-                .reached();
+        var sample =
+                new SampleAlerts().cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", "")
+                        .decision(INCIDENT, "search", Action.FAIL_OVER, Decision.Verdict.ACT, "all 14 gates passed")
+                        .failedOver()
+                        .onStandby()
+                        .reached();
         return about("primary",
                 status == Alert.Status.RESOLVED ? sample.cluster(ClusterState.HEALTHY, 3, "", "") : sample);
     }
@@ -151,7 +151,7 @@ public final class SampleAlerts {
     /** A dead node of the failed cluster. */
     public static Alert down(Alert.Status status) {
         var sample = new SampleAlerts().node("data-2", NodeState.DOWN, "3 of 3 vantages DOWN: CONNECT_REFUSED")
-                .decision(DATA_2, "primary/data-2", Decision.Action.REPLACE_INSTANCE, Decision.Verdict.REFUSE,
+                .decision(DATA_2, "primary/data-2", Action.REPLACE_INSTANCE, Decision.Verdict.REFUSE,
                         "cluster: primary is FAILED");
         return last(status == Alert.Status.RESOLVED ? sample.node("data-2", NodeState.UP, "") : sample);
     }
@@ -191,9 +191,9 @@ public final class SampleAlerts {
             case RULE_ERROR -> sample.cluster(ClusterState.UNKNOWN, 3, "IllegalStateException: boom", "boom");
             case STORM -> sample.stop("storm/primary@1795342503250000", StopCause.Kind.STORM, "primary",
                     "4 of 6 nodes are DOWN or UNREACHABLE at once");
-            case REPLACEMENT_INCOMPLETE -> sample.decision(DATA_2, "primary/data-2", Decision.Action.REPLACE_INSTANCE,
+            case REPLACEMENT_INCOMPLETE -> sample.decision(DATA_2, "primary/data-2", Action.REPLACE_INSTANCE,
                     Decision.Verdict.IN_PROGRESS, "the old instance is gone, AWS launches a new one");
-            case FAILOVER_INCOMPLETE -> sample.decision(INCIDENT, "search", Decision.Action.FAIL_OVER,
+            case FAILOVER_INCOMPLETE -> sample.decision(INCIDENT, "search", Action.FAIL_OVER,
                     Decision.Verdict.IN_PROGRESS, "AWS has accepted the change, clients follow to standby");
             case FAILOVER_NOT_READY ->
                 sample.on(new DecisionInput.TrafficChecked(new TrafficCheck(new ServiceId("search"), Duration.ZERO, "",
@@ -224,9 +224,9 @@ public final class SampleAlerts {
             case WRITES_SPLIT -> sample.onStandby().compared(T0.plusSeconds(1), List.of());
             case FOLLOWER_ACTIVE -> sample.onStandby().compared(Instant.EPOCH, List.of("orders"));
             case WRITES_BLOCKED -> sample.blocked();
-            case CLEANUP_OVERDUE -> sample.on(new AlertInput.Decided(new Decision(INCIDENT, "search",
-                    Decision.Action.FAIL_OVER, Decision.Verdict.OVERDUE, "Elasticsearch refuses: primary answers 401",
-                    List.of(), "", T0, T0, 0, "r1", List.of(), OperationStep.UNBLOCKING, null)));
+            case CLEANUP_OVERDUE -> sample.on(new AlertInput.Decided(new Decision(INCIDENT, "search", Action.FAIL_OVER,
+                    Decision.Verdict.OVERDUE, "Elasticsearch refuses: primary answers 401", List.of(), "", T0, T0, 0,
+                    "r1", List.of(), OperationStep.UNBLOCKING, null)));
             case HEALTH_STALLED -> sample.stalled();
             case WRITES_DELAYED ->
                 sample.report(PRODUCTS.report(name, "the cluster does not answer: Connection refused"));
@@ -244,8 +244,8 @@ public final class SampleAlerts {
                     .cluster(ClusterState.UNKNOWN, 0, "0 of 3 vantages report", "")
                     .pass(Duration.ofMinutes(3));
             case ACTIONS_STALLED -> sample
-                    .on(new AlertInput.Decided(new Decision(INCIDENT, "search", Decision.Action.FAIL_OVER,
-                            Decision.Verdict.ACT, "all 14 gates passed", List.of(), "request-1", T0, T0, 2, "r1")))
+                    .on(new AlertInput.Decided(new Decision(INCIDENT, "search", Action.FAIL_OVER, Decision.Verdict.ACT,
+                            "all 14 gates passed", List.of(), "request-1", T0, T0, 2, "r1")))
                     .pass(Duration.ofMinutes(3));
             case PAGERS_FAILED -> sample
                     .on(new AlertInput.Delivered(new Delivery(INCIDENT, 1, "pager", "pager", Delivery.Outcome.FAILING,

@@ -3,9 +3,11 @@ package io.evenkeel.core.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.Alert.Status;
 import io.evenkeel.core.cluster.NodeTarget;
@@ -14,14 +16,13 @@ import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionWorld;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
-import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
@@ -234,7 +235,7 @@ class AlertRulesTest {
 
     private void decided(NodeTransition down, Decision.Verdict verdict, GateAnswer... gates) {
         apply(new AlertInput.Decided(new Decision(IncidentId.of(down).toString(), down.node().toString(),
-                Decision.Action.REPLACE_INSTANCE, verdict, "", List.of(gates), "", T0, T0, 1, "r1")));
+                Action.REPLACE_INSTANCE, verdict, "", List.of(gates), "", T0, T0, 1, "r1")));
     }
 
     @Test
@@ -275,7 +276,7 @@ class AlertRulesTest {
     }
 
     private void progress(Decision.Verdict verdict) {
-        apply(new AlertInput.Decided(new Decision("inc-1", "primary/d1", Decision.Action.REPLACE_INSTANCE, verdict,
+        apply(new AlertInput.Decided(new Decision("inc-1", "primary/d1", Action.REPLACE_INSTANCE, verdict,
                 "AWS launches a new instance", List.of(), "r", T0, T0, 1, "r1")));
     }
 
@@ -466,8 +467,8 @@ class AlertRulesTest {
     }
 
     private void decide(Decision.Verdict verdict, List<GateAnswer> gates) {
-        apply(new AlertInput.Decided(new Decision(alerts.getFirst().key(), "primary/d1",
-                Decision.Action.REPLACE_INSTANCE, verdict, "because", gates, "", T0, T0, 1, "r1")));
+        apply(new AlertInput.Decided(new Decision(alerts.getFirst().key(), "primary/d1", Action.REPLACE_INSTANCE,
+                verdict, "because", gates, "", T0, T0, 1, "r1")));
     }
 
     @Test

@@ -4,8 +4,8 @@ import static io.evenkeel.core.decision.DecisionWorld.POLICY;
 import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
 import io.evenkeel.core.facts.ClusterFacts;

@@ -3,9 +3,10 @@ package io.evenkeel.dashboard.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.admin.Change;
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Topics;
@@ -81,7 +82,7 @@ class OrderEndpointsTest {
 
     private void decide(long version, GateAnswer gate) {
         world.log.publish(new Topics().decisions(),
-                new Decision(INCIDENT, "primary/d1", Decision.Action.REPLACE_INSTANCE,
+                new Decision(INCIDENT, "primary/d1", Action.REPLACE_INSTANCE,
                         gate.isYes() ? Decision.Verdict.ACT : gate.verdict(), gate.detail(), List.of(gate), "",
                         World.NOW, World.NOW, version, "policy"));
     }

@@ -1,14 +1,15 @@
 package io.evenkeel.drills.report;
 
 import io.evenkeel.admin.PastEvent;
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
-import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
@@ -110,7 +111,7 @@ public record Course(List<Milestone> stages, int pages, int actions, List<Entry>
 
     private static boolean isAboutNodes(Object event) {
         return event instanceof NodeTransition || (event instanceof Decision decision
-                && decision.action() != Decision.Action.FAIL_OVER && decision.requestId().isEmpty());
+                && decision.action() != Action.FAIL_OVER && decision.requestId().isEmpty());
     }
 
     /** Adds what only the drill has seen. */

@@ -1,8 +1,9 @@
 package io.evenkeel.events.codec;
 
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.events.avro.DecisionAction;
@@ -40,8 +41,7 @@ final class DecisionCodec {
     }
 
     static Decision decode(io.evenkeel.events.avro.Decision avro) {
-        return new Decision(avro.getIncident(), avro.getSubject(),
-                AvroValues.same(Decision.Action.class, avro.getAction()),
+        return new Decision(avro.getIncident(), avro.getSubject(), AvroValues.same(Action.class, avro.getAction()),
                 AvroValues.same(Decision.Verdict.class, avro.getVerdict()), avro.getReason(),
                 avro.getGates().stream().map(DecisionCodec::gate).toList(), avro.getRequestId(),
                 AvroValues.instant(avro.getAtMicros()), AvroValues.instant(avro.getNextCheckAtMicros()),

@@ -2,7 +2,7 @@ package io.evenkeel.events.codec;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.OperationOptions;
 import io.evenkeel.core.order.StandingOrder;

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import io.evenkeel.core.decision.event.GateName;
+import io.evenkeel.core.action.GateName;
 
 /** JSON for {@code --output json} and for the API. Times and durations are in ISO 8601. */
 public final class Json {

@@ -1,8 +1,10 @@
 package io.evenkeel.events.testing;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
@@ -17,7 +19,6 @@ import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
@@ -184,8 +185,7 @@ public final class SampleEvents {
                 new ServiceStatus(new ServiceId("search"), CLUSTER,
                         new ServicePhase.Switching(new ClusterId("standby")), T0, 17,
                         new Steering(Steering.Mode.BLIND, true, "no agent reports")),
-                new Decision("inc-1", NODE.toString(), Decision.Action.REPLACE_INSTANCE, Decision.Verdict.DRY_RUN,
-                        "not armed",
+                new Decision("inc-1", NODE.toString(), Action.REPLACE_INSTANCE, Decision.Verdict.DRY_RUN, "not armed",
                         List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.YES, "none"),
                                 new GateAnswer(GateName.ACT_AFTER, GateAnswer.Answer.WAIT, "1 of 60 s",
                                         T0.plusSeconds(59)).endedBy("evenkeel why inc-1"),

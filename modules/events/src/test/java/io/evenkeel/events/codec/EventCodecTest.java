@@ -3,9 +3,9 @@ package io.evenkeel.events.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
@@ -84,7 +84,7 @@ class EventCodecTest {
         assertThat(names(io.evenkeel.events.avro.VantageState.values())).containsAll(names(VantageState.values()));
         assertThat(names(ProbeReason.values())).containsAll(names(FailureReason.values()));
         assertThat(names(AllowedResponse.values())).containsAll(names(Consequence.values()));
-        assertThat(names(DecisionAction.values())).containsAll(names(Decision.Action.values()));
+        assertThat(names(DecisionAction.values())).containsAll(names(Action.values()));
         assertThat(names(StopKind.values())).containsAll(names(StopCause.Kind.values()));
         assertThat(names(OutcomeStatus.values())).containsAll(names(ActionOutcome.Status.values()));
     }

@@ -1,7 +1,9 @@
 package io.evenkeel.lab.scenario;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
@@ -9,7 +11,6 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.FailoverTransition;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
@@ -101,7 +102,7 @@ final class ClusterScenarios {
 
     private static void awaitDecided(Stage stage) throws InterruptedException {
         stage.await("decided to fail over", Decision.class,
-                decision -> decision.action() == Decision.Action.FAIL_OVER && decision.verdict() == Verdict.ACT,
+                decision -> decision.action() == Action.FAIL_OVER && decision.verdict() == Verdict.ACT,
                 Decision::reason, ACTED_WITHIN);
     }
 
@@ -135,8 +136,7 @@ final class ClusterScenarios {
         stage.require("there was one request",
                 () -> stage
                         .all(Decision.class,
-                                decision -> decision.verdict() == Verdict.ACT
-                                        && decision.action() == Decision.Action.FAIL_OVER)
+                                decision -> decision.verdict() == Verdict.ACT && decision.action() == Action.FAIL_OVER)
                         .size() == 1);
         stage.require("the service began and completed one switch, each version after the other",
                 () -> movedInOrder(stage.all(FailoverTransition.class, _ -> true)));
@@ -161,7 +161,7 @@ final class ClusterScenarios {
                 alert -> alert.severity() == Alert.Severity.PAGE && alert.subject().equals(LabPlan.PRIMARY.value()),
                 Alert::title, ACTED_WITHIN);
         stage.await(
-                "decided to wait: standby", Decision.class, decision -> decision.action() == Decision.Action.FAIL_OVER
+                "decided to wait: standby", Decision.class, decision -> decision.action() == Action.FAIL_OVER
                         && decision.verdict() == Verdict.WAIT && decision.isDecidedBy(GateName.STANDBY),
                 Decision::reason, ACTED_WITHIN);
         stage.stays("no failover, DNS unchanged",
@@ -181,7 +181,7 @@ final class ClusterScenarios {
                         && alert.title().contains("1 of 3 masters up, 2 needed"),
                 Alert::title, ACTED_WITHIN);
         stage.await("decided to refuse", Decision.class,
-                decision -> decision.action() == Decision.Action.FAIL_OVER && decision.verdict() == Verdict.REFUSE,
+                decision -> decision.action() == Action.FAIL_OVER && decision.verdict() == Verdict.REFUSE,
                 Decision::reason, ACTED_WITHIN);
         stage.stays("no action, DNS unchanged",
                 () -> stage.noneSinceFault(ActionOutcome.class, _ -> true) && stage.resolved().equals(before),

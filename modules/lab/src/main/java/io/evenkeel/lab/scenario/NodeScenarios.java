@@ -4,10 +4,10 @@ import static io.evenkeel.lab.scenario.Replacement.ACTED_WITHIN;
 import static io.evenkeel.lab.scenario.Replacement.DETECTED_WITHIN;
 
 import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.drills.stage.StageFailure;

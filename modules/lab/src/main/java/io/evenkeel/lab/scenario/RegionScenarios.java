@@ -1,5 +1,6 @@
 package io.evenkeel.lab.scenario;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
@@ -178,9 +179,8 @@ final class RegionScenarios {
 
     /** A call to the lost Region would have no effect, so look at the decisions. */
     private void requireNoReplacement() {
-        check("no replacement was requested",
-                () -> stage.noneSinceFault(Decision.class, decision -> decision.verdict() == Verdict.ACT
-                        && decision.action() == Decision.Action.REPLACE_INSTANCE));
+        check("no replacement was requested", () -> stage.noneSinceFault(Decision.class,
+                decision -> decision.verdict() == Verdict.ACT && decision.action() == Action.REPLACE_INSTANCE));
     }
 
     private void check(String name, BooleanSupplier condition) {
@@ -189,6 +189,6 @@ final class RegionScenarios {
     }
 
     private static boolean isFailover(Decision decision) {
-        return decision.action() == Decision.Action.FAIL_OVER && decision.verdict() == Verdict.ACT;
+        return decision.action() == Action.FAIL_OVER && decision.verdict() == Verdict.ACT;
     }
 }

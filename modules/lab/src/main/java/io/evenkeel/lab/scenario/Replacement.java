@@ -1,5 +1,6 @@
 package io.evenkeel.lab.scenario;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.decision.event.Decision;
@@ -43,7 +44,7 @@ record Replacement(Stage stage, Set<String> known) {
     /** Waits for the first decision to replace another node than these, and returns its name. */
     String awaitDecision(Set<String> besides) throws InterruptedException {
         var decided = stage.await("decided to replace", Decision.class,
-                decision -> decision.verdict() == Verdict.ACT && decision.action() == Decision.Action.REPLACE_INSTANCE
+                decision -> decision.verdict() == Verdict.ACT && decision.action() == Action.REPLACE_INSTANCE
                         && !besides.contains(nodeOf(decision)),
                 decision -> nodeOf(decision) + ": " + decision.reason(), ACTED_WITHIN);
         return nodeOf(decided);

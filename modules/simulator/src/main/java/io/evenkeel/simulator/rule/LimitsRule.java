@@ -1,5 +1,6 @@
 package io.evenkeel.simulator.rule;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command.ReplaceInstance;
@@ -87,8 +88,7 @@ final class LimitsRule extends Rule {
     void on(PipelineEvent event, long now) {
         switch (event) {
             case PipelineEvent.InputRead(var input) -> read(input, now);
-            case PipelineEvent.Decided(var decision) when decision.action() == Decision.Action.FREEZE ->
-                storm(decision);
+            case PipelineEvent.Decided(var decision) when decision.action() == Action.FREEZE -> storm(decision);
             case PipelineEvent.Requested(var request) when request.command() instanceof ReplaceInstance replace ->
                 requested(request, replace);
             default -> {

@@ -1,5 +1,6 @@
 package io.evenkeel.simulator.rule;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
@@ -55,7 +56,7 @@ final class OperationRule extends Rule {
                 unwanted.keySet().removeIf(restriction -> restriction.subject().equals(move.service().value()));
                 unwanted.put(new Restriction(move.active(), move.service().value()), now);
             }
-            case PipelineEvent.Decided(var decision) when decision.action() == Decision.Action.REPLACE_INSTANCE ->
+            case PipelineEvent.Decided(var decision) when decision.action() == Action.REPLACE_INSTANCE ->
                 decided(decision, now);
             case PipelineEvent.DecisionStored _ ->
                 unwanted.replaceAll((restriction, since) -> check(restriction, since, now));

@@ -5,7 +5,7 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.event.IncidentId;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Instant;

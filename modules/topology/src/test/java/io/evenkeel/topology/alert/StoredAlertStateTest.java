@@ -2,10 +2,10 @@ package io.evenkeel.topology.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.KnownDecision;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.topology.state.StateJson;
 import java.time.Instant;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.evenkeel.core.decision.event;
 
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.GateName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,25 +27,6 @@ import org.jspecify.annotations.Nullable;
 public record Decision(String incident, String subject, Action action, Verdict verdict, String reason,
         List<GateAnswer> gates, String requestId, Instant at, Instant nextCheckAt, long transitionVersion,
         String policyRevision, List<FactAge> factAges, @Nullable OperationStep step, @Nullable StopCause stop) {
-
-    public enum Action {
-        REPLACE_INSTANCE,
-        FAIL_OVER,
-        /** Move traffic out of a zone that fails. Evenkeel does not do this yet, it only pages. */
-        ZONAL_SHIFT,
-        /** Stop acting on a cluster, or at all: see {@link StopCause}. */
-        FREEZE;
-
-        /** The name on the command line. */
-        public String label() {
-            return switch (this) {
-                case REPLACE_INSTANCE -> "replace";
-                case FAIL_OVER -> "failover";
-                case ZONAL_SHIFT -> "zonal-shift";
-                case FREEZE -> "freeze";
-            };
-        }
-    }
 
     /** @param group name of a {@link io.evenkeel.core.facts.FactGroup} */
     public record FactAge(String group, Duration age) {}

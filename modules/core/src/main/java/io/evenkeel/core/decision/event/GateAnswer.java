@@ -1,5 +1,6 @@
 package io.evenkeel.core.decision.event;
 
+import io.evenkeel.core.action.GateName;
 import java.time.Instant;
 
 /**

@@ -1,8 +1,8 @@
 package io.evenkeel.core.decision.gate;
 
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.text.CommandLine;
@@ -38,7 +38,7 @@ final class DataGates {
                 .faults()
                 .values()
                 .stream()
-                .filter(fault -> fault.action() == Decision.Action.FAIL_OVER && fault.cluster().equals(move.from()))
+                .filter(fault -> fault.action() == Action.FAIL_OVER && fault.cluster().equals(move.from()))
                 .filter(_ -> OUTAGES.contains(move.state().cluster(move.from()).state()))
                 .map(Fault::firstFailureAt)
                 .max(Comparator.naturalOrder())

@@ -5,8 +5,8 @@ import static io.evenkeel.core.decision.event.GateAnswer.notYet;
 import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
 import io.evenkeel.core.action.Command.ReplaceInstance;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
 import io.evenkeel.core.facts.ClusterFacts;

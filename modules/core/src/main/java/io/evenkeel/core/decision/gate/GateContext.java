@@ -1,8 +1,8 @@
 package io.evenkeel.core.decision.gate;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
@@ -34,7 +34,7 @@ public sealed interface GateContext {
 
     Instant now();
 
-    Decision.Action action();
+    Action action();
 
     /** Names that an order may give to stop the action. */
     List<String> subjects();
@@ -59,7 +59,7 @@ public sealed interface GateContext {
         Fault fault();
 
         @Override
-        default Decision.Action action() {
+        default Action action() {
             return fault().action();
         }
 
@@ -234,8 +234,8 @@ public sealed interface GateContext {
             implements Ordered, Move {
 
         @Override
-        public Decision.Action action() {
-            return Decision.Action.FAIL_OVER;
+        public Action action() {
+            return Action.FAIL_OVER;
         }
     }
 
@@ -254,8 +254,8 @@ public sealed interface GateContext {
         }
 
         @Override
-        public Decision.Action action() {
-            return Decision.Action.REPLACE_INSTANCE;
+        public Action action() {
+            return Action.REPLACE_INSTANCE;
         }
 
         @Override

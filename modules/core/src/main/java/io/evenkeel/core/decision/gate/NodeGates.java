@@ -4,9 +4,9 @@ import static io.evenkeel.core.decision.event.GateAnswer.no;
 import static io.evenkeel.core.decision.event.GateAnswer.notYet;
 import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.health.event.NodeState;
 

@@ -4,8 +4,8 @@ import static io.evenkeel.core.decision.event.GateAnswer.notYet;
 import static io.evenkeel.core.decision.event.GateAnswer.yes;
 import static io.evenkeel.core.decision.gate.FactGates.unknown;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
 import io.evenkeel.core.facts.SearchPreflight;
 import io.evenkeel.core.health.ClusterCounts;

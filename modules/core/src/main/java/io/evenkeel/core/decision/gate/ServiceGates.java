@@ -5,8 +5,8 @@ import static io.evenkeel.core.decision.event.GateAnswer.notYet;
 import static io.evenkeel.core.decision.event.GateAnswer.waitUntil;
 import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.order.OneTimeOrder;
 import java.time.Duration;
 import java.time.Instant;

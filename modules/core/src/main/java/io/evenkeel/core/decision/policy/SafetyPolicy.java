@@ -1,6 +1,6 @@
 package io.evenkeel.core.decision.policy;
 
-import io.evenkeel.core.decision.event.Decision.Action;
+import io.evenkeel.core.action.Action;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;

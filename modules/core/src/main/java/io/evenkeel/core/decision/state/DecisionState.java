@@ -1,8 +1,8 @@
 package io.evenkeel.core.decision.state;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.KnownFacts;
@@ -144,7 +144,7 @@ public final class DecisionState {
     public Optional<Fault> failover(ServiceId service, ClusterId from) {
         return faults.values()
                 .stream()
-                .filter(fault -> fault.action() == Decision.Action.FAIL_OVER && fault.cluster().equals(from)
+                .filter(fault -> fault.action() == Action.FAIL_OVER && fault.cluster().equals(from)
                         && fault.name().equals(service.value()))
                 .findFirst();
     }

@@ -1,9 +1,9 @@
 package io.evenkeel.core.decision.state;
 
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.event.GateName;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.evenkeel.core.decision.state;
 
-import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.decision.event.StopCause;
+import io.evenkeel.core.health.IncidentId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

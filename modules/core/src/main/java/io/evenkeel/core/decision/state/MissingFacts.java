@@ -1,8 +1,8 @@
 package io.evenkeel.core.decision.state;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.IncidentId;
 import io.evenkeel.core.decision.event.StopCause;
+import io.evenkeel.core.health.IncidentId;
 import java.time.Instant;
 
 /**

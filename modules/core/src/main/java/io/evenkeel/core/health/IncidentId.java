@@ -1,4 +1,4 @@
-package io.evenkeel.core.decision.event;
+package io.evenkeel.core.health;
 
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeTransition;

@@ -1,4 +1,4 @@
-package io.evenkeel.core.decision.event;
+package io.evenkeel.core.action;
 
 import java.util.Arrays;
 import java.util.Locale;

@@ -1,8 +1,10 @@
-package io.evenkeel.core.order;
+package io.evenkeel.core.decision;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision.Action;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.order.OrdersInForce;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
