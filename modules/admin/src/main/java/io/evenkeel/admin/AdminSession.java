@@ -1,56 +1,36 @@
 package io.evenkeel.admin;
 
-import io.evenkeel.admin.log.KafkaEventLog;
-import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.policy.PolicySet;
-import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
-import io.evenkeel.events.kafka.KafkaFailures;
-import io.evenkeel.events.kafka.KafkaOperatorLog;
 import io.evenkeel.events.kafka.KafkaSettings;
-import io.evenkeel.events.serde.EventSerdes;
-import io.evenkeel.topology.policy.PolicyTable;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.jspecify.annotations.Nullable;
 
-/** Connects the view, the history and the orders to Kafka. Each client is opened at its first use. Thread-safe. */
+/** Connects the view, the history and the orders to the topics. Thread-safe. */
 public final class AdminSession implements AutoCloseable {
-    private static final String CLIENT = "evenkeel-admin";
-    private static final Duration POLICIES_WITHIN = Duration.ofSeconds(15);
-
-    private final InstantSource clock = InstantSource.system();
-    private final Topics topics;
-    private final KafkaSettings kafka;
-    private final PolicySet configured;
-    private final EventSerdes serdes;
-    private final KafkaEventLog present;
-    /** A consumer of its own, so that a long lookup does not delay the view. */
-    private final KafkaEventLog past;
+    private final Connection connection;
+    private final InstantSource clock;
     private final FleetView fleet;
-    private @Nullable PolicyTable policies;
-    private @Nullable KafkaOperatorLog operatorLog;
 
     /**
+     * A session with Kafka.
+     *
      * @param registry settings of the schema registry
      * @param configured counts until a policy is published
      * @param timeout how long a read waits for Kafka
      */
     public AdminSession(FleetConfig config, KafkaSettings kafka, Map<String, ?> registry, PolicySet configured,
             Duration timeout) {
-        this.topics = config.topics();
-        this.kafka = kafka;
-        this.configured = configured;
-        serdes = new EventSerdes(registry);
-        present = new KafkaEventLog(kafka, CLIENT + "-view", serdes.deserializer(), timeout);
-        past = new KafkaEventLog(kafka, CLIENT + "-history", serdes.deserializer(), timeout);
-        fleet = new FleetView(config, present, this::readPolicies, clock);
+        this(config, new KafkaConnection(config.topics(), kafka, registry, configured, timeout),
+                InstantSource.system());
+    }
+
+    /** @param connection is closed with the session */
+    public AdminSession(FleetConfig config, Connection connection, InstantSource clock) {
+        this.connection = connection;
+        this.clock = clock;
+        fleet = new FleetView(config, connection.present(), connection::policies, clock);
     }
 
     public FleetView fleet() {
@@ -58,66 +38,24 @@ public final class AdminSession implements AutoCloseable {
     }
 
     public History history() {
-        return new History(topics, past, clock);
+        return new History(fleet.config().topics(), connection.past(), clock);
     }
 
-    public synchronized Orders orders() {
-        if (operatorLog == null) {
-            operatorLog = new KafkaOperatorLog(kafka, topics, CLIENT, serdes.serializer());
-        }
-        return new Orders(fleet, history(), operatorLog, clock);
+    public Orders orders() {
+        return new Orders(fleet, history(), connection.operatorLog(), clock);
     }
 
     /** @param publisher stays the caller's to close */
     public Recovery recovery(EventPublisher publisher) {
-        return new Recovery(fleet, present, publisher);
+        return new Recovery(fleet, connection.present(), publisher);
     }
 
     public TargetOrders targetOrders() {
-        return new TargetOrders(fleet, () -> new EventPublisher(kafka, CLIENT + "-targets", serdes.serializer()));
-    }
-
-    private synchronized PolicyTable followPolicies() {
-        if (policies == null) {
-            policies = PolicyTable.start(kafka, CLIENT + "-policies", topics, serdes, configured);
-        }
-        return policies;
-    }
-
-    private PolicyTable readPolicies() {
-        var table = followPolicies();
-        try {
-            if (!table.awaitCaughtUp(POLICIES_WITHIN)) {
-                throw new ReadFailedException("Topic " + topics.policies() + " can't be read from Kafka at "
-                        + kafka.bootstrapServers() + ": " + diagnosePolicies());
-            }
-            return table;
-        } catch (InterruptedException interrupted) {
-            throw new InterruptException(interrupted);
-        }
-    }
-
-    private String diagnosePolicies() throws InterruptedException {
-        try (var admin = Admin.create(kafka.admin(CLIENT))) {
-            admin.describeTopics(List.of(topics.policies().name())).allTopicNames().get();
-            return "it was not read within " + POLICIES_WITHIN.toSeconds() + " s";
-        } catch (ExecutionException failed) {
-            return failed.getCause() instanceof UnknownTopicOrPartitionException
-                    ? "it does not exist. Check kafka.topicPrefix, and that 'evenkeel run' has been started"
-                    : KafkaFailures.text(failed);
-        }
+        return new TargetOrders(fleet, connection::openPublisher);
     }
 
     @Override
-    public synchronized void close() {
-        if (policies != null) {
-            policies.close();
-        }
-        if (operatorLog != null) {
-            operatorLog.close();
-        }
-        present.close();
-        past.close();
-        serdes.close();
+    public void close() {
+        connection.close();
     }
 }

@@ -31,7 +31,7 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.topology.decision.DecisionTopology;
 import io.evenkeel.topology.policy.PolicyInForce;
 import io.evenkeel.topology.policy.PolicySource;
-import io.evenkeel.topology.policy.PolicyTable;
+import io.evenkeel.topology.policy.PublishedPolicies;
 import io.evenkeel.topology.run.Changelogs;
 import io.evenkeel.topology.state.DecodedRows;
 import io.evenkeel.topology.state.StoredRows;
@@ -58,13 +58,13 @@ public final class FleetView {
     private final FleetConfig config;
     private final Topics topics;
     private final EventLog log;
-    private final Supplier<PolicyTable> policies;
+    private final Supplier<PublishedPolicies> policies;
     private final InstantSource clock;
     private final Map<TopicSpec, TopicTable> tables = new ConcurrentHashMap<>();
     private final RecentChanges changes;
     private final DecodedRows decoded = new DecodedRows();
 
-    public FleetView(FleetConfig config, EventLog log, Supplier<PolicyTable> policies, InstantSource clock) {
+    public FleetView(FleetConfig config, EventLog log, Supplier<PublishedPolicies> policies, InstantSource clock) {
         this.config = config;
         this.topics = config.topics();
         this.log = log;

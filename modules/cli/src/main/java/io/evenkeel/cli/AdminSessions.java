@@ -19,9 +19,12 @@ public final class AdminSessions {
 
     /** @param timeout how long a read waits for Kafka */
     public static AdminSession open(EvenkeelConfig config, Duration timeout) {
-        var fleet = new FleetConfig(new Topics(config.kafka().topicPrefix()), config.clusterIds(),
+        return new AdminSession(fleet(config), new KafkaSettings(config.kafka().clientSettings()),
+                config.registry().settings(), config.policies(), timeout);
+    }
+
+    public static FleetConfig fleet(EvenkeelConfig config) {
+        return new FleetConfig(new Topics(config.kafka().topicPrefix()), config.clusterIds(),
                 config.services().stream().map(EvenkeelConfig.Service::id).toList(), config.alerts().policy());
-        return new AdminSession(fleet, new KafkaSettings(config.kafka().clientSettings()), config.registry().settings(),
-                config.policies(), timeout);
     }
 }

@@ -1,12 +1,15 @@
 package io.evenkeel.cli;
 
+import io.evenkeel.admin.AdminSession;
 import io.evenkeel.cli.config.ConfigFile;
 import io.evenkeel.cli.config.EvenkeelConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
 
 /** {@code --config}, for every command that needs the configuration. */
 public final class ConfigOption {
@@ -18,6 +21,8 @@ public final class ConfigOption {
             scope = ScopeType.INHERIT,
             description = "configuration file; default: $EVENKEEL_CONFIG, evenkeel.yaml, or /etc/evenkeel/evenkeel.yaml")
     private @Nullable Path file;
+    @Spec
+    private CommandSpec spec;
 
     /**
      * Reads the file.
@@ -26,6 +31,11 @@ public final class ConfigOption {
      */
     public EvenkeelConfig read() {
         return ConfigFile.read(file());
+    }
+
+    /** Connects to the installation. The caller closes the session. */
+    public AdminSession openSession(EvenkeelConfig config) {
+        return ((Evenkeel) spec.commandLine().getCommandSpec().root().userObject()).openSession(config);
     }
 
     public Path file() {

@@ -1,12 +1,15 @@
 package io.evenkeel.cli;
 
+import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.OrderRefusedException;
 import io.evenkeel.cli.config.ConfigException;
+import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.lab.process.LabException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -43,21 +46,36 @@ public final class Evenkeel implements Runnable {
     @SuppressWarnings("unused") // picocli acts on the option itself.
     private boolean version;
 
+    private final Function<EvenkeelConfig, AdminSession> sessions;
+
+    private Evenkeel(Function<EvenkeelConfig, AdminSession> sessions) {
+        this.sessions = sessions;
+    }
+
     public static void main(String[] arguments) {
         // The JDK otherwise sends no password to a proxy for HTTPS.
         System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
+        System.exit(commandLine(arguments, AdminSessions::open).execute(arguments));
+    }
+
+    /**
+     * The command line for these arguments. It loads only the command that they name.
+     *
+     * @param sessions connects a command to the installation that its configuration describes
+     */
+    public static CommandLine commandLine(String[] arguments, Function<EvenkeelConfig, AdminSession> sessions) {
         var all = CommandGroup.all();
         boolean isNamed = arguments.length > 0 && all.contains(arguments[0]);
-        System.exit(commandLine(isNamed ? List.of(arguments[0]) : all).execute(arguments));
+        return commandLine(isNamed ? List.of(arguments[0]) : all, sessions);
     }
 
     /** The command line with all commands. */
     public static CommandLine commandLine() {
-        return commandLine(CommandGroup.all());
+        return commandLine(CommandGroup.all(), AdminSessions::open);
     }
 
-    private static CommandLine commandLine(List<String> commands) {
-        var evenkeel = new CommandLine(new Evenkeel());
+    private static CommandLine commandLine(List<String> commands, Function<EvenkeelConfig, AdminSession> sessions) {
+        var evenkeel = new CommandLine(new Evenkeel(sessions));
         commands.forEach(name -> evenkeel.addSubcommand(name, CommandGroup.type(name)));
         return HelpLayout.of(evenkeel)
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -65,6 +83,10 @@ public final class Evenkeel implements Runnable {
                 .registerConverter(Duration.class, Evenkeel::duration)
                 .setParameterExceptionHandler(Evenkeel::correct)
                 .setExecutionExceptionHandler(Evenkeel::explain);
+    }
+
+    AdminSession openSession(EvenkeelConfig config) {
+        return sessions.apply(config);
     }
 
     private static Duration duration(String text) {

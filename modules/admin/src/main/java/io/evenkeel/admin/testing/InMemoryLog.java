@@ -15,7 +15,7 @@ import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.OperatorLog;
 import io.evenkeel.events.registry.RegistryUnavailableException;
-import io.evenkeel.topology.policy.PolicyTable;
+import io.evenkeel.topology.policy.PublishedPolicies;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -145,7 +145,7 @@ public final class InMemoryLog implements EventLog, OperatorLog {
         throw new ReadFailedException("there is no consumer group " + group);
     }
 
-    private static PolicyTable noPolicies() {
+    private static PublishedPolicies noPolicies() {
         throw new UnsupportedOperationException("only a real broker has policies");
     }
 }

@@ -1,7 +1,6 @@
 package io.evenkeel.cli.alerts;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.TextTable;
@@ -35,14 +34,13 @@ public final class AlertsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws JsonProcessingException {
-        var now = Instant.now();
         var read = config.read();
-        try (var session = AdminSessions.open(read)) {
+        try (var session = config.openSession(read)) {
             var firing = session.fleet().rankedAlerts();
             if (output.isJson()) {
                 output.printJson(firing);
             } else {
-                print(spec.commandLine().getOut(), firing, now);
+                print(spec.commandLine().getOut(), firing, session.fleet().now());
             }
             session.fleet().age().warning().ifPresent(spec.commandLine().getErr()::println);
         }

@@ -1,7 +1,6 @@
 package io.evenkeel.cli.drill;
 
 import io.evenkeel.admin.Author;
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.Confirmation;
 import io.evenkeel.cli.ShutdownSignal;
@@ -81,7 +80,7 @@ final class DrillRunCommand implements Callable<Integer> {
                     "drills are off. To allow them, list clusters under drills.clusters in " + config.file());
         }
         output.checkWritable();
-        try (var setup = new DrillSetup(read, service); var session = AdminSessions.open(read)) {
+        try (var setup = new DrillSetup(read, service); var session = config.openSession(read)) {
             var gates = new DrillGates(drill, setup.fault(drill), setup.site(compared), session,
                     new Author(by, "drill " + drill.name()));
             return switch (awaitAnswer(gates)) {

@@ -1,6 +1,5 @@
 package io.evenkeel.cli.drill;
 
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.cli.config.EvenkeelConfig;
@@ -30,7 +29,7 @@ final class DrillUndoCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var read = config.read();
         var out = spec.commandLine().getOut();
-        try (var session = AdminSessions.open(read)) {
+        try (var session = config.openSession(read)) {
             var open = session.fleet().drills().stream().filter(DrillRun::isOpen).toList();
             for (var run : open) {
                 undo(read, run);

@@ -1,7 +1,6 @@
 package io.evenkeel.cli.drill;
 
 import io.evenkeel.admin.History;
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.drills.report.IncidentReports;
 import java.io.IOException;
@@ -35,7 +34,7 @@ public final class ReportCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         var read = config.read();
         output.checkWritable();
-        try (var session = AdminSessions.open(read)) {
+        try (var session = config.openSession(read)) {
             var report = IncidentReports.read(session, read.policies().decision().services(), incident)
                     .orElseThrow(() -> new ParameterException(spec.commandLine(), History.unknown(incident)));
             output.write(report, "incident-" + incident);

@@ -1,7 +1,6 @@
 package io.evenkeel.cli.explain;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.config.ConfigFile;
@@ -64,16 +63,16 @@ public final class ReplayCommand implements Callable<Integer> {
     public Integer call() throws JsonProcessingException {
         var read = config.read();
         var tried = ConfigFile.read(policy).policies();
-        var now = Instant.now();
-        var begin = time(from, now, "--from");
-        var end = to == null ? now : time(to, now, "--until");
-        if (!begin.isBefore(end)) {
-            throw new ParameterException(spec.commandLine(),
-                    "--from must be before --until, was " + begin + " and " + end);
-        }
         var wanted = new HashSet<>(clusters);
 
-        try (var session = AdminSessions.open(read)) {
+        try (var session = config.openSession(read)) {
+            var now = session.fleet().now();
+            var begin = time(from, now, "--from");
+            var end = to == null ? now : time(to, now, "--until");
+            if (!begin.isBefore(end)) {
+                throw new ParameterException(spec.commandLine(),
+                        "--from must be before --until, was " + begin + " and " + end);
+            }
             var comparison = new Comparison(session.fleet().policies(), PolicySource.fixed(tried), begin);
             var probes = session.history().probes(wanted);
             long records = 0;

@@ -3,7 +3,6 @@ package io.evenkeel.cli.explain;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.History;
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.config.EvenkeelConfig;
@@ -72,7 +71,7 @@ public final class WhyCommand implements Callable<Integer> {
     public Integer call() throws JsonProcessingException {
         var read = config.read();
         boolean isCluster = read.clusters().stream().anyMatch(known -> known.id().value().equals(subject));
-        try (var session = AdminSessions.open(read)) {
+        try (var session = config.openSession(read)) {
             if (History.isIncident(subject)) {
                 incident(session);
             } else if (!isCluster && read.services().stream().anyMatch(known -> known.id().value().equals(subject))) {
@@ -89,7 +88,7 @@ public final class WhyCommand implements Callable<Integer> {
 
     private void clusterOrNode(EvenkeelConfig read, AdminSession session) throws JsonProcessingException {
         var cluster = cluster();
-        var from = Instant.now().minus(window(read, cluster));
+        var from = session.fleet().now().minus(window(read, cluster));
         var replay = new ClusterReplay(cluster, session.fleet().policies());
         long records = session.history()
                 .probes(Set.of(cluster.value()))
@@ -119,9 +118,9 @@ public final class WhyCommand implements Callable<Integer> {
             output.printJson(decisions.isEmpty() ? alerts : decisions);
             return;
         }
-        alerts.forEach(new AlertReport(out, subject, Instant.now())::print);
+        alerts.forEach(new AlertReport(out, subject, session.fleet().now())::print);
         if (!decisions.isEmpty()) {
-            new IncidentReport(out, Instant.now()).print(decisions);
+            new IncidentReport(out, session.fleet().now()).print(decisions);
         }
     }
 
@@ -134,7 +133,7 @@ public final class WhyCommand implements Callable<Integer> {
         } else if (alerts.isEmpty()) {
             out.println("no " + subject + " alert fires. To list all that do: evenkeel alerts");
         } else {
-            alerts.forEach(new AlertReport(out, subject, Instant.now())::print);
+            alerts.forEach(new AlertReport(out, subject, session.fleet().now())::print);
         }
     }
 
@@ -149,7 +148,7 @@ public final class WhyCommand implements Callable<Integer> {
         if (output.isJson()) {
             output.printJson(Map.of("service", subject, "state", status.stream().toList(), "alerts", alerts));
         } else {
-            new ServiceReport(spec.commandLine().getOut(), Instant.now()).print(subject, status, alerts);
+            new ServiceReport(spec.commandLine().getOut(), session.fleet().now()).print(subject, status, alerts);
         }
     }
 
@@ -249,7 +248,7 @@ public final class WhyCommand implements Callable<Integer> {
                 .stream()
                 .filter(alert -> alert.subject().equals(about))
                 .sorted(Alert.MOST_URGENT_FIRST)
-                .forEach(new AlertReport(out, about, Instant.now())::print);
+                .forEach(new AlertReport(out, about, session.fleet().now())::print);
     }
 
     private void footer(Optional<String> state, String replayed, Instant from, long records) {

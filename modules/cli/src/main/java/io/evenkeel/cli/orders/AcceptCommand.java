@@ -1,6 +1,5 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -25,7 +24,7 @@ public final class AcceptCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var out = spec.commandLine().getOut();
-        try (var session = AdminSessions.open(config.read())) {
+        try (var session = config.openSession(config.read())) {
             var uuid = session.targetOrders().accept(cluster);
             if (uuid.isEmpty()) {
                 out.println("The addresses of " + cluster + " lead to no unknown cluster. There is nothing to accept.");

@@ -1,6 +1,5 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.cli.AdminSessions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,7 +19,7 @@ public final class AcknowledgeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var session = AdminSessions.open(options.read())) {
+        try (var session = options.openSession(options.read())) {
             options.print("acknowledged: " + session.orders().acknowledge(incident, options.author(reason.text())));
         }
         return 0;

@@ -2,7 +2,6 @@ package io.evenkeel.cli.orders;
 
 import io.evenkeel.admin.FleetView;
 import io.evenkeel.admin.log.ReadFailedException;
-import io.evenkeel.cli.AdminSessions;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -33,7 +32,7 @@ public final class ApproveCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var session = AdminSessions.open(options.read())) {
+        try (var session = options.openSession(options.read())) {
             var approved = session.orders().approve(incident, service, lasting, options.author(reason.text()));
             var decision = approved.decision();
             if (decision == null) {

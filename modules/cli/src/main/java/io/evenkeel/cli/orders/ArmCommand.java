@@ -1,7 +1,6 @@
 package io.evenkeel.cli.orders;
 
 import io.evenkeel.admin.ActiveOrders;
-import io.evenkeel.cli.AdminSessions;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +27,7 @@ public final class ArmCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var session = AdminSessions.open(options.read())) {
+        try (var session = options.openSession(options.read())) {
             if (armed.subject().equals("*") && armed.action() == null && lasting == null
                     && session.orders().confirmOrders()) {
                 options.print("Evenkeel is armed, as its policy says. To end it: evenkeel disarm '*'");

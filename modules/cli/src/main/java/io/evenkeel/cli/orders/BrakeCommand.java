@@ -1,6 +1,5 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.cli.AdminSessions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,7 +19,7 @@ public final class BrakeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var read = options.read();
-        try (var session = AdminSessions.open(read)) {
+        try (var session = options.openSession(read)) {
             var brake = session.orders().brake(options.author(reason.text()));
             options.print("the brake is on: all actions on all clusters are stopped.");
             options.printScope(read, brake);

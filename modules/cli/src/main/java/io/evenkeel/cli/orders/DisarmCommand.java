@@ -1,6 +1,5 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.cli.AdminSessions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,7 +22,7 @@ public final class DisarmCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var read = options.read();
-        try (var session = AdminSessions.open(read)) {
+        try (var session = options.openSession(read)) {
             var order = session.orders().disarm(disarmed.subject(), disarmed.action(), options.author(reason));
             options.print(order.subject() + " is disarmed until somebody arms it again.");
             options.printScope(read, order);

@@ -1,5 +1,6 @@
 package io.evenkeel.cli.orders;
 
+import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.Author;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.config.EvenkeelConfig;
@@ -33,6 +34,10 @@ final class OrderOptions {
 
     EvenkeelConfig read() {
         return config.read();
+    }
+
+    AdminSession openSession(EvenkeelConfig read) {
+        return config.openSession(read);
     }
 
     ParameterException refused(String why) {

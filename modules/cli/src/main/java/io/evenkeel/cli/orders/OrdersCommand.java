@@ -2,7 +2,6 @@ package io.evenkeel.cli.orders;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.admin.ActiveOrders;
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.TextTable;
@@ -35,7 +34,7 @@ public final class OrdersCommand implements Callable<Integer> {
     @Override
     public Integer call() throws JsonProcessingException {
         ActiveOrders orders;
-        try (var session = AdminSessions.open(config.read())) {
+        try (var session = config.openSession(config.read())) {
             orders = session.fleet().orders();
         }
         var out = spec.commandLine().getOut();

@@ -1,7 +1,6 @@
 package io.evenkeel.cli.orders;
 
 import io.evenkeel.admin.ActiveOrders;
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import java.util.List;
@@ -63,7 +62,7 @@ public final class ReleaseCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var kind = what.kind();
         check(kind);
-        try (var session = AdminSessions.open(options.read())) {
+        try (var session = options.openSession(options.read())) {
             if (kind == Kind.BRAKE) {
                 session.orders().releaseBrake(options.author(reason));
                 options.print("brake is released");

@@ -1,7 +1,6 @@
 package io.evenkeel.cli.orders;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.evenkeel.cli.AdminSessions;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -35,7 +34,7 @@ public final class ReplaceCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, JsonProcessingException {
         var author = options.author(reason.text());
-        try (var session = AdminSessions.open(options.read())) {
+        try (var session = options.openSession(options.read())) {
             return operation.run(session, session.orders().draftReplacement(node, within, author));
         }
     }

@@ -1,6 +1,5 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.cli.AdminSessions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,7 +23,7 @@ public final class ResumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var session = AdminSessions.open(options.read())) {
+        try (var session = options.openSession(options.read())) {
             session.orders().resume(subject, options.author(reason.text()));
             options.print("Evenkeel may replace the failing nodes of " + subject
                     + " one after the other. To stop that: evenkeel hold "

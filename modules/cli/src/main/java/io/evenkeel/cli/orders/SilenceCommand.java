@@ -1,6 +1,5 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.core.notification.Silences;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -33,7 +32,7 @@ public final class SilenceCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var read = options.read();
-        try (var session = AdminSessions.open(read)) {
+        try (var session = options.openSession(read)) {
             var order = session.orders().silence(subject, lasting, options.author(reason.text()));
             options.print("alerts about " + order.subject() + " are silenced until " + order.expiresAt() + ".");
             options.printScope(read, order);

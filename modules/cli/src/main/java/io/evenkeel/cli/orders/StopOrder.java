@@ -2,7 +2,6 @@ package io.evenkeel.cli.orders;
 
 import io.evenkeel.admin.Author;
 import io.evenkeel.admin.Orders;
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;
@@ -30,7 +29,7 @@ final class StopOrder {
     /** @param state of the subject from now on, for the message */
     int give(Stop stop, String state) throws InterruptedException {
         var read = options.read();
-        try (var session = AdminSessions.open(read)) {
+        try (var session = options.openSession(read)) {
             var order = stop.give(session.orders(), subject, lasting, options.author(reason.text()));
             options.print(order.subject() + " is " + state + " until " + order.expiresAt() + ".");
             options.printScope(read, order);

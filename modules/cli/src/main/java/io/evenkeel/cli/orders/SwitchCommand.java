@@ -1,7 +1,6 @@
 package io.evenkeel.cli.orders;
 
 import io.evenkeel.admin.Orders;
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.run.Rehearsals;
 import java.io.IOException;
 import java.time.Duration;
@@ -69,7 +68,7 @@ public final class SwitchCommand implements Callable<Integer> {
         if (direct) {
             return switchDirectly();
         }
-        try (var session = AdminSessions.open(options.read())) {
+        try (var session = options.openSession(options.read())) {
             var orders = session.orders();
             return operation.run(session,
                     unblock

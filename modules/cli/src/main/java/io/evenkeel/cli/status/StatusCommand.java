@@ -8,7 +8,6 @@ import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.admin.status.ClusterRow;
 import io.evenkeel.admin.status.FleetStatus;
 import io.evenkeel.admin.status.Headline;
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.events.json.Json;
@@ -60,7 +59,7 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, JsonProcessingException {
-        try (var session = AdminSessions.open(config.read())) {
+        try (var session = config.openSession(config.read())) {
             if (watch) {
                 watch(session.fleet());
                 return 1;

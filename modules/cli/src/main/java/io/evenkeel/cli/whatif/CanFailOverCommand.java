@@ -1,13 +1,11 @@
 package io.evenkeel.cli.whatif;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.whatif.DecisionSnapshot;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,9 +37,9 @@ public final class CanFailOverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws JsonProcessingException {
-        try (var session = AdminSessions.open(config.read())) {
+        try (var session = config.openSession(config.read())) {
             var present = session.fleet().decision();
-            var asOf = new AsOf(present, Instant.now());
+            var asOf = new AsOf(present, session.fleet().now());
             asOf.age().warning().ifPresent(spec.commandLine().getErr()::println);
             var checks = services(present).stream().map(present::failover).toList();
             if (output.isJson()) {

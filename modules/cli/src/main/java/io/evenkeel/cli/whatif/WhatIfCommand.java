@@ -1,7 +1,6 @@
 package io.evenkeel.cli.whatif;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.config.EvenkeelConfig;
@@ -13,7 +12,6 @@ import io.evenkeel.core.whatif.Timeline;
 import io.evenkeel.core.whatif.WhatIf;
 import io.evenkeel.probe.ProbePace;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -54,9 +52,9 @@ public final class WhatIfCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(),
                     "--ahead must be 1s to 2h, was " + Durations.text(horizon));
         }
-        try (var session = AdminSessions.open(read)) {
+        try (var session = config.openSession(read)) {
             var present = session.fleet().decision();
-            var asOf = new AsOf(present, Instant.now());
+            var asOf = new AsOf(present, session.fleet().now());
             var loss = loss(present);
             asOf.age().warning().ifPresent(spec.commandLine().getErr()::println);
             var timeline = WhatIf.of(present, loss, intervals(read), horizon);

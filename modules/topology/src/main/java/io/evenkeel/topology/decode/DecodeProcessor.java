@@ -76,7 +76,7 @@ public final class DecodeProcessor extends ContextualProcessor<byte[], byte[], O
      *     cluster
      * @param meters count the results
      */
-    public record Results(String reroute, TopologyMeters meters) {}
+    public record Results(String reroute, TopologyMeters meters, Partitioning partitioning) {}
 
     /** Also called when a task is revived. */
     @Override
@@ -120,7 +120,7 @@ public final class DecodeProcessor extends ContextualProcessor<byte[], byte[], O
 
     private void forward(Record<byte[], byte[]> bytes, String key, Object event, int partition, Results results) {
         if (event instanceof ProbeResult result) {
-            if (Partitioning.SPREAD.forCluster(result.cluster()) != partition) {
+            if (results.partitioning().forCluster(result.cluster()) != partition) {
                 reroute(bytes, result, results);
                 return;
             }

@@ -1,5 +1,6 @@
 package io.evenkeel.topology.health;
 
+import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.topology.Sinks;
@@ -16,9 +17,11 @@ import org.apache.kafka.streams.Topology;
  * probe-results, targets -> decode -> judge (store cluster-health) -> node-, cluster- and vantage-transitions and
  * -states, health-progress. All records of a cluster are in one partition. Results in the wrong partition are rerouted
  * once.
+ *
+ * @param partitioning of probe-results and targets
  */
-public record HealthTopology(Topics topics, EventSerdes serdes, PolicySource policies, TopologyMeters meters)
-        implements Supplier<Topology> {
+public record HealthTopology(Topics topics, EventSerdes serdes, PolicySource policies, TopologyMeters meters,
+        Partitioning partitioning) implements Supplier<Topology> {
 
     static final String NODE_TRANSITIONS = "write-node-transitions";
     static final String NODE_STATES = "write-node-states";
@@ -32,6 +35,10 @@ public record HealthTopology(Topics topics, EventSerdes serdes, PolicySource pol
     private static final String JUDGE = "judge-health";
     private static final String REROUTE = "reroute-probe-results";
 
+    public HealthTopology(Topics topics, EventSerdes serdes, PolicySource policies, TopologyMeters meters) {
+        this(topics, serdes, policies, meters, Partitioning.SPREAD);
+    }
+
     /** Without metrics. */
     public HealthTopology(Topics topics, EventSerdes serdes, PolicySource policies) {
         this(topics, serdes, policies, TopologyMeters.unread());
@@ -42,7 +49,7 @@ public record HealthTopology(Topics topics, EventSerdes serdes, PolicySource pol
         var topology = new Topology();
         topology.addSource(READ, new ByteArrayDeserializer(), new ByteArrayDeserializer(), topics.probeResults().name(),
                 topics.targets().name());
-        var results = Optional.of(new DecodeProcessor.Results(REROUTE, meters));
+        var results = Optional.of(new DecodeProcessor.Results(REROUTE, meters, partitioning));
         topology.addProcessor(DECODE, new DecodeProcessor.Wiring(topics, serdes, JUDGE, results).supplier(), READ);
         topology.addProcessor(JUDGE, new HealthProcessor.Supplier(policies, meters.health(), new PromptCommits()),
                 DECODE);

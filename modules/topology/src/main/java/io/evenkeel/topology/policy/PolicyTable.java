@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The topic {@code policies} in memory. Thread-safe. */
-public final class PolicyTable implements PolicySource, AutoCloseable {
+public final class PolicyTable implements PublishedPolicies, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PolicyTable.class);
     private static final Duration WAIT = Duration.ofSeconds(10);
@@ -83,7 +83,7 @@ public final class PolicyTable implements PolicySource, AutoCloseable {
         return reader.awaitCaughtUp(timeout);
     }
 
-    /** The newest policy, for ticks to refer to. */
+    @Override
     public PolicyPointer newest() {
         return newest;
     }

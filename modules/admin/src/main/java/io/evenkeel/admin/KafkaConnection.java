@@ -1,0 +1,116 @@
+package io.evenkeel.admin;
+
+import io.evenkeel.admin.log.EventLog;
+import io.evenkeel.admin.log.KafkaEventLog;
+import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.events.kafka.KafkaOperatorLog;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.OperatorLog;
+import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.topology.policy.PolicyTable;
+import io.evenkeel.topology.policy.PublishedPolicies;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
+
+/** Each client is opened at its first use. */
+final class KafkaConnection implements Connection {
+    private static final String CLIENT = "evenkeel-admin";
+    private static final Duration POLICIES_WITHIN = Duration.ofSeconds(15);
+
+    private final Topics topics;
+    private final KafkaSettings kafka;
+    private final PolicySet configured;
+    private final EventSerdes serdes;
+    private final KafkaEventLog present;
+    private final KafkaEventLog past;
+    private @Nullable PolicyTable policies;
+    private @Nullable KafkaOperatorLog operatorLog;
+
+    KafkaConnection(Topics topics, KafkaSettings kafka, Map<String, ?> registry, PolicySet configured,
+            Duration timeout) {
+        this.topics = topics;
+        this.kafka = kafka;
+        this.configured = configured;
+        serdes = new EventSerdes(registry);
+        present = new KafkaEventLog(kafka, CLIENT + "-view", serdes.deserializer(), timeout);
+        past = new KafkaEventLog(kafka, CLIENT + "-history", serdes.deserializer(), timeout);
+    }
+
+    @Override
+    public EventLog present() {
+        return present;
+    }
+
+    @Override
+    public EventLog past() {
+        return past;
+    }
+
+    @Override
+    public synchronized OperatorLog operatorLog() {
+        if (operatorLog == null) {
+            operatorLog = new KafkaOperatorLog(kafka, topics, CLIENT, serdes.serializer());
+        }
+        return operatorLog;
+    }
+
+    @Override
+    public EventPublisher openPublisher() {
+        return new EventPublisher(kafka, CLIENT + "-targets", serdes.serializer());
+    }
+
+    private synchronized PolicyTable followPolicies() {
+        if (policies == null) {
+            policies = PolicyTable.start(kafka, CLIENT + "-policies", topics, serdes, configured);
+        }
+        return policies;
+    }
+
+    @Override
+    public PublishedPolicies policies() {
+        var table = followPolicies();
+        try {
+            if (!table.awaitCaughtUp(POLICIES_WITHIN)) {
+                throw new ReadFailedException("Topic " + topics.policies() + " can't be read from Kafka at "
+                        + kafka.bootstrapServers() + ": " + diagnosePolicies());
+            }
+            return table;
+        } catch (InterruptedException interrupted) {
+            throw new InterruptException(interrupted);
+        }
+    }
+
+    private String diagnosePolicies() throws InterruptedException {
+        try (var admin = Admin.create(kafka.admin(CLIENT))) {
+            admin.describeTopics(List.of(topics.policies().name())).allTopicNames().get();
+            return "it was not read within " + POLICIES_WITHIN.toSeconds() + " s";
+        } catch (ExecutionException failed) {
+            return failed.getCause() instanceof UnknownTopicOrPartitionException
+                    ? "it does not exist. Check kafka.topicPrefix, and that 'evenkeel run' has been started"
+                    : KafkaFailures.text(failed);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        if (policies != null) {
+            policies.close();
+        }
+        if (operatorLog != null) {
+            operatorLog.close();
+        }
+        present.close();
+        past.close();
+        serdes.close();
+    }
+}
