@@ -25,13 +25,13 @@ start_moto() {
   export AWS_ENDPOINT_URL
 }
 
-# Evenkeel itself reads Route 53. It exits with 1 here, because no cluster runs.
+# Evenkeel itself reads Route 53. It exits with 1 here, because neither Kafka nor a cluster runs.
 # The side of search is a metric, which moto does not evaluate. failover.sh tests it in the lab.
 expect_traffic_on() {
-  "$evenkeel" check-config --config evenkeel.yaml --live --output json >live.json 2>"$log" || true
-  cat live.json >>"$log"
-  [ "$(jq -r '[.rehearsals[] | select(.service.value != "search").record] | join(" ")' live.json)" = "$1 $1" ] ||
-    fail "logs and shop must be on the $1"
+  "$evenkeel" doctor --config evenkeel.yaml --before --timeout 1m --output json >doctor.json 2>"$log" || true
+  cat doctor.json >>"$log"
+  jq -e --arg text "shop is on $1" 'any(."route 53"[]; .text == $text)' doctor.json >/dev/null ||
+    fail "shop must be on the $1"
 }
 
 test_first_apply() {
@@ -72,7 +72,6 @@ test_apply_during_failover() {
   quietly terraform apply -auto-approve
   expect_output 'A health check of search.example.test is disabled'
   expect_output 'shop.example.test is on its standby'
-  expect_output 'logs.example.test does not lead to'
   quietly diff checks.before <(python3 "$here/tests/account.py" checks)
   expect_traffic_on standby
   passed "an apply during a failover warns, and does not move traffic"

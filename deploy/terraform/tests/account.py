@@ -45,7 +45,6 @@ def prepare():
         "services": {
             "search": {"catch_up": {"indices": ["products"], "timeField": "updated"}},
             "shop": {"strategy": "health-check"},
-            "logs": {"strategy": "record-set"},
         },
         "package": {"url": f"https://{DOMAIN}/evenkeel.deb", "sha256": "0" * 64},
         "evenkeel": {"primary": place_for_evenkeel(primary), "standby": place_for_evenkeel(standby)},
@@ -60,19 +59,13 @@ def prepare():
 
 
 def fail_over():
-    """Moves shop and logs as Evenkeel does, and disables the PRIMARY check of search as an operator may."""
+    """Moves shop as Evenkeel does, and disables the PRIMARY check of search as an operator may."""
     route53 = client("route53")
     checks = route53.list_health_checks()["HealthChecks"]
     by_threshold = {check["HealthCheckConfig"].get("HealthThreshold"): check for check in checks}
     route53.update_health_check(HealthCheckId=by_threshold[0]["Id"], Inverted=True)
     children = by_threshold[2]["HealthCheckConfig"]["ChildHealthChecks"]
     route53.update_health_check(HealthCheckId=by_threshold[2]["Id"], Disabled=True, ChildHealthChecks=children)
-    [zone] = route53.list_hosted_zones()["HostedZones"]
-    values = [{"Value": f"search-standby.{DOMAIN}"}]
-    record = {"Name": f"logs.{DOMAIN}", "Type": "CNAME", "TTL": 60, "ResourceRecords": values}
-    route53.change_resource_record_sets(
-        HostedZoneId=zone["Id"], ChangeBatch={"Changes": [{"Action": "UPSERT", "ResourceRecordSet": record}]}
-    )
 
 
 def print_checks():

@@ -1,4 +1,4 @@
-# The pair of records for the strategies cloudwatch-alarm and health-check.
+# The pair of failover records, which both strategies use.
 locals {
   record_checks = merge(
     { for check in aws_route53_health_check.switch : "primary" => check.id },
@@ -9,7 +9,7 @@ locals {
 }
 
 resource "aws_route53_record" "failover" {
-  for_each = var.strategy == "record-set" ? {} : { primary = "PRIMARY", standby = "SECONDARY" }
+  for_each = { primary = "PRIMARY", standby = "SECONDARY" }
 
   zone_id         = var.zone_id
   name            = var.name

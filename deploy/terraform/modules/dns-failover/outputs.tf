@@ -14,13 +14,6 @@ output "dns" {
         standbyValues = local.values.standby
       }
       health-check = { hostedZoneId = var.zone_id, healthCheckId = one(aws_route53_health_check.switch[*].id) }
-      record-set = {
-        hostedZoneId  = var.zone_id
-        type          = var.type
-        ttl           = "${var.ttl}s"
-        primaryValues = local.values.primary
-        standbyValues = local.values.standby
-      }
     }[var.strategy],
   )
 }

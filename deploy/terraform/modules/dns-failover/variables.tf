@@ -12,14 +12,13 @@ variable "strategy" {
   description = <<-TEXT
     cloudwatch-alarm: Evenkeel publishes a metric. Only this one works while us-east-1 is down.
     health-check: Evenkeel inverts a health check.
-    record-set: Evenkeel replaces the values of a simple record.
   TEXT
   type        = string
   default     = "cloudwatch-alarm"
 
   validation {
-    condition     = contains(["cloudwatch-alarm", "health-check", "record-set"], var.strategy)
-    error_message = "strategy must be cloudwatch-alarm, health-check or record-set."
+    condition     = contains(["cloudwatch-alarm", "health-check"], var.strategy)
+    error_message = "strategy must be cloudwatch-alarm or health-check."
   }
 }
 
@@ -87,8 +86,8 @@ variable "targets" {
   }
 
   validation {
-    condition     = alltrue([for target in var.targets : target.alias == null]) || (var.type == "A" && var.strategy != "record-set")
-    error_message = "An alias needs type A, and does not work with the strategy record-set."
+    condition     = alltrue([for target in var.targets : target.alias == null]) || var.type == "A"
+    error_message = "An alias needs type A."
   }
 
   validation {

@@ -60,13 +60,6 @@ locals {
         Resource = [for dns in local.names : "${local.arn}:route53:::hostedzone/${dns.hostedZoneId}" if can(dns.hostedZoneId)]
       },
     ],
-    [for dns in local.names : {
-      Action   = ["route53:ChangeResourceRecordSets"]
-      Resource = ["${local.arn}:route53:::hostedzone/${dns.hostedZoneId}"]
-      Condition = { "ForAllValues:StringEquals" = {
-        "route53:ChangeResourceRecordSetsNormalizedRecordNames" = [replace(lower(trimsuffix(dns.recordName, ".")), "*", "\\052")]
-      } }
-    } if try(dns.strategy, null) == "record-set"],
     # AWS cannot limit these calls to one metric.
     flatten([for region in distinct([for service in local.metric_services : service.dns.region if !can(service.dns.role)]) : [
       {

@@ -36,11 +36,11 @@ run "only_evenkeel_moves_traffic" {
   }
 }
 
-run "record_set_refuses_aliases" {
+run "an_alias_needs_type_a" {
   command = plan
 
   variables {
-    strategy = "record-set"
+    type = "CNAME"
   }
 
   expect_failures = [var.targets]

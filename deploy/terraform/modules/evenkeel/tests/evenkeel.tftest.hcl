@@ -42,7 +42,7 @@ variables {
       },
       { id = "standby", aws = { role = "arn:aws:iam::210987654321:role/other" }, autoScalingGroups = ["foreign"] },
     ]
-    services = [{ name = "search", dns = { healthCheckId = "the-switch" } }]
+    services = [{ name = "search", dns = { strategy = "health-check", healthCheckId = "the-switch" } }]
     alerts = {
       channels  = { outside = { type = "heartbeat", url = { secretsManager = "ping" } } }
       heartbeat = { channels = ["outside"] }

@@ -3,7 +3,6 @@ package io.evenkeel.actions;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.MetricPolicy;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,38 +30,6 @@ public sealed interface DnsStrategy {
             }
             healthCheckId = bare(healthCheckId);
             hostedZoneId = bare(hostedZoneId);
-        }
-    }
-
-    /**
-     * Overwrites the simple record of the service's name. A failover needs Route 53's control plane in us-east-1.
-     *
-     * @param hostedZoneId id of the zone, its ARN, or with {@code /hostedzone/} before it
-     * @param recordName the service's name, with or without the final dot
-     * @param type {@code CNAME} or {@code A}
-     * @param ttl 1 s to 1 day; AWS recommends at most 60 s for failover
-     * @param values the record's values by cluster: one name for a CNAME, addresses for an A
-     */
-    record RecordSet(String hostedZoneId, String recordName, String type, Duration ttl,
-            Map<ClusterId, List<String>> values) implements DnsStrategy {
-
-        private static final Duration MAX_TTL = Duration.ofDays(1);
-
-        public RecordSet {
-            if (!type.equals("CNAME") && !type.equals("A")) {
-                throw new IllegalArgumentException("dns.type must be CNAME or A, was '" + type + "'");
-            }
-            if (ttl.compareTo(Duration.ofSeconds(1)) < 0 || ttl.compareTo(MAX_TTL) > 0) {
-                throw new IllegalArgumentException("dns.ttl must be 1 s to 1 day, was " + ttl);
-            }
-            values.forEach((cluster, of) -> {
-                if (of.isEmpty() || (type.equals("CNAME") && of.size() != 1)) {
-                    throw new IllegalArgumentException("dns.values." + cluster
-                            + " must be one name (CNAME) or at least one address (A), was " + of);
-                }
-            });
-            hostedZoneId = bare(hostedZoneId);
-            values = Map.copyOf(values);
         }
     }
 

@@ -102,7 +102,8 @@ public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLook
 
     private Set<String> addresses(String name, List<String> problems) {
         try {
-            return names.addresses(name);
+            // Route 53 lists an asterisk as \052, and people copy it from there.
+            return names.addresses(name.replace("\\052", "*"));
         } catch (IOException e) {
             problems.add("the resolver does not know " + e.getMessage());
             return Set.of();

@@ -135,7 +135,7 @@ class CommandsTest {
             "alerts --output json", "orders --output json", "arm * --reason r",
             "arm primary replace --reason r --by ann", "disarm primary failover", "brake --reason r",
             "release --brake --by ann --reason r", "release cluster=quiet --silence",
-            "lab --scenario hold --output json --dns-strategy record-set", "lab status --output json",
+            "lab --scenario hold --output json --dns-strategy health-check", "lab status --output json",
             "simulate --seed 1 --seeds 5"})
     void otherCallsAreUnderstood(String line) {
         assertThat(Evenkeel.commandLine().parseArgs(line.split(" ", -1)).subcommand()).isNotNull();

@@ -20,7 +20,6 @@ import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.health.event.NodeTransition;
-import io.evenkeel.core.health.event.VantageStatus;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.order.OneTimeOrder;
@@ -48,7 +47,6 @@ public final class Keys {
             case ClusterTransition transition -> transition.cluster().value();
             case ClusterStatus status -> status.cluster().value();
             case VantageTransition transition -> transition.cluster() + "/" + transition.vantage().name();
-            case VantageStatus status -> status.cluster() + "/" + status.vantage().name();
             case HealthProgress progress -> Integer.toString(progress.partition());
             case FailoverTransition transition -> transition.service().value();
             case ServiceStatus status -> status.service().value();
@@ -83,7 +81,6 @@ public final class Keys {
             case NodeTransition transition -> transition.node().cluster().value();
             case NodeStatus status -> status.target().node().cluster().value();
             case VantageTransition transition -> transition.cluster().value();
-            case VantageStatus status -> status.cluster().value();
             case ActionOutcome outcome -> outcome.request().serialKey();
             default -> of(event);
         };

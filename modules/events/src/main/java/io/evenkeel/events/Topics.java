@@ -91,10 +91,6 @@ public record Topics(String prefix) {
         return kept("vantage-transitions", SPREAD, 90);
     }
 
-    public TopicSpec vantageStates() {
-        return compacted("vantage-states", SPREAD, 0);
-    }
-
     /** Up to what time HEALTH has evaluated each partition of {@link #probeResults}. Internal. */
     public TopicSpec healthProgress() {
         return kept("health-progress", SPREAD, 1);
@@ -186,10 +182,10 @@ public record Topics(String prefix) {
     /** Without the topics that only queued indices need. */
     public List<TopicSpec> all() {
         return List.of(probeResults(), targets(), clusterFacts(), dataComparisons(), policies(), nodeTransitions(),
-                clusterTransitions(), nodeStates(), clusterStates(), vantageTransitions(), vantageStates(),
-                healthProgress(), failoverTransitions(), serviceStates(), decisionInputs(), decisions(),
-                actionRequests(), actionOutcomes(), problems(), alerts(), notifications(), alertDeliveries(),
-                standingOrders(), oneTimeOrders(), drills(), deadLetters());
+                clusterTransitions(), nodeStates(), clusterStates(), vantageTransitions(), healthProgress(),
+                failoverTransitions(), serviceStates(), decisionInputs(), decisions(), actionRequests(),
+                actionOutcomes(), problems(), alerts(), notifications(), alertDeliveries(), standingOrders(),
+                oneTimeOrders(), drills(), deadLetters());
     }
 
     /**

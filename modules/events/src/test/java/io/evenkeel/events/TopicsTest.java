@@ -10,7 +10,7 @@ class TopicsTest {
     @Test
     void namesHavePrefixAndVersion() {
         assertThat(new Topics().probeResults().name()).isEqualTo("evenkeel.probe-results.v1");
-        assertThat(new Topics("").all()).hasSize(26)
+        assertThat(new Topics("").all()).hasSize(25)
                 .extracting(TopicSpec::name)
                 .contains("standing-orders.v1")
                 .doesNotHaveDuplicates();

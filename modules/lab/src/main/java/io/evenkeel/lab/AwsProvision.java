@@ -58,7 +58,7 @@ final class AwsProvision {
 
     /**
      * @param healthCheckId the health check that Evenkeel inverts. With cloudwatch-alarm it is the one on the primary's
-     *     endpoint, and with record-set it is empty
+     *     endpoint
      */
     record Made(String hostedZoneId, String healthCheckId, String topicArn) {}
 
@@ -98,7 +98,6 @@ final class AwsProvision {
                             .hostedZone()
                             .id();
             var routing = switch (strategy) {
-                case RECORD_SET -> new Routing("", List.of(simpleRecord()));
                 case HEALTH_CHECK -> {
                     String check = createSwitch(route53);
                     yield new Routing(check, failoverPair(check, null));
@@ -131,15 +130,7 @@ final class AwsProvision {
     /** Moves traffic back to the primary, as a person does. */
     void leadToPrimary(Made made) {
         try (var route53 = client(Route53Client.builder().httpClientBuilder(UrlConnectionHttpClient.builder()))) {
-            if (made.healthCheckId().isEmpty()) {
-                route53.changeResourceRecordSets(request -> request.hostedZoneId(made.hostedZoneId())
-                        .changeBatch(batch -> batch.changes(Change.builder()
-                                .action(ChangeAction.UPSERT)
-                                .resourceRecordSet(simpleRecord())
-                                .build())));
-            } else {
-                route53.updateHealthCheck(request -> request.healthCheckId(made.healthCheckId()).inverted(false));
-            }
+            route53.updateHealthCheck(request -> request.healthCheckId(made.healthCheckId()).inverted(false));
         }
     }
 
@@ -179,10 +170,6 @@ final class AwsProvision {
                         .failover(ResourceRecordSetFailover.SECONDARY)
                         .healthCheckId(standbyCheck)
                         .build());
-    }
-
-    private ResourceRecordSet simpleRecord() {
-        return record(primary);
     }
 
     private ResourceRecordSet record(List<String> addresses) {

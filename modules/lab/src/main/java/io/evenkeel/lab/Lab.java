@@ -488,7 +488,6 @@ public final class Lab implements AutoCloseable {
     public String failoverCall() {
         return switch (options.strategy()) {
             case HEALTH_CHECK -> "UpdateHealthCheck";
-            case RECORD_SET -> "ChangeResourceRecordSets";
             case CLOUDWATCH_ALARM -> "PutMetricData";
         };
     }

@@ -188,10 +188,6 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
             case HEALTH_CHECK ->
                 "{strategy: health-check, healthCheckId: %s, hostedZoneId: %s, recordName: %s, resolver: \"%s\"}"
                         .formatted(aws.healthCheckId(), aws.hostedZoneId(), LabPlan.DNS_NAME, resolver);
-            case RECORD_SET ->
-                "{strategy: record-set, hostedZoneId: %s, recordName: %s, type: A, ttl: 5s, primaryValues: %s, standbyValues: %s, resolver: \"%s\"}"
-                        .formatted(aws.hostedZoneId(), LabPlan.DNS_NAME, List.of(LabPlan.balancerHost()),
-                                List.of(LabPlan.standbyHost()), resolver);
             case CLOUDWATCH_ALARM ->
                 "{strategy: cloudwatch-alarm, region: %s, period: %ds, recordName: %s, primaryValues: %s, standbyValues: %s, resolver: \"%s\"}"
                         .formatted(LabPlan.STANDBY_REGION, LabPlan.ALARM_PERIOD.toSeconds(), LabPlan.DNS_NAME,

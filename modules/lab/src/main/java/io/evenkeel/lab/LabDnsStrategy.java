@@ -2,7 +2,7 @@ package io.evenkeel.lab;
 
 /** The DNS strategies, with their names in the configuration. */
 public enum LabDnsStrategy {
-    HEALTH_CHECK("health-check"), RECORD_SET("record-set"), CLOUDWATCH_ALARM("cloudwatch-alarm");
+    HEALTH_CHECK("health-check"), CLOUDWATCH_ALARM("cloudwatch-alarm");
 
     private final String configName;
 

@@ -112,7 +112,6 @@ public final class AwsAdapters implements AutoCloseable {
     public TrafficSwitch trafficSwitch(DnsStrategy strategy) {
         return switch (strategy) {
             case DnsStrategy.HealthCheck check -> new Route53HealthCheckSwitch(route53, check);
-            case DnsStrategy.RecordSet records -> new Route53RecordSetSwitch(route53, records);
             case DnsStrategy.CloudWatchAlarm alarm -> new CloudWatchAlarmSwitch(
                     in(new AwsPlace(alarm.metric().region(), settings.place().role())).cloudWatch, alarm);
         };

@@ -6,9 +6,12 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import software.amazon.awssdk.services.route53.Route53Client;
 import software.amazon.awssdk.services.route53.model.RRType;
 import software.amazon.awssdk.services.route53.model.ResourceRecord;
@@ -19,6 +22,8 @@ import software.amazon.awssdk.services.route53.model.ResourceRecordSetFailover;
 final class FailoverRecords {
 
     private static final String MAX = "20";
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([0-3][0-7]{2})");
+    private static final int OCTAL = 8;
     /** Tools such as external-dns also create TXT records with the same name and routing. */
     private static final Set<RRType> ADDRESSES = EnumSet.of(RRType.A, RRType.AAAA, RRType.CNAME);
 
@@ -42,8 +47,8 @@ final class FailoverRecords {
                         .maxItems(MAX))
                 .resourceRecordSets()
                 .stream()
-                .filter(record -> ADDRESSES.contains(record.type()) && Route53RecordSetSwitch.absolute(record.name())
-                        .equals(Route53RecordSetSwitch.absolute(strategy.recordName())))
+                .filter(record -> ADDRESSES.contains(record.type())
+                        && absolute(record.name()).equals(absolute(strategy.recordName())))
                 .toList();
         for (var record : records) {
             if (record.failover() == ResourceRecordSetFailover.PRIMARY) {
@@ -62,6 +67,15 @@ final class FailoverRecords {
             problems.add("hosted zone " + strategy.hostedZoneId() + " needs a PRIMARY and a SECONDARY failover record "
                     + strategy.recordName() + ", and has " + records.size() + " records of that name");
         }
+    }
+
+    /** AWS returns other characters than letters, digits and hyphens as octal codes: {@code \052} is an asterisk. */
+    private static String absolute(String name) {
+        var lower = ESCAPE.matcher(name)
+                .replaceAll(
+                        code -> Matcher.quoteReplacement(String.valueOf((char) Integer.parseInt(code.group(1), OCTAL))))
+                .toLowerCase(Locale.ROOT);
+        return lower.endsWith(".") ? lower : lower + ".";
     }
 
     /** If all failover records are unhealthy, Route 53 answers with the PRIMARY one. */

@@ -25,8 +25,6 @@ class AwsAdaptersTest {
     private static final String ID = "i-0123456789abcdef0";
     private static final Map<String, String> SDK =
             Map.of("aws.region", "eu-west-1", "aws.accessKeyId", "AKTEST", "aws.secretAccessKey", "secret");
-    private static final DnsStrategy RECORD = new DnsStrategy.RecordSet("Z1", "search.example.org", "CNAME",
-            Duration.ofSeconds(60), Map.of(PRIMARY, List.of("p.example.org"), STANDBY, List.of("s.example.org")));
     private static final DnsStrategy CHECK =
             new DnsStrategy.HealthCheck("hc-1", PRIMARY, STANDBY, "Z1", "search.example.org");
 
@@ -141,28 +139,6 @@ class AwsAdaptersTest {
     }
 
     @Test
-    void theRecordIsReplacedInOneBatchAndTheCommandToUndoItIsKept() {
-        aws.answers(200, records("CNAME", "p.example.org")).answers(200, change("PENDING"));
-        assertThat(adapters.trafficSwitch(RECORD).switchTo(STANDBY)).isInstanceOfSatisfying(Switching.Switched.class,
-                switched -> assertThat(switched.undo()).startsWith("aws route53 change-resource-record-sets ")
-                        .contains("--hosted-zone-id Z1", "\"Value\":\"p.example.org\""));
-        assertThat(aws.requests().get(1)).contains("/hostedzone/Z1/rrset", "<Action>DELETE</Action>",
-                "<Value>p.example.org</Value>", "<Action>CREATE</Action>", "<TTL>60</TTL>",
-                "<Value>s.example.org</Value>");
-    }
-
-    @Test
-    void aRecordThatIsNotInTheZoneIsNeverCreated() {
-        for (int i = 0; i < 2; i++) {
-            aws.answers(200, records("A", "10.0.0.1"));
-        }
-        assertThat(adapters.trafficSwitch(RECORD).position(STANDBY)).isInstanceOfSatisfying(Position.Unclear.class,
-                unclear -> assertThat(unclear.detail()).contains("hosted zone Z1 has no CNAME record"));
-        assertThat(adapters.trafficSwitch(RECORD).switchTo(STANDBY)).isInstanceOf(Switching.Unclear.class);
-        assertThat(aws.requests()).hasSize(2).allMatch(request -> request.startsWith("GET "));
-    }
-
-    @Test
     void aStandbyRecordThatFollowsTheHealthOfItsTargetIsAProblem() {
         aws.answers(200, check("CALCULATED", 0, 4, false))
                 .answers(200, "<ListResourceRecordSetsResponse>" + "<ResourceRecordSets>" + alias("PRIMARY", false)
@@ -181,8 +157,9 @@ class AwsAdaptersTest {
 
     @Test
     void aZoneIdMayHaveThePrefixThatTheCliPrints() {
-        assertThat(new DnsStrategy.RecordSet("/hostedzone/Z1", "a.example.org", "A", Duration.ofSeconds(60), Map.of())
-                .hostedZoneId()).isEqualTo("Z1");
+        assertThat(
+                new DnsStrategy.HealthCheck("hc-1", PRIMARY, STANDBY, "/hostedzone/Z1", "a.example.org").hostedZoneId())
+                .isEqualTo("Z1");
     }
 
     @Test
@@ -195,26 +172,11 @@ class AwsAdaptersTest {
 
     @Test
     void aChangeInProgressIsForNow() {
-        aws.answers(200, records("CNAME", "p.example.org"));
+        aws.answers(200, check("CALCULATED", 0, 4, false));
         for (int i = 0; i < 3; i++) {
             aws.fails(400, "PriorRequestNotComplete", "wait");
         }
-        assertThat(adapters.trafficSwitch(RECORD).switchTo(STANDBY)).isInstanceOf(CallFailure.TryLater.class);
-    }
-
-    @Test
-    void anInvalidBatchCountsAsRefusedOnlyIfTheRecordIsUnchanged() {
-        invalidBatch().answers(200, records("CNAME", "s.example.org"));
-        assertThat(adapters.trafficSwitch(RECORD).switchTo(STANDBY)).isInstanceOf(CallFailure.Unavailable.class);
-        invalidBatch().fails(403, "ExpiredToken", "expired");
-        assertThat(adapters.trafficSwitch(RECORD).switchTo(STANDBY)).isInstanceOf(CallFailure.Unavailable.class);
-        invalidBatch().answers(200, records("CNAME", "p.example.org"));
-        assertThat(adapters.trafficSwitch(RECORD).switchTo(STANDBY)).isInstanceOf(CallFailure.class)
-                .isNotInstanceOf(CallFailure.Unavailable.class);
-    }
-
-    private FakeAws invalidBatch() {
-        return aws.answers(200, records("CNAME", "p.example.org")).fails(400, "InvalidChangeBatch", "values differ");
+        assertThat(adapters.trafficSwitch(CHECK).switchTo(STANDBY)).isInstanceOf(CallFailure.TryLater.class);
     }
 
     private static String instances(String members) {
@@ -236,18 +198,6 @@ class AwsAdaptersTest {
                 + "</HealthCheckVersion><HealthCheckConfig><Type>" + type + "</Type><Inverted>" + inverted
                 + "</Inverted><HealthThreshold>" + threshold
                 + "</HealthThreshold></HealthCheckConfig></HealthCheck></GetHealthCheckResponse>";
-    }
-
-    private static String records(String type, String value) {
-        return "<ListResourceRecordSetsResponse><ResourceRecordSets><ResourceRecordSet><Name>search.example.org.</Name><Type>"
-                + type + "</Type><TTL>60</TTL><ResourceRecords><ResourceRecord><Value>" + value
-                + "</Value></ResourceRecord></ResourceRecords></ResourceRecordSet></ResourceRecordSets>"
-                + "<IsTruncated>false</IsTruncated><MaxItems>1</MaxItems></ListResourceRecordSetsResponse>";
-    }
-
-    private static String change(String status) {
-        return "<ChangeResourceRecordSetsResponse><ChangeInfo><Id>/change/C1</Id><Status>" + status
-                + "</Status></ChangeInfo></ChangeResourceRecordSetsResponse>";
     }
 
     @Test

@@ -129,7 +129,7 @@ public record WritesBench(Supplier<Path> home) implements Bench {
                             + """
                                     vantages: [{name: a, zone: a}]
                                     clusters: [{id: primary, seeds: ["%s"]}, {id: standby, seeds: ["http://127.0.0.1:1"]}]
-                                    services: [{name: search, primary: primary, standby: standby, dns: {healthCheckId: none, checkRecords: false}}]
+                                    services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false}}]
                                     writer:
                                       indices: [{service: search, name: %s, partitions: %d, groups: {standby: unused}}]
                                       metrics: {enabled: false}

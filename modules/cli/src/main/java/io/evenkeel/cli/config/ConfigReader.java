@@ -90,7 +90,6 @@ final class ConfigReader {
         var writes = new WritesReader(new Topics(kafka.topicPrefix()), clusters, services).read(root.section("writer"));
         var decision = decision(decisionSection, actAfter, services, writes);
         var actions = actions(root.section("actions"));
-        root.removed("heartbeat", "alerts.heartbeat with a channel of type heartbeat");
         var alertsReader = new AlertsReader(services, kafka.topicPrefix());
         var alerts = root.has("alerts") ? alertsReader.read(root.section("alerts")) : alertsReader.none();
         var agent = agent(root.section("agent"));
@@ -307,10 +306,7 @@ final class ConfigReader {
     }
 
     private static Actions actions(Section section) {
-        var actions = new Actions(Path.of(section.text("home", ".")), times(section));
-        section.removed("snsTopicArn", "alerts.eventChannels with a channel of type sns");
-        section.removed("eventBus", "alerts.eventChannels with a channel of type eventbridge");
-        return actions;
+        return new Actions(Path.of(section.text("home", ".")), times(section));
     }
 
     private static ActionTimes times(Section section) {

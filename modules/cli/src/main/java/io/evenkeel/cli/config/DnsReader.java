@@ -13,21 +13,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Reads the section {@code dns} of a service. */
 record DnsReader(Section section, ClusterId primary, ClusterId standby) {
     private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final Pattern IPV4 = Pattern.compile("((25[0-5]|(2[0-4]|1[0-9]|[1-9])?[0-9])(\\.(?!$)|$)){4}");
     /** In milliseconds. GetMetricData accepts no other period below a minute. */
     private static final Set<Long> SHORT_PERIODS = Set.of(1_000L, 5_000L, 10_000L, 20_000L, 30_000L);
 
     Dns read(Placement placement) {
-        return switch (section.choice("strategy", "health-check", "cloudwatch-alarm", "health-check", "record-set")) {
+        return switch (section.text("strategy", "")) {
+            case "health-check" -> healthCheck();
             case "cloudwatch-alarm" -> cloudWatchAlarm(placement);
-            case "record-set" -> recordSet();
-            default -> healthCheck();
+            default -> withoutStrategy();
         };
+    }
+
+    /** There is no default, because the wrong strategy shows only when a Region fails. */
+    private Dns withoutStrategy() {
+        section.complain("strategy", "must be cloudwatch-alarm or health-check. cloudwatch-alarm also fails over while"
+                + " us-east-1 is down: use it across Regions. health-check is faster, but needs the API of Route 53"
+                + " in us-east-1");
+        section.acceptAllKeys();
+        return new Dns.HealthCheck("missing", "", "");
     }
 
     /** Without its records, a health check that no record uses would look like protection. */
@@ -57,17 +64,6 @@ record DnsReader(Section section, ClusterId primary, ClusterId standby) {
                 section.text("recordName"), values);
     }
 
-    private Dns recordSet() {
-        var values = values();
-        String type = section.choice("type", "A", "A", "CNAME");
-        if (type.equals("CNAME") && values.values().stream().anyMatch(names -> names.size() > 1)) {
-            section.complain("type", "CNAME takes one name on each side; A takes several addresses");
-        }
-        checkValues(type);
-        return new Dns.RecordSet(section.text("hostedZoneId"), section.text("recordName"), type,
-                section.duration("ttl", Duration.ofSeconds(60), SECOND, Duration.ofDays(1)), values);
-    }
-
     private Map<ClusterId, List<String>> values() {
         var values = new HashMap<ClusterId, List<String>>();
         values.put(primary, section.texts("primaryValues"));
@@ -82,18 +78,5 @@ record DnsReader(Section section, ClusterId primary, ClusterId standby) {
     static String region(Section section, String fallback) {
         return section.parsed("region", fallback, "must be an AWS Region such as us-west-2",
                 text -> Optional.of(text).filter(Regions::isRegion));
-    }
-
-    /** Route 53 would refuse such a value only in the failover. */
-    private void checkValues(String type) {
-        boolean needsAddress = type.equals("A");
-        for (String key : List.of("primaryValues", "standbyValues")) {
-            section.texts(key)
-                    .stream()
-                    .filter(value -> IPV4.matcher(value).matches() != needsAddress || !value.matches("[\\w.-]+"))
-                    .forEach(value -> section.complain(key,
-                            "must list " + (needsAddress ? "IPv4 addresses" : "a host name") + " for type " + type
-                                    + ", was '" + value + "'"));
-        }
     }
 }

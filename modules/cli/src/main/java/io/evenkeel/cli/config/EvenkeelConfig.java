@@ -128,10 +128,6 @@ public record EvenkeelConfig(String source, Kafka kafka, Registry registry, List
         /** Publishes a metric, which the health checks of both failover records follow. */
         record CloudWatchAlarm(MetricPolicy metric, String recordName, Map<ClusterId, List<String>> values)
                 implements Dns {}
-
-        /** Changes the values of the record. */
-        record RecordSet(String hostedZoneId, String recordName, String type, Duration ttl,
-                Map<ClusterId, List<String>> values) implements Dns {}
     }
 
     /**

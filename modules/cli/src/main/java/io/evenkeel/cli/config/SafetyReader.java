@@ -31,8 +31,7 @@ final class SafetyReader {
     private SafetyPolicy.Limits limits(Section limits) {
         return new SafetyPolicy.Limits(limits.integer("atOnce", usual.limits().atOnce(), 1, MANY),
                 limits.integer("perHour", usual.limits().perHour(), 1, MANY),
-                limits.integer("perZone", usual.limits().perZone(), 1, MANY),
-                limits.integer("floor", usual.limits().floor(), 1, MANY));
+                limits.integer("perZone", usual.limits().perZone(), 1, MANY));
     }
 
     private SafetyPolicy.Storm storm(Section storm) {

@@ -298,14 +298,6 @@ final class Section {
         complaints.add(values.getOrDefault(key, node), at(key), rule);
     }
 
-    /** Reports a key that an earlier version had. */
-    void removed(String key, String successor) {
-        var value = values.remove(key);
-        if (value != null) {
-            complaints.add(value, at(key), "was removed; use " + successor);
-        }
-    }
-
     /** Reports keys that were never read, here and in all sections below: they are misspelled or misplaced. */
     void checkKeys() {
         values.forEach((key, value) -> {

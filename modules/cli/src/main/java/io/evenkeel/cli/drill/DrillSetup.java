@@ -115,7 +115,6 @@ final class DrillSetup implements AutoCloseable {
         String name = switch (service.dns()) {
             case EvenkeelConfig.Dns.HealthCheck dns -> dns.recordName();
             case EvenkeelConfig.Dns.CloudWatchAlarm dns -> dns.recordName();
-            case EvenkeelConfig.Dns.RecordSet dns -> dns.recordName();
         };
         if (name.isEmpty()) {
             throw refused("the clients of a drill need the name of " + service.id() + ". Set its dns.recordName");

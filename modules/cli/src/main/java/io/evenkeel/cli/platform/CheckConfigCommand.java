@@ -1,13 +1,10 @@
 package io.evenkeel.cli.platform;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.evenkeel.actions.FailoverRehearsal;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.config.ConfigException;
 import io.evenkeel.cli.config.EvenkeelConfig;
-import io.evenkeel.cli.run.Rehearsals;
-import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.probe.http.TlsTrust;
 import java.nio.file.Files;
 import java.util.List;
@@ -15,41 +12,34 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 @Command(name = "check-config", header = "Check a configuration file and list all its errors", description = """
         Each error names the file, the line, the key and the rule.""", footer = """
-        evenkeel check-config --config evenkeel.yaml
-        evenkeel check-config --live""")
+        evenkeel check-config --config evenkeel.yaml""")
 public final class CheckConfigCommand implements Callable<Integer> {
 
     @Mixin
     private ConfigOption config = new ConfigOption();
-    @Option(names = "--live", description = "also check on AWS whether each service could fail over; changes nothing")
-    private boolean live;
     @Mixin
     private OutputOption output = new OutputOption();
     @Spec
     private CommandSpec spec;
 
-    /** @param rehearsals empty without {@code --live} */
-    record Summary(String file, String revision, int clusters, int services, int vantages, boolean armed,
-            List<TrafficCheck> rehearsals) {}
+    record Summary(String file, String revision, int clusters, int services, int vantages, boolean armed) {}
 
     @Override
-    public Integer call() throws InterruptedException, JsonProcessingException {
+    public Integer call() throws JsonProcessingException {
         var read = config.read();
         loadCertificates(read);
         var summary = new Summary(config.file().toString(), read.policies().revision(), read.clusters().size(),
-                read.services().size(), read.vantages().size(), read.policies().decision().armed(),
-                live ? Rehearsals.once(read).stream().map(FailoverRehearsal.Result::check).toList() : List.of());
+                read.services().size(), read.vantages().size(), read.policies().decision().armed());
         if (output.isJson()) {
             output.printJson(summary);
         } else {
             print(summary);
         }
-        return summary.rehearsals().stream().allMatch(check -> check.problems().isEmpty()) ? 0 : 1;
+        return 0;
     }
 
     /** Loads them as the processes do. They may only exist on the machines of those. */
@@ -73,13 +63,5 @@ public final class CheckConfigCommand implements Callable<Integer> {
         out.println(summary.file() + " is valid: revision " + summary.revision() + ", " + summary.clusters()
                 + " clusters, " + summary.services() + " services, " + summary.vantages() + " vantages, "
                 + (summary.armed() ? "ARMED" : "dry-run"));
-        for (var check : summary.rehearsals()) {
-            out.println(check.service() + ": "
-                    + (check.problems().isEmpty()
-                            ? "could fail over, it is on " + check.record()
-                            : "could not fail over"));
-            check.problems().forEach(problem -> out.println("  problem: " + problem));
-            check.notChecked().forEach(part -> out.println("  not checked: " + part));
-        }
     }
 }

@@ -166,14 +166,13 @@ record ClusterChecks(EvenkeelConfig config) {
 
     private static Stream<Finding> traffic(FailoverRehearsal.Result result) {
         var check = result.check();
-        return check.problems().isEmpty()
-                ? Stream.of(Finding.ok(check.service() + " is on " + check.record()))
-                : check.problems()
-                        .stream()
-                        .map(problem -> result.readErrors().contains(problem)
-                                ? Finding.skipped(check.service() + ": " + problem)
-                                : Finding.failed(check.service() + ": " + problem,
-                                        "correct it, then: evenkeel check-config --live"));
+        var problems = check.problems()
+                .stream()
+                .map(problem -> result.readErrors().contains(problem)
+                        ? Finding.skipped(check.service() + ": " + problem)
+                        : Finding.failed(check.service() + ": " + problem, "correct it, then: evenkeel doctor"));
+        var side = check.record().isEmpty() ? Finding.OK : Finding.ok(check.service() + " is on " + check.record());
+        return Stream.concat(Stream.of(side), problems);
     }
 
     List<Finding> alerts() {

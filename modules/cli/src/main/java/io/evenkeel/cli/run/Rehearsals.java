@@ -75,8 +75,6 @@ public final class Rehearsals implements AutoCloseable {
                 new DnsStrategy.CloudWatchAlarm(service.policy(), name, values);
             case EvenkeelConfig.Dns.HealthCheck(var id, var zone, var name) ->
                 new DnsStrategy.HealthCheck(id, service.primary(), service.standby(), zone, name);
-            case EvenkeelConfig.Dns.RecordSet record -> new DnsStrategy.RecordSet(record.hostedZoneId(),
-                    record.recordName(), record.type(), record.ttl(), record.values());
         };
     }
 

@@ -107,7 +107,8 @@ final class ConfigText {
                   - name: search
                     primary: primary
                     standby: standby
-                    dns: {healthCheckId: ID, hostedZoneId: ID, recordName: NAME}  # CHANGE: see docs/operate/route53.md
+                    # CHANGE: docs/operate/route53.md helps you to choose the strategy
+                    dns: {strategy: health-check, healthCheckId: ID, hostedZoneId: ID, recordName: NAME}
                 """;
     }
 

@@ -16,25 +16,26 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RouteTestCommandTest {
 
-    private static final String CONFIG = """
-            kafka: {bootstrapServers: "kafka:9092"}
-            schemaRegistry: {url: "http://registry:8081"}
-            vantages: [{name: va, zone: z1}]
-            clusters: [{id: primary, seeds: ["http://es-1:9200"]}, {id: standby, seeds: ["http://es-2:9200"]}]
-            services: [{name: search, primary: primary, standby: standby, dns: {healthCheckId: h, checkRecords: false}}]
-            alerts:
-              channels:
-                pager: {type: pagerduty, routingKey: {env: NOT_SET}, fallback: mail}
-                chat: {type: slack, url: {file: /nowhere}}
-                mail: {type: email, host: smtp, from: a@b.example, to: [c@d.example]}
-              route:
-                channels: [chat]
-                escalate: [{after: 5m, channels: [pager]}]
-                routes:
-                  - {match: ['severity=page', 'service=search'], channels: [pager, chat], escalate: [], continue: true}
-                  - {match: ['zone=z9'], channels: [], escalate: []}
-                  - {hours: {days: "sat,sun", zone: Europe/Berlin}, channels: [mail]}
-            """;
+    private static final String CONFIG =
+            """
+                    kafka: {bootstrapServers: "kafka:9092"}
+                    schemaRegistry: {url: "http://registry:8081"}
+                    vantages: [{name: va, zone: z1}]
+                    clusters: [{id: primary, seeds: ["http://es-1:9200"]}, {id: standby, seeds: ["http://es-2:9200"]}]
+                    services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
+                    alerts:
+                      channels:
+                        pager: {type: pagerduty, routingKey: {env: NOT_SET}, fallback: mail}
+                        chat: {type: slack, url: {file: /nowhere}}
+                        mail: {type: email, host: smtp, from: a@b.example, to: [c@d.example]}
+                      route:
+                        channels: [chat]
+                        escalate: [{after: 5m, channels: [pager]}]
+                        routes:
+                          - {match: ['severity=page', 'service=search'], channels: [pager, chat], escalate: [], continue: true}
+                          - {match: ['zone=z9'], channels: [], escalate: []}
+                          - {hours: {days: "sat,sun", zone: Europe/Berlin}, channels: [mail]}
+                    """;
 
     @TempDir
     private Path folder;

@@ -45,15 +45,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class AlertsConfigTest {
 
-    private static final String BASE = """
-            kafka: {bootstrapServers: "kafka:9092"}
-            schemaRegistry: {url: "http://registry:8081"}
-            vantages: [{name: va, zone: z1}]
-            clusters: [{id: primary, seeds: ["http://es-1:9200"]}, {id: standby, seeds: ["http://es-2:9200"]}]
-            services:
-              - {name: search, primary: primary, standby: standby, dns: {healthCheckId: h, checkRecords: false}}
-              - {name: logs, primary: primary, standby: standby, dns: {healthCheckId: h, checkRecords: false}}
-            """;
+    private static final String BASE =
+            """
+                    kafka: {bootstrapServers: "kafka:9092"}
+                    schemaRegistry: {url: "http://registry:8081"}
+                    vantages: [{name: va, zone: z1}]
+                    clusters: [{id: primary, seeds: ["http://es-1:9200"]}, {id: standby, seeds: ["http://es-2:9200"]}]
+                    services:
+                      - {name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}
+                      - {name: logs, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}
+                    """;
 
     private static final String EVERYTHING = BASE + """
             alerts:

@@ -9,6 +9,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
+import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.health.policy.ClusterPolicy;
 import io.evenkeel.core.health.policy.Consequence;
@@ -83,13 +84,13 @@ class ConfigFileTest {
               - name: search
                 primary: primary
                 standby: standby
-                dns: {strategy: record-set, hostedZoneId: Z1, recordName: es.example.com, type: CNAME, ttl: 20s,
+                dns: {strategy: cloudwatch-alarm, recordName: es.example.com, region: us-west-2, period: 20s,
                       role: "arn:aws:iam::1:role/dns",
                       primaryValues: [a.example.com], standbyValues: [b.example.com]}
             decision: {armed: true, actAfter: 1s, standbyProof: 2s, coolDown: 3s, actWithin: 4s, replaceWithin: 5s,
                        retryAfter: 6s, maxAttempts: 7, failOverAfter: 77s,
                        failOverOnQuorumLost: true, failOverOnOverload: true, blockPeriod: 8s,
-                       limits: {atOnce: 9, perHour: 10, perZone: 11, floor: 12},
+                       limits: {atOnce: 9, perHour: 10, perZone: 11},
                        storm: {nodes: 13, percent: 14, window: 15s, coolDown: 16s},
                        zone: {targets: 17, percent: 18, othersBelow: 19},
                        brake: {incidents: 20, window: 21s}, facts: {use: required, maxAge: 22s},
@@ -166,13 +167,14 @@ class ConfigFileTest {
                 new ClusterPolicy(4, 5, Duration.ofSeconds(6)), Duration.ofSeconds(70), Duration.ofSeconds(1)));
         assertThat(cluster.login().header()).isEqualTo("ApiKey key");
         assertThat(cluster.caCertificate()).contains(Path.of("/etc/ca.pem"));
-        assertThat(config.services().getFirst().dns()).isEqualTo(new Dns.RecordSet("Z1", "es.example.com", "CNAME",
-                Duration.ofSeconds(20), Map.of(new ClusterId("primary"), List.of("a.example.com"),
-                        new ClusterId("standby"), List.of("b.example.com"))));
+        assertThat(config.services().getFirst().dns())
+                .isEqualTo(new Dns.CloudWatchAlarm(new MetricPolicy("us-west-2", Duration.ofSeconds(20), true),
+                        "es.example.com", Map.of(new ClusterId("primary"), List.of("a.example.com"),
+                                new ClusterId("standby"), List.of("b.example.com"))));
         assertThat(config.services().getFirst().role()).isEqualTo("arn:aws:iam::1:role/dns");
         var decision = config.policies().decision();
         assertThat(decision.armed()).isTrue();
-        assertThat(decision.safety()).isEqualTo(new SafetyPolicy(new SafetyPolicy.Limits(9, 10, 11, 12),
+        assertThat(decision.safety()).isEqualTo(new SafetyPolicy(new SafetyPolicy.Limits(9, 10, 11),
                 new SafetyPolicy.Storm(13, 14, Duration.ofSeconds(15), Duration.ofSeconds(16)),
                 new SafetyPolicy.Zone(17, 18, 19), new SafetyPolicy.Brake(20, Duration.ofSeconds(21)),
                 new SafetyPolicy.Facts(SafetyPolicy.Facts.Use.REQUIRED, Duration.ofSeconds(22)), Duration.ofSeconds(8),
@@ -223,18 +225,6 @@ class ConfigFileTest {
     }
 
     @Test
-    void aRemovedKeyNamesItsSuccessor() {
-        assertThatThrownBy(() -> parse(SMALLEST + """
-                actions: {snsTopicArn: "arn:aws:sns:r:1:t", eventBus: bus}
-                heartbeat: {url: "https://beat/1"}
-                """)).isInstanceOf(ConfigException.class)
-                .hasMessageContainingAll(
-                        "evenkeel.yaml:7:24: actions.snsTopicArn: was removed; use alerts.eventChannels with a channel of type sns",
-                        "actions.eventBus: was removed; use alerts.eventChannels with a channel of type eventbridge",
-                        "evenkeel.yaml:8:12: heartbeat: was removed; use alerts.heartbeat with a channel of type heartbeat");
-    }
-
-    @Test
     void theHealthEndpointCanBeDisabled() {
         assertThat(parse(SMALLEST + "agent: {health: {enabled: false}}\n").agent().localNode()).isEmpty();
     }
@@ -249,14 +239,16 @@ class ConfigFileTest {
 
     @Test
     void everyErrorNamesFileLineKeyAndRule() {
-        assertThatThrownBy(() -> parse(SMALLEST + """
-                    probe: {interval: soon}
-                    canary: x
-                services:
-                  - {name: search, primary: primary, standby: nowhere, dns: {healthCheckId: h, checkRecords: false}}
-                decision: {maxAttempts: 0}
-                actions: {lease: 20s}
-                """)).isInstanceOf(ConfigException.class)
+        assertThatThrownBy(() -> parse(
+                SMALLEST + """
+                            probe: {interval: soon}
+                            canary: x
+                        services:
+                          - {name: search, primary: primary, standby: nowhere, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}
+                        decision: {maxAttempts: 0}
+                        actions: {lease: 20s}
+                        """))
+                .isInstanceOf(ConfigException.class)
                 .hasMessageContainingAll(
                         "evenkeel.yaml:7:23: clusters[0].probe.interval: must be a duration from 100ms to 1h",
                         "was 'soon'", "evenkeel.yaml:8:13: clusters[0].canary: is not a key here. Allowed: id, ",
@@ -396,7 +388,7 @@ class ConfigFileTest {
                   - name: search
                     primary: primary
                     standby: standby
-                    dns: {healthCheckId: h, hostedZoneId: Z1, recordName: es.example.com}
+                    dns: {strategy: health-check, healthCheckId: h, hostedZoneId: Z1, recordName: es.example.com}
                     catchUp: {indices: [orders, logs-*], timeField: at, maxLag: 30s}
                 """;
         assertThat(parse(file).policies().decision().services().getFirst().catchUp())

@@ -22,8 +22,8 @@ class FirstDayTest {
             schemaRegistry: {url: "http://127.0.0.1:1"}
             vantages: [{name: a, zone: a}]
             clusters: [{id: a, seeds: ["http://a:9200"]}, {id: b, seeds: ["http://b:9200"]}]
-            services: [{name: search, primary: a, standby: b, dns: {strategy: record-set, hostedZoneId: Z1,
-              recordName: es.example.com, type: A, primaryValues: [10.0.0.1], standbyValues: [10.0.0.255]}}]
+            services: [{name: search, primary: a, standby: b, dns: {strategy: health-check, healthCheckId: h,
+              hostedZoneId: Z1, recordName: es.example.com}}]
             """;
 
     @TempDir
@@ -31,7 +31,7 @@ class FirstDayTest {
 
     @Test
     void aHealthCheckNeedsItsRecordsUnlessTheFileSaysNotToCheckThem() {
-        String bare = FILE.substring(0, FILE.indexOf("strategy")) + "healthCheckId: h%s}}]";
+        String bare = FILE.substring(0, FILE.indexOf("healthCheckId")) + "healthCheckId: h%s}}]";
 
         assertThatThrownBy(() -> ConfigFile.parse("test.yaml", bare.formatted("")))
                 .hasMessageContainingAll("hostedZoneId: is missing", "recordName: is missing");
@@ -39,13 +39,12 @@ class FirstDayTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|',
-            value = {"10.0.0.255 | lb.example.com | standbyValues: must list IPv4 addresses",
-                    "10.0.0.255 | 10.0.0.256 | standbyValues: must list IPv4 addresses",
-                    "type: A | type: CNAME | primaryValues: must list a host name",
-                    "//a:9200 | //app_es_1:9200 | must not have an underscore",
-                    "id: a, | id: a, caCertificate: OWN_FILE, | contains no certificate",
-                    "id: a, | id: a, clientCertificate: OWN_FILE, | clientKey: is missing"})
+    @CsvSource(delimiter = '|', value = {
+            "strategy: health-check, | role: r, | strategy: must be cloudwatch-alarm or health-check. cloudwatch-alarm also",
+            "health-check | weighted | health-check is faster, but needs the API of Route 53 in us-east-1",
+            "//a:9200 | //app_es_1:9200 | must not have an underscore",
+            "id: a, | id: a, caCertificate: OWN_FILE, | contains no certificate",
+            "id: a, | id: a, clientCertificate: OWN_FILE, | clientKey: is missing"})
     void checkConfigNamesTheReason(String right, String wrong, String reason) throws IOException {
         var file = folder.resolve("evenkeel.yaml");
         Files.writeString(file, FILE.replace(right, wrong.replace("OWN_FILE", file.toString())));

@@ -24,14 +24,19 @@ final class WritesConfigTest {
     private static final ClusterId PRIMARY = new ClusterId("a");
 
     private static Writes parse(String writer) {
-        return ConfigFile.parse("test.yaml", """
-                kafka: {bootstrapServers: "k:9092"}
-                schemaRegistry: {url: "http://r"}
-                vantages: [{name: a, zone: a}]
-                clusters: [{id: a, seeds: ["http://a"], apiKey: "${PROBE}"}, {id: b, seeds: ["http://b"]}]
-                services: [{name: search, primary: a, standby: b, dns: {healthCheckId: h, checkRecords: false},
-                            catchUp: {indices: ["order*"], timeField: at}}]
-                writer:\s""" + writer, Optional::of).writes();
+        return ConfigFile
+                .parse("test.yaml",
+                        """
+                                kafka: {bootstrapServers: "k:9092"}
+                                schemaRegistry: {url: "http://r"}
+                                vantages: [{name: a, zone: a}]
+                                clusters: [{id: a, seeds: ["http://a"], apiKey: "${PROBE}"}, {id: b, seeds: ["http://b"]}]
+                                services: [{name: search, primary: a, standby: b, dns: {strategy: health-check, healthCheckId: h, checkRecords: false},
+                                            catchUp: {indices: ["order*"], timeField: at}}]
+                                writer:\s"""
+                                + writer,
+                        Optional::of)
+                .writes();
     }
 
     @Test

@@ -59,7 +59,7 @@ final class LabClientIT {
     @BeforeAll
     static void startLab() {
         lab = Lab.start(new LabOptions(Path.of("target/dist").toAbsolutePath(), OwnCommandLine.words(),
-                LabDnsStrategy.RECORD_SET, LabLayout.ONE_REGION, Engine.ELASTICSEARCH_9, false, false,
+                LabDnsStrategy.HEALTH_CHECK, LabLayout.ONE_REGION, Engine.ELASTICSEARCH_9, false, false,
                 System.out::println, _ -> {}));
     }
 

@@ -20,9 +20,9 @@ class LabFlagsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"region-dead, --dns-strategy=record-set, needs --dns-strategy cloudwatch-alarm",
+    @CsvSource({"region-dead, --dns-strategy=health-check, needs --dns-strategy cloudwatch-alarm",
             "link-cut, --regions=1, needs --regions 2 or 3", "kafka-gone, --secured, without --secured",
-            "pipeline-killed, --dns-strategy=cloudwatch-alarm, health-check or record-set"})
+            "pipeline-killed, --dns-strategy=cloudwatch-alarm, needs --dns-strategy health-check"})
     void aScenarioThatCannotPlayIsRefusedBeforeTheStart(String scenario, String option, String remedy) {
         assertThatThrownBy(() -> fitted(scenario, option)).hasMessageContainingAll(scenario, remedy);
     }

@@ -53,10 +53,10 @@ final class RehearsalFaultIT {
             problems.forEach((service, problem) -> assertThat(call(1, "can-failover", service, "--config", config))
                     .contains(problem));
 
-            var live = bench.evenkeel("live", List.of("check-config", "--live", "--config", config));
-            assertThat(live.await(LIMIT)).isTrue();
-            assertThat(live.onExit()).succeedsWithin(LIMIT).isEqualTo(1);
-            assertThat(live.log()).content().contains(problems.values());
+            var doctor = bench.evenkeel("doctor", List.of("doctor", "--before", "--timeout", "2m", "--config", config));
+            assertThat(doctor.await(LIMIT)).isTrue();
+            assertThat(doctor.onExit()).succeedsWithin(LIMIT).isEqualTo(1);
+            assertThat(doctor.log()).content().contains(problems.values());
             assertThat(bench.aws().journal().calls()).extracting("action")
                     .as("a rehearsal changes nothing")
                     .doesNotContain("UpdateHealthCheck");
@@ -78,10 +78,9 @@ final class RehearsalFaultIT {
 
             dns.put("no-right", "strategy: health-check, checkRecords: false, healthCheckId: " + secret);
             problems.put("no-right", "AccessDenied");
-            dns.put("no-record",
-                    "strategy: record-set, type: A, primaryValues: [127.0.0.1], standbyValues: [127.0.0.2],"
-                            + " recordName: none.lab, hostedZoneId: " + zone);
-            problems.put("no-record", "has no A record none.lab.");
+            dns.put("no-record", "strategy: health-check, recordName: none.lab, hostedZoneId: " + zone
+                    + ", healthCheckId: " + right);
+            problems.put("no-record", "needs a PRIMARY and a SECONDARY failover record none.lab");
             dns.put("no-check", "strategy: health-check, recordName: unused.lab, hostedZoneId: " + zone
                     + ", healthCheckId: " + wrong);
             problems.put("no-check", "the PRIMARY record of unused.lab does not use health check " + wrong);

@@ -95,7 +95,6 @@ final class StopsIT {
         DRY_RUN("armed", "armed: false, actAfter: 0s, " + UNLIMITED),
         APPROVAL("approval", "armed: true, actAfter: 0s, approval: [replace], " + UNLIMITED),
         ACT_AFTER("act-after", "armed: true, actAfter: 1h, " + UNLIMITED),
-        FLOOR("floor", "armed: true, actAfter: 0s, limits: {atOnce: 1000, perZone: 1000, floor: 3}, " + BRAKE),
         AT_ONCE("at-once", "armed: true, actAfter: 0s, limits: {atOnce: 1, perZone: 1000}, " + BRAKE),
         PER_ZONE("per-zone", "armed: true, actAfter: 0s, limits: {atOnce: 1000, perZone: 1}, " + BRAKE);
 

@@ -212,7 +212,7 @@ final class WhatIfIT {
                 .toList();
         assertThat(lines).contains("if shop/n2 were lost now: shop/n2", "AFTER | SUBJECT | WOULD | BECAUSE",
                 "+1 s | shop/n2 | SUSPECT -> DOWN | 1 of 1 vantages DOWN: CONNECT_REFUSED: assumed",
-                "+300 s | shop/n2 | replace ACT | all 34 gates passed", "SUBJECT | WOULD | VERDICT | WHEN | REASON",
+                "+300 s | shop/n2 | replace ACT | all 33 gates passed", "SUBJECT | WOULD | VERDICT | WHEN | REASON",
                 "shop/n2 | replace | ACT | +300 s");
         assertThat(decisions.seen()).isEmpty();
         assertThat(requests.seen()).isEmpty();

@@ -31,20 +31,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code doctor} finds each request that would be refused on the day. */
 class ClusterChecksTest {
 
-    private static final String FILE = """
-            kafka: {bootstrapServers: "127.0.0.1:1"}
-            schemaRegistry: {url: "http://127.0.0.1:1"}
-            vantages: [{name: a, zone: a}]
-            clusters:
-              - {id: a, seeds: ["URL"], autoScalingGroups: [hot], apiKey: "${agent}", admin: {apiKey: "${admin}"}}
-              - {id: b, seeds: ["http://127.0.0.1:1"]}
-            services:
-              - {name: search, primary: a, standby: b, dns: {healthCheckId: h, checkRecords: false},
-                 catchUp: {indices: [orders], timeField: time}}
-            writer:
-              indices: [{service: search, name: products}]
-              clusters: {a: {apiKey: "${writer}"}}
-            """;
+    private static final String FILE =
+            """
+                    kafka: {bootstrapServers: "127.0.0.1:1"}
+                    schemaRegistry: {url: "http://127.0.0.1:1"}
+                    vantages: [{name: a, zone: a}]
+                    clusters:
+                      - {id: a, seeds: ["URL"], autoScalingGroups: [hot], apiKey: "${agent}", admin: {apiKey: "${admin}"}}
+                      - {id: b, seeds: ["http://127.0.0.1:1"]}
+                    services:
+                      - {name: search, primary: a, standby: b, dns: {strategy: health-check, healthCheckId: h, checkRecords: false},
+                         catchUp: {indices: [orders], timeField: time}}
+                    writer:
+                      indices: [{service: search, name: products}]
+                      clusters: {a: {apiKey: "${writer}"}}
+                    """;
 
     private final List<String> methods = new CopyOnWriteArrayList<>();
     private HttpServer cluster;

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RegionChecksTest {
     private static final String RECORD =
             "recordName: search.example.com, primaryValues: [10.0.0.1], standbyValues: [10.1.0.1], ";
+    private static final String HEALTH_CHECK = "healthCheckId: h, checkRecords: false, ";
 
     @TempDir
     private Path folder;
@@ -36,7 +37,7 @@ class RegionChecksTest {
                   - {id: standby, seeds: ["http://west:9200"], aws: {region: %s}}
                 services:
                   - {name: search, primary: primary, standby: standby, dns: {%s}}
-                """.formatted(kafka, vantages, standby, RECORD + dns)));
+                """.formatted(kafka, vantages, standby, (dns.contains("health-check") ? HEALTH_CHECK : RECORD) + dns)));
     }
 
     @ParameterizedTest
@@ -47,8 +48,8 @@ class RegionChecksTest {
                     us-west-2 | us-east-1a us-west-2a us-west-2b | us-west-2 | strategy: cloudwatch-alarm, fallback: false | FAILED  | nothing moves traffic
                     us-west-2 | us-east-1a us-east-1b us-west-2a | us-west-2 | strategy: cloudwatch-alarm                  | FAILED  | only 1 of 3 vantages
                     us-east-1 | us-east-1a us-west-2a eu-west-1a | us-west-2 | strategy: cloudwatch-alarm                  | WARNING | They also move it back
-                    us-west-2 | us-east-1a us-west-2a eu-west-1a | us-west-2 | strategy: record-set, hostedZoneId: Z1      | FAILED  | the API of Route 53
-                    us-east-1 | us-east-1a us-east-1b us-east-1c | us-east-1 | strategy: record-set, hostedZoneId: Z1      | WARNING | both clusters are in
+                    us-west-2 | us-east-1a us-west-2a eu-west-1a | us-west-2 | strategy: health-check                      | FAILED  | the API of Route 53
+                    us-east-1 | us-east-1a us-east-1b us-east-1c | us-east-1 | strategy: health-check                      | WARNING | both clusters are in
                     """)
     void eachLayoutGetsItsVerdict(String kafka, String zones, String standby, String dns, Finding.Level level,
             String text) throws IOException {

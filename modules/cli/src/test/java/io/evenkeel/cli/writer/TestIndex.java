@@ -135,7 +135,7 @@ final class TestIndex implements AutoCloseable {
                 schemaRegistry: {url: "%s", autoRegister: true}
                 vantages: [{name: a, zone: a}]
                 clusters: [{id: primary, seeds: ["%s"], %s}, {id: standby, seeds: ["%s"], %s}]
-                services: [{name: search, primary: primary, standby: standby, dns: {healthCheckId: none, checkRecords: false}}]
+                services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false}}]
                 writer:
                   indices: [{service: search, name: %s, partitions: %d, epoch: %d, groups: %s}]
                   clusters: {primary: {%s}, standby: {%s}}

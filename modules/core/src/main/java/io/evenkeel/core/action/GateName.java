@@ -22,7 +22,6 @@ public enum GateName {
     STORM,
     CLUSTER_STATE,
     OTHER_DATA_NODES,
-    FLOOR,
     IN_FLIGHT,
     AT_ONCE,
     PER_ZONE,

@@ -65,7 +65,7 @@ public final class DecisionWorld {
             .with(SafetyPolicy.defaults()
                     .withBlockPeriod(Duration.ZERO)
                     .with(new SafetyPolicy.Facts(Use.OPTIONAL, Duration.ofSeconds(60)))
-                    .with(new SafetyPolicy.Limits(3, 100, 3, 1))
+                    .with(new SafetyPolicy.Limits(3, 100, 3))
                     .with(new SafetyPolicy.Brake(100, Duration.ofMinutes(10))));
 
     DecisionWorld(boolean armed) {

@@ -118,7 +118,7 @@ class FreezesTest {
     private DecisionWorld braked() {
         var braked = new DecisionWorld(POLICY.withArmed(true)
                 .with(POLICY.safety()
-                        .with(new SafetyPolicy.Limits(100, 100, 100, 1))
+                        .with(new SafetyPolicy.Limits(100, 100, 100))
                         .with(new SafetyPolicy.Brake(1, Duration.ofMinutes(10)))));
         for (String name : List.of("e1", "e2", "e3", "e4", "e5")) {
             braked.node(STANDBY, "z9", name, NodeState.UP);

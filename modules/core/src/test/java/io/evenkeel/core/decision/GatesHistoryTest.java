@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GatesHistoryTest {
 
     private static final SafetyPolicy SAFETY = SafetyPolicy.defaults()
-            .with(new SafetyPolicy.Limits(2, 4, 1, 2))
+            .with(new SafetyPolicy.Limits(2, 4, 1))
             .with(new SafetyPolicy.Brake(3, Duration.ofMinutes(30)))
             .with(new SafetyPolicy.Facts(Use.REQUIRED, Duration.ofSeconds(60)))
             .withBlockPeriod(Duration.ofMinutes(2))

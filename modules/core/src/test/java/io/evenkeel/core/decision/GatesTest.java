@@ -65,10 +65,9 @@ class GatesTest {
         assertThat(world.last().gates()).extracting(answer -> answer.gate().label())
                 .containsExactly("rule-error", "brake", "hold", "maintenance", "evidence", "failure-class", "votes",
                         "input-lag", "role", "group", "master-quorum", "zone", "storm", "cluster-state",
-                        "other-data-nodes", "floor", "in-flight", "at-once", "per-zone", "per-hour",
-                        "foreign-operation", "membership", "voting-configuration", "instance", "capacity", "last-copy",
-                        "allocation", "disk-headroom", "attempts", "act-after", "block-period", "approval", "disarm",
-                        "armed");
+                        "other-data-nodes", "in-flight", "at-once", "per-zone", "per-hour", "foreign-operation",
+                        "membership", "voting-configuration", "instance", "capacity", "last-copy", "allocation",
+                        "disk-headroom", "attempts", "act-after", "block-period", "approval", "disarm", "armed");
         assertThat(world.last().gates()).allMatch(GateAnswer::isYes);
     }
 
@@ -327,7 +326,7 @@ class GatesTest {
 
     @Test
     void replacementsPerHourAreLimited() {
-        var limited = with(safety().with(new SafetyPolicy.Limits(3, 1, 3, 1)));
+        var limited = with(safety().with(new SafetyPolicy.Limits(3, 1, 3)));
         replaceOne(limited);
         limited.node("d2", NodeState.DOWN).later(600);
         assertThat(limited.requests).hasSize(1);
@@ -340,11 +339,11 @@ class GatesTest {
 
     @Test
     void replacementsInAllClustersAtOnceAreLimited() {
-        assertThat(inTwoClusters(new SafetyPolicy.Limits(1, 100, 100, 1), "z9").last().decidedBy())
+        assertThat(inTwoClusters(new SafetyPolicy.Limits(1, 100, 100), "z9").last().decidedBy())
                 .contains(GateName.AT_ONCE);
-        assertThat(inTwoClusters(new SafetyPolicy.Limits(100, 100, 1, 1), "z1").last().decidedBy())
+        assertThat(inTwoClusters(new SafetyPolicy.Limits(100, 100, 1), "z1").last().decidedBy())
                 .contains(GateName.PER_ZONE);
-        assertThat(inTwoClusters(new SafetyPolicy.Limits(100, 100, 1, 1), "z9").requests).hasSize(2);
+        assertThat(inTwoClusters(new SafetyPolicy.Limits(100, 100, 1), "z9").requests).hasSize(2);
     }
 
     private static DecisionWorld inTwoClusters(SafetyPolicy.Limits limits, String zoneOfTheOther) {
@@ -357,16 +356,8 @@ class GatesTest {
     }
 
     @Test
-    void aReplacementLeavesTheFloorOfDataNodes() {
-        var limited = with(safety().with(new SafetyPolicy.Limits(3, 100, 3, 2)));
-        limited.node("d1", NodeState.DOWN).later(600);
-        assertThat(limited.requests).isEmpty();
-        assertThat(limited.last().reason()).isEqualTo("floor: 1 other data nodes UP, 2 needed");
-    }
-
-    @Test
     void aLimitOfZeroIsRejected() {
-        org.assertj.core.api.Assertions.assertThatThrownBy(() -> new SafetyPolicy.Limits(0, 1, 1, 1))
+        org.assertj.core.api.Assertions.assertThatThrownBy(() -> new SafetyPolicy.Limits(0, 1, 1))
                 .hasMessageContaining("decision.limits.atOnce must be >= 1, was 0");
     }
 

@@ -20,7 +20,6 @@ import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.health.event.NodeTransition;
-import io.evenkeel.core.health.event.VantageStatus;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.probe.ProbeResult;
@@ -46,7 +45,6 @@ public final class EventCodec {
             case NodeTransition transition -> NodeCodec.encode(transition);
             case NodeStatus status -> NodeCodec.encode(status);
             case VantageTransition transition -> VantageCodec.encode(transition);
-            case VantageStatus status -> VantageCodec.encode(status);
             case ClusterTransition transition -> ClusterCodec.encode(transition);
             case ClusterStatus status -> ClusterCodec.encode(status);
             case HealthProgress progress -> new io.evenkeel.events.avro.HealthProgress(progress.partition(),
@@ -90,7 +88,6 @@ public final class EventCodec {
             case io.evenkeel.events.avro.NodeTransition transition -> NodeCodec.decode(transition);
             case io.evenkeel.events.avro.NodeStatus state -> NodeCodec.decode(state);
             case io.evenkeel.events.avro.VantageTransition transition -> VantageCodec.decode(transition);
-            case io.evenkeel.events.avro.VantageStatus state -> VantageCodec.decode(state);
             case io.evenkeel.events.avro.ClusterTransition transition -> ClusterCodec.decode(transition);
             case io.evenkeel.events.avro.ClusterStatus state -> ClusterCodec.decode(state);
             case io.evenkeel.events.avro.HealthProgress progress ->

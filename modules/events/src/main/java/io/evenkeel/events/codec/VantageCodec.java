@@ -3,10 +3,9 @@ package io.evenkeel.events.codec;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.health.event.VantageState;
-import io.evenkeel.core.health.event.VantageStatus;
 import io.evenkeel.core.health.event.VantageTransition;
 
-/** Transitions and states of vantages. */
+/** Transitions of vantages. */
 final class VantageCodec {
 
     private VantageCodec() {}
@@ -30,23 +29,6 @@ final class VantageCodec {
                 AvroValues.same(VantageState.class, avro.getFrom()), AvroValues.same(VantageState.class, avro.getTo()),
                 AvroValues.instant(avro.getAtMicros()), avro.getVersion(), avro.getPreviousVersion(), avro.getReason(),
                 avro.getPolicyRevision());
-    }
-
-    static io.evenkeel.events.avro.VantageStatus encode(VantageStatus status) {
-        return io.evenkeel.events.avro.VantageStatus.newBuilder()
-                .setCluster(status.cluster().value())
-                .setVantage(vantage(status.vantage()))
-                .setState(AvroValues.same(io.evenkeel.events.avro.VantageState.class, status.state()))
-                .setSinceMicros(AvroValues.micros(status.since()))
-                .setVersion(status.version())
-                .setReason(status.reason())
-                .build();
-    }
-
-    static VantageStatus decode(io.evenkeel.events.avro.VantageStatus avro) {
-        return new VantageStatus(new ClusterId(avro.getCluster()), vantage(avro.getVantage()),
-                AvroValues.same(VantageState.class, avro.getState()), AvroValues.instant(avro.getSinceMicros()),
-                avro.getVersion(), avro.getReason());
     }
 
     private static io.evenkeel.events.avro.Vantage vantage(Vantage vantage) {

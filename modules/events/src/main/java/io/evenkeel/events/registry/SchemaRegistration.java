@@ -25,7 +25,6 @@ import io.evenkeel.events.avro.ServiceStatus;
 import io.evenkeel.events.avro.Target;
 import io.evenkeel.events.avro.Tick;
 import io.evenkeel.events.avro.TrafficCheck;
-import io.evenkeel.events.avro.VantageStatus;
 import io.evenkeel.events.avro.VantageTransition;
 import java.time.Duration;
 import java.util.Collection;
@@ -163,7 +162,6 @@ public final class SchemaRegistration {
         schemas.put(topics.nodeStates(), List.of(NodeStatus.SCHEMA$));
         schemas.put(topics.clusterStates(), List.of(ClusterStatus.SCHEMA$));
         schemas.put(topics.vantageTransitions(), List.of(VantageTransition.SCHEMA$));
-        schemas.put(topics.vantageStates(), List.of(VantageStatus.SCHEMA$));
         schemas.put(topics.healthProgress(), List.of(HealthProgress.SCHEMA$));
         schemas.put(topics.failoverTransitions(), List.of(FailoverTransition.SCHEMA$));
         schemas.put(topics.serviceStates(), List.of(ServiceStatus.SCHEMA$));

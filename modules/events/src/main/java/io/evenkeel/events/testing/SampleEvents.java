@@ -46,7 +46,6 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.VantageState;
-import io.evenkeel.core.health.event.VantageStatus;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
@@ -175,7 +174,6 @@ public final class SampleEvents {
                 new NodeStatus(TARGET, NodeState.FLAPPING, T0, 12, CAUSE, "5 changes"),
                 new VantageTransition(CLUSTER, TARGET.vantages().getFirst(), VantageState.VOTING,
                         VantageState.UNRELIABLE, T0, 13, 12, "40 of 40 targets of other clusters fail", "rev-1"),
-                new VantageStatus(CLUSTER, TARGET.vantages().getFirst(), VantageState.SILENT, T0, 13, "silent"),
                 new ClusterTransition(CLUSTER, ClusterState.HEALTHY, ClusterState.FAILED, ClusterCause.OBSERVERS, T0,
                         14, 13, T0.minusSeconds(8), "canary fails", VOTERS, VOTES, EVIDENCE, "rev-1",
                         "NullPointerException"),

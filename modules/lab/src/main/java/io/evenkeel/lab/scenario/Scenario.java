@@ -74,7 +74,7 @@ public enum Scenario {
             return Optional.of("needs --dns-strategy cloudwatch-alarm");
         }
         if (alarm && Set.of(DNS_CHANGED_BACK, SWITCH_KILLED, PIPELINE_KILLED).contains(this)) {
-            return Optional.of("is about calls to Route 53, so it needs --dns-strategy health-check or record-set");
+            return Optional.of("is about calls to Route 53, so it needs --dns-strategy health-check");
         }
         if (layout == LabLayout.ONE_REGION && Set.of(REGION_DEAD, LINK_CUT, REGION_DRILL).contains(this)) {
             return Optional.of("needs --regions 2 or 3");

@@ -23,7 +23,6 @@ import io.evenkeel.lab.aws.SdkClients;
 import io.evenkeel.lab.dns.DnsServer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -117,23 +116,26 @@ class TrafficCasesTest {
     }
 
     private void createPair(String healthCheck, Consumer<ResourceRecordSet.Builder> secondary) {
-        create(zone, NAME, RRType.A, "127.0.0.1",
+        createPair(NAME, healthCheck, secondary);
+    }
+
+    private void createPair(String name, String healthCheck, Consumer<ResourceRecordSet.Builder> secondary) {
+        create(zone, name, RRType.A, "127.0.0.1",
                 record -> record.setIdentifier("one")
                         .failover(ResourceRecordSetFailover.PRIMARY)
                         .healthCheckId(healthCheck));
-        create(zone, NAME, RRType.A, "127.0.0.2",
+        create(zone, name, RRType.A, "127.0.0.2",
                 record -> record.setIdentifier("two")
                         .failover(ResourceRecordSetFailover.SECONDARY)
                         .applyMutation(secondary));
     }
 
     private DnsStrategy byCheck(String healthCheck) {
-        return new DnsStrategy.HealthCheck(healthCheck, PRIMARY, STANDBY, zone, NAME);
+        return byCheck(healthCheck, zone, NAME);
     }
 
-    private static DnsStrategy byRecord(String zone, String name) {
-        return new DnsStrategy.RecordSet(zone, name, "CNAME", Duration.ofSeconds(5),
-                Map.of(PRIMARY, List.of("One.lab"), STANDBY, List.of("two.LAB.")));
+    private static DnsStrategy byCheck(String healthCheck, String zone, String name) {
+        return new DnsStrategy.HealthCheck(healthCheck, PRIMARY, STANDBY, zone, name);
     }
 
     private TrafficCheck rehearse(DnsStrategy strategy, DnsServer resolver) throws InterruptedException {
@@ -152,10 +154,9 @@ class TrafficCasesTest {
     @CsvSource({"search.lab,search.lab", "Search.LAB.,search.lab.", "*.search.lab,*.search.lab",
             "\\052.search.lab,*.search.lab.", "*.search.lab,\\052.Search.lab"})
     void aRecordIsFoundHoweverItsNameIsSpelled(String configured, String created) throws Exception {
-        create(zone, "one.lab", RRType.A, "127.0.0.1");
-        create(zone, "two.lab", RRType.A, "127.0.0.2");
-        create(zone, created, RRType.CNAME, "one.lab.");
-        var strategy = byRecord(zone, configured);
+        var id = switchCheck();
+        createPair(created, id, _ -> {});
+        var strategy = byCheck(id, zone, configured);
         assertThat(rehearse(strategy)).satisfies(check -> {
             assertThat(check.problems()).isEmpty();
             assertThat(check.record()).isEqualTo("primary");
@@ -164,19 +165,15 @@ class TrafficCasesTest {
         var traffic = adapters.trafficSwitch(strategy);
         assertThat(traffic.switchTo(STANDBY)).isInstanceOf(Switching.Switched.class);
         assertThat(traffic.position(STANDBY)).isInstanceOf(Position.OnTarget.class);
-        assertThat(route53.listResourceRecordSets(request -> request.hostedZoneId(zone)).resourceRecordSets())
-                .filteredOn(record -> record.type() == RRType.CNAME)
-                .singleElement()
-                .satisfies(record -> assertThat(record.resourceRecords().getFirst().value()).isEqualTo("two.LAB."));
         await().untilAsserted(() -> assertThat(rehearse(strategy).name()).isEqualTo("standby"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/hostedzone/", "hostedzone/", "arn:aws:route53:::hostedzone/"})
-    void aZoneIsFoundHoweverItsIdIsSpelled(String prefix) {
-        create(zone, NAME, RRType.CNAME, "one.lab");
-        assertThat(adapters.trafficSwitch(byRecord(prefix + zone, NAME)).position(PRIMARY))
-                .isInstanceOf(Position.OnTarget.class);
+    void aZoneIsFoundHoweverItsIdIsSpelled(String prefix) throws Exception {
+        var id = switchCheck();
+        createPair(id, _ -> {});
+        assertThat(rehearse(byCheck(id, prefix + zone, NAME)).problems()).isEmpty();
     }
 
     @ParameterizedTest
@@ -190,28 +187,15 @@ class TrafficCasesTest {
         await().untilAsserted(() -> assertThat(rehearse(byCheck(prefix + id)).name()).isEqualTo("standby"));
     }
 
-    @Test
-    void aRecordInThePrivateZoneOfTheSameNameIsNotCreatedInThePublicOne() throws Exception {
-        create(zone("private", true), NAME, RRType.CNAME, "one.lab");
-        var strategy = byRecord(zone, NAME);
-        assertThat(rehearse(strategy).problems())
-                .anySatisfy(problem -> assertThat(problem).contains("another zone may have the same name"));
-        assertThat(adapters.trafficSwitch(strategy).switchTo(STANDBY)).isInstanceOf(Switching.Unclear.class);
-        assertThat(route53.listResourceRecordSets(request -> request.hostedZoneId(zone)).resourceRecordSets())
-                .extracting(ResourceRecordSet::typeAsString)
-                .containsExactly("NS", "SOA");
-    }
-
     /** Both zones have the record. Clients in the VPC see only the private one. */
     @Test
     void aFailoverInTheZoneThatClientsDoNotUseIsNoticed() throws Exception {
         var vpc = zone("private", true);
-        create(vpc, "one.lab", RRType.A, "127.0.0.1");
-        create(vpc, "two.lab", RRType.A, "127.0.0.2");
-        create(vpc, NAME, RRType.CNAME, "one.lab");
-        create(zone, NAME, RRType.CNAME, "one.lab");
-        adapters.trafficSwitch(byRecord(zone, NAME)).switchTo(STANDBY);
-        var check = rehearse(byRecord(zone, NAME));
+        create(vpc, NAME, RRType.A, "127.0.0.1");
+        var id = switchCheck();
+        createPair(id, _ -> {});
+        adapters.trafficSwitch(byCheck(id)).switchTo(STANDBY);
+        var check = rehearse(byCheck(id));
         assertThat(check.record()).isEqualTo("standby");
         assertThat(check.name()).isEqualTo("primary");
     }

@@ -6,7 +6,6 @@ import io.evenkeel.core.health.PartitionHealth;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.NodeStatus;
-import io.evenkeel.core.health.event.VantageStatus;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.Keys;
 import io.evenkeel.events.Tick;
@@ -134,7 +133,6 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
             }
             case HealthOutput.VantageChanged(var transition) -> {
                 forward(transition, HealthTopology.VANTAGE_TRANSITIONS);
-                forward(VantageStatus.of(transition), HealthTopology.VANTAGE_STATES);
             }
             case HealthOutput.ClusterChanged(var transition) -> {
                 forward(transition, HealthTopology.CLUSTER_TRANSITIONS);

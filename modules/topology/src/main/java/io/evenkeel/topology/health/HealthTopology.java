@@ -28,7 +28,6 @@ public record HealthTopology(Topics topics, EventSerdes serdes, PolicySource pol
     static final String CLUSTER_TRANSITIONS = "write-cluster-transitions";
     static final String CLUSTER_STATES = "write-cluster-states";
     static final String VANTAGE_TRANSITIONS = "write-vantage-transitions";
-    static final String VANTAGE_STATES = "write-vantage-states";
     static final String PROGRESS = "write-health-progress";
     private static final String READ = "read-results-and-targets";
     private static final String DECODE = "decode";
@@ -58,7 +57,6 @@ public record HealthTopology(Topics topics, EventSerdes serdes, PolicySource pol
         Sinks.events(topology, CLUSTER_TRANSITIONS, topics.clusterTransitions(), serdes, JUDGE);
         Sinks.events(topology, CLUSTER_STATES, topics.clusterStates(), serdes, JUDGE);
         Sinks.events(topology, VANTAGE_TRANSITIONS, topics.vantageTransitions(), serdes, JUDGE);
-        Sinks.events(topology, VANTAGE_STATES, topics.vantageStates(), serdes, JUDGE);
         Sinks.events(topology, PROGRESS, topics.healthProgress(), serdes, JUDGE);
         Sinks.bytes(topology, REROUTE, topics.probeResults(), DECODE);
         return topology;

@@ -73,13 +73,6 @@ final class BlastRadiusGates {
                 : notYet(GateName.OTHER_DATA_NODES, numbers);
     }
 
-    static GateAnswer floor(GateContext.NodeAction context) {
-        int floor = context.safety().limits().floor();
-        long up = up(context, context.otherDataNodes());
-        String numbers = up + " other data nodes UP, " + floor + " needed";
-        return up >= floor ? yes(GateName.FLOOR, numbers) : notYet(GateName.FLOOR, numbers);
-    }
-
     private static long up(GateContext.NodeAction context, List<NodeSituation> nodes) {
         return nodes.stream()
                 .filter(node -> node.state() == NodeState.UP)

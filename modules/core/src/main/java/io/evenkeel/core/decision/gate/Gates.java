@@ -35,8 +35,8 @@ public final class Gates {
             OrderGates.on(Kind.HOLD), OrderGates.on(Kind.MAINTENANCE), EvidenceGates::nodeIsDown,
             EvidenceGates::failureClass, EvidenceGates::nodeVotes, EvidenceGates::inputLag, NodeGates::role,
             NodeGates::group, NodeGates::masterQuorum, BlastRadiusGates::zone, BlastRadiusGates::storm,
-            BlastRadiusGates::clusterState, BlastRadiusGates::otherDataNodes, BlastRadiusGates::floor,
-            BlastRadiusGates::inFlight, BlastRadiusGates::atOnce, BlastRadiusGates::perZone, BlastRadiusGates::perHour,
+            BlastRadiusGates::clusterState, BlastRadiusGates::otherDataNodes, BlastRadiusGates::inFlight,
+            BlastRadiusGates::atOnce, BlastRadiusGates::perZone, BlastRadiusGates::perHour,
             node -> FactGates.of(node).foreignOperation(), node -> FactGates.of(node).membership(),
             node -> FactGates.of(node).votingConfiguration(), NodeGates::machine, node -> FactGates.of(node).capacity(),
             NodeGates::lastCopy, node -> FactGates.of(node).allocation(), node -> FactGates.of(node).diskHeadroom(),
@@ -58,8 +58,8 @@ public final class Gates {
     private static final List<Gate<GateContext.OrderedReplacement>> ORDERED_REPLACEMENT =
             List.of(EvidenceGates::ruleError, OrderGates.on(Kind.BRAKE), OrderGates.on(Kind.HOLD),
                     EvidenceGates::inputLag, NodeGates::orderedRole, NodeGates::group, NodeGates::masterQuorum,
-                    BlastRadiusGates::clusterState, BlastRadiusGates::otherDataNodes, BlastRadiusGates::floor,
-                    NodeGates::noneInFlight, node -> FactGates.of(node).foreignOperation(), NodeGates::machine,
+                    BlastRadiusGates::clusterState, BlastRadiusGates::otherDataNodes, NodeGates::noneInFlight,
+                    node -> FactGates.of(node).foreignOperation(), NodeGates::machine,
                     node -> FactGates.of(node).capacity(), OrderGates.on(Kind.DISARM), ModeGates::armedForOrder);
 
     /**

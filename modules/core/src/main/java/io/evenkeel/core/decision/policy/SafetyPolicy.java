@@ -23,14 +23,12 @@ public record SafetyPolicy(Limits limits, Storm storm, Zone zone, Brake brake, F
      * @param atOnce in progress over all clusters
      * @param perHour requested in one cluster within an hour
      * @param perZone in progress in one zone, over all clusters
-     * @param floor minimum number of other data nodes in the cluster that are UP
      */
-    public record Limits(int atOnce, int perHour, int perZone, int floor) {
+    public record Limits(int atOnce, int perHour, int perZone) {
         public Limits {
             atLeastOne("limits.atOnce", atOnce);
             atLeastOne("limits.perHour", perHour);
             atLeastOne("limits.perZone", perZone);
-            atLeastOne("limits.floor", floor);
         }
     }
 
@@ -106,7 +104,7 @@ public record SafetyPolicy(Limits limits, Storm storm, Zone zone, Brake brake, F
     }
 
     public static SafetyPolicy defaults() {
-        return new SafetyPolicy(new Limits(3, 3, 1, 1), new Storm(2, 30, Duration.ofMinutes(5), Duration.ofMinutes(10)),
+        return new SafetyPolicy(new Limits(3, 3, 1), new Storm(2, 30, Duration.ofMinutes(5), Duration.ofMinutes(10)),
                 new Zone(3, 60, 20), new Brake(5, Duration.ofMinutes(10)),
                 new Facts(Facts.Use.REQUIRED, Duration.ofSeconds(60)), Duration.ofMinutes(10), new TreeSet<>());
     }
