@@ -1,10 +1,12 @@
 package io.evenkeel.admin;
 
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.OperationPlan;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.OperationOptions;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -26,6 +28,6 @@ public record OrderDraft(OneTimeOrder order, OperationPlan plan) {
     public Optional<String> stopCommand() {
         return order.kind() == OneTimeOrder.Kind.UNBLOCK
                 ? Optional.empty()
-                : Optional.of(CommandLine.evenkeel("hold", order.subject()) + " " + CommandLine.REASON);
+                : Optional.of(CommandLine.of(new Remedy.Hold(Subject.parse(order.subject()))));
     }
 }

@@ -15,6 +15,8 @@ import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.OperationOptions;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import io.evenkeel.events.kafka.OperatorLog;
 import java.time.Duration;
@@ -331,7 +333,7 @@ public final class Orders {
         if (decision == null) {
             String commands = bySubject.values()
                     .stream()
-                    .map(each -> OneTimeOrder.approveCommand(each.incident(), each.action(), each.subject()))
+                    .map(each -> CommandLine.of(Remedy.Approve.of(each.incident(), each.action(), each.subject())))
                     .map("%n  %s"::formatted)
                     .collect(Collectors.joining());
             throw new OrderRefusedException("say which action you approve:" + commands);

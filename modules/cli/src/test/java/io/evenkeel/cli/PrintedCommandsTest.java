@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.channels.content.Content;
 import io.evenkeel.channels.content.PlainText;
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertInput;
 import io.evenkeel.core.alert.AlertPolicy;
 import io.evenkeel.core.alert.AlertState;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionOutput;
 import io.evenkeel.core.decision.event.Decision;
@@ -21,11 +25,16 @@ import io.evenkeel.core.notification.NotificationInput;
 import io.evenkeel.core.notification.NotificationPolicy;
 import io.evenkeel.core.notification.NotificationState;
 import io.evenkeel.core.notification.Silences;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.Subjects;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.simulator.PartsUnderTest;
 import io.evenkeel.simulator.Simulation;
 import io.evenkeel.simulator.SimulationOptions;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,6 +42,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Everything that alerts and decisions print to be typed is accepted, and names something that exists. */
@@ -72,7 +82,7 @@ class PrintedCommandsTest {
         private void read(Decision decision) {
             incidents.add(decision.incident());
             print(decision.reason());
-            decision.gates().forEach(gate -> print(gate.detail() + "\n" + gate.command()));
+            decision.gates().forEach(gate -> print(gate.detail() + "\n" + CommandLine.of(gate.remedies())));
         }
 
         @Override
@@ -127,5 +137,33 @@ class PrintedCommandsTest {
         assertThat(Simulation.run(1, OPTIONS, printed).failure()).isEmpty();
         assertThat(printed.commands).hasSizeGreaterThan(20);
         assertThat(printed.commands.values()).allSatisfy(printed::check);
+    }
+
+    /** The simulation does not reach every remedy. */
+    @Test
+    void everyRemedyIsACommandThatIsAccepted() {
+        var cluster = new ClusterId("primary");
+        var service = new ServiceId("search");
+        var subject = Subject.of(cluster);
+        var parser = Evenkeel.commandLine();
+        var remedies = new ArrayList<Remedy>(List.of(new Remedy.Approve("primary@1", service),
+                new Remedy.Arm(Subject.EVERYTHING, null), new Remedy.Arm(subject, Action.REPLACE_INSTANCE),
+                new Remedy.Disarm(subject, Action.FAIL_OVER), new Remedy.Hold(subject),
+                new Remedy.Resume(new Subject.Zone("a")), new Remedy.Switch(service, cluster, GateName.CATCH_UP),
+                new Remedy.SwitchDirectly(service, cluster), new Remedy.Unblock(service),
+                new Remedy.Replace(new NodeId(cluster, "data-1")), new Remedy.Acknowledge("primary@1"),
+                new Remedy.Silence(new Subject.Matching("cluster=~a b")), new Remedy.Restore(cluster),
+                new Remedy.PublishPolicy("my file.yaml"), new Remedy.UndoDrill(), new Remedy.Explain(subject),
+                new Remedy.ExplainIncident("primary@1"), new Remedy.CheckFailover(service),
+                new Remedy.TestChannel("pager"), new Remedy.Diagnose(), new Remedy.ListAlerts(),
+                new Remedy.ListOrders(), new Remedy.ListTopics()));
+        EnumSet.complementOf(EnumSet.of(StandingOrder.Kind.ARM))
+                .forEach(kind -> remedies
+                        .add(new Remedy.Release(kind, subject, kind == StandingOrder.Kind.BRAKE ? null : "3f9a1c2b")));
+
+        assertThat(remedies.stream().<Class<?>>map(Remedy::getClass))
+                .containsAll(Stream.of(Remedy.class.getDeclaredClasses()).filter(Class::isRecord).toList());
+        assertThat(remedies).allSatisfy(remedy -> assertThat(PrintedCommands.in(CommandLine.of(remedy))).singleElement()
+                .satisfies(command -> parser.parseArgs(PrintedCommands.words(command).toArray(String[]::new))));
     }
 }

@@ -3,8 +3,10 @@ package io.evenkeel.drills;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.drill.DrillRun;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.drills.load.DrillClient;
 import io.evenkeel.drills.report.Report;
@@ -294,7 +296,7 @@ public final class DrillRunner {
     private Optional<String> whyNotOn(ClusterId cluster) {
         return Optional
                 .of(site.service().id() + " does not run on " + cluster + ". See: "
-                        + CommandLine.evenkeel("why", site.service().id().value()))
+                        + CommandLine.of(new Remedy.Explain(Subject.of(site.service().id()))))
                 .filter(_ -> !now.active().equals(Optional.of(cluster)));
     }
 

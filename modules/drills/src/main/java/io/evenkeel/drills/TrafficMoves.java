@@ -7,7 +7,8 @@ import io.evenkeel.admin.OrderDraft;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.drills.stage.StageFailure;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ final class TrafficMoves {
                 .flatMap(OrderDraft::stopCommand)
                 .ifPresent(stop -> lines
                         .add("The switch that is ordered continues. To stop it before its call to AWS: " + stop));
-        lines.add("Check where traffic goes with 'evenkeel status'. The way back is: " + run.wayBack());
+        lines.add("Check where traffic goes with 'evenkeel status'. The way back is: " + CommandLine.of(run.wayBack()));
         return lines;
     }
 
@@ -102,8 +103,8 @@ final class TrafficMoves {
         if (state == OperationState.REFUSED
                 || (state == OperationState.NOT_STARTED && Instant.now().isAfter(expiresAt))) {
             ordered = null;
-            throw new StageFailure(
-                    "the order was not carried out: " + step + ". See: " + CommandLine.evenkeel("why", incident));
+            throw new StageFailure("the order was not carried out: " + step + ". See: "
+                    + CommandLine.of(new Remedy.ExplainIncident(incident)));
         }
         return Optional.of(step).filter(_ -> state != OperationState.DONE);
     }

@@ -2,7 +2,7 @@ package io.evenkeel.lab;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
 import io.evenkeel.lab.process.ChildCommand;
 import io.evenkeel.lab.process.ChildProcess;

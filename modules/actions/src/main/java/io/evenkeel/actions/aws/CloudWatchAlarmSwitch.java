@@ -7,7 +7,8 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.MetricRules;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.facts.MetricHistory;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -72,9 +73,7 @@ final class CloudWatchAlarmSwitch implements TrafficSwitch {
             client.putMetricData(request -> request.namespace(NAMESPACE).metricData(datum));
             publishError = "";
             var service = strategy.service();
-            return new Switching.Switched(
-                    CommandLine.evenkeel("switch", service.id().value(), "--to", service.other(to).value(), "--direct")
-                            + " " + CommandLine.REASON);
+            return new Switching.Switched(CommandLine.of(new Remedy.SwitchDirectly(service.id(), service.other(to))));
         } catch (SdkException e) {
             var failure = CallFailures.of(e);
             publishError = METRIC + " cannot be published in " + policy.region() + ": " + failure.detail();

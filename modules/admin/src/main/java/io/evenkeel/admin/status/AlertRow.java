@@ -3,7 +3,6 @@ package io.evenkeel.admin.status;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.notification.FiringAlert;
-import io.evenkeel.core.text.CommandLine;
 import java.time.Instant;
 import java.util.Map;
 
@@ -19,9 +18,9 @@ public record AlertRow(String incident, Alert.Severity severity, String title, S
         String acknowledgedBy, String suppressed, String command) {
     static AlertRow of(FiringAlert firing, Map<String, String> acknowledgements) {
         var alert = firing.alert();
-        String command = alert.command().isEmpty() ? CommandLine.evenkeel("why", alert.key()) : alert.command();
+
         return new AlertRow(alert.key(), alert.severity(), alert.title(), alert.label(Labels.CLUSTER), alert.since(),
-                acknowledgements.getOrDefault(alert.key(), ""), firing.suppressed(), command);
+                acknowledgements.getOrDefault(alert.key(), ""), firing.suppressed(), alert.nextCommand());
     }
 
     /** An acknowledged incident still does: a person is working on it. */

@@ -11,6 +11,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.order.OrdersInForce;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,7 +69,7 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
 
         public static Order of(StandingOrder order) {
             return new Order(order.id(), order.kind(), order.subject(), order.by(), order.reason(), order.setAt(),
-                    order.expiresAt().equals(Instant.MAX) ? null : order.expiresAt(), order.releaseCommand());
+                    order.expiresAt().equals(Instant.MAX) ? null : order.expiresAt(), CommandLine.of(order.remedy()));
         }
     }
 

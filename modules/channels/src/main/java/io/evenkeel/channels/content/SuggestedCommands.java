@@ -2,8 +2,10 @@ package io.evenkeel.channels.content;
 
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.notification.Notification;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,10 +25,9 @@ final class SuggestedCommands {
                     .findFirst()
                     .ifPresent(commands::add);
             if (notification.acknowledgedBy().isEmpty()) {
-                commands.add(CommandLine.evenkeel("acknowledge", notification.incident()) + " " + CommandLine.REASON);
+                commands.add(CommandLine.of(new Remedy.Acknowledge(notification.incident())));
             }
-            silenceable(notification).ifPresent(
-                    subject -> commands.add(CommandLine.evenkeel("silence", subject) + " " + CommandLine.REASON));
+            silenceable(notification).ifPresent(subject -> commands.add(CommandLine.of(new Remedy.Silence(subject))));
         }
         return commands;
     }
@@ -35,7 +36,7 @@ final class SuggestedCommands {
      * The alert or its node if one alert fires, otherwise the cluster that all firing alerts have in common. Empty if
      * one of them is a page, because a page must not be silenced out of habit.
      */
-    private static Optional<String> silenceable(Notification notification) {
+    private static Optional<Subject> silenceable(Notification notification) {
         var firing = notification.alerts().stream().filter(Alert::fires).toList();
         if (firing.isEmpty() || firing.stream().anyMatch(alert -> alert.severity() == Alert.Severity.PAGE)) {
             return Optional.empty();
@@ -46,10 +47,11 @@ final class SuggestedCommands {
         }
         var first = firing.getFirst();
         if (notification.firing() > 1 || first.subject().equals(cluster)) {
-            return Optional.of(cluster);
+            return Optional.of(new Subject.Named(cluster));
         }
         return Optional.of(first.label(Labels.NODE).isEmpty()
-                ? Labels.NAME + "=" + first.label(Labels.NAME) + "," + Labels.CLUSTER + "=" + cluster
-                : first.subject());
+                ? new Subject.Matching(
+                        Labels.NAME + "=" + first.label(Labels.NAME) + "," + Labels.CLUSTER + "=" + cluster)
+                : Subject.parse(first.subject()));
     }
 }

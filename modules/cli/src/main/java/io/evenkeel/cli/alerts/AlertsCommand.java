@@ -6,7 +6,7 @@ import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.notification.FiringAlert;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.text.ReportTimes;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -59,8 +59,7 @@ public final class AlertsCommand implements Callable<Integer> {
                     alert.title(), alert.key(), each.suppressed().isEmpty() ? "-" : each.suppressed());
         }
         table.print(out);
-        out.println(
-                "\nFor details and your next step: " + CommandLine.evenkeel("why", firing.getFirst().alert().key()));
+        out.println("\nFor details and your next step: " + CommandLine.of(firing.getFirst().alert().explanation()));
     }
 
     ConfigOption config() {

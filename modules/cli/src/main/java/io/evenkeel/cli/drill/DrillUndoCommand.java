@@ -4,6 +4,7 @@ import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.drills.Fault;
 import io.evenkeel.drills.ShellCommand;
 import io.evenkeel.drills.stage.StageFailure;
@@ -42,7 +43,7 @@ final class DrillUndoCommand implements Callable<Integer> {
                         .service(run.service())
                         .filter(status -> !status.active().equals(run.target().cluster()))
                         .isPresent()) {
-                    out.println("Traffic has moved. The way back is: " + run.wayBack());
+                    out.println("Traffic has moved. The way back is: " + CommandLine.of(run.wayBack()));
                 }
             }
             out.println(open.isEmpty()

@@ -1,7 +1,8 @@
 package io.evenkeel.cli.explain;
 
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.ReportTimes;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -10,17 +11,17 @@ import java.util.stream.Stream;
 /**
  * An alert as text, with the next command to type.
  *
- * @param asked the subject of {@code evenkeel why}, so that the next command is not the same one
+ * @param asked what the operator has just run, so that the next command is not the same one
  */
-record AlertReport(PrintWriter out, String asked, Instant now) {
+record AlertReport(PrintWriter out, Remedy asked, Instant now) {
 
     void print(Alert alert) {
         out.println(alert.title());
         out.println("  " + (alert.fires() ? "fires, " + alert.severity().label() : "resolved") + ", began "
                 + ReportTimes.relative(alert.since(), now));
         alert.lines().forEach(line -> out.println("  " + line));
-        Stream.of(alert.command(), CommandLine.evenkeel("why", alert.key()))
-                .filter(command -> !command.isEmpty() && !command.equals(CommandLine.evenkeel("why", asked)))
+        Stream.of(alert.nextCommand(), CommandLine.of(alert.explanation()))
+                .filter(command -> !command.equals(CommandLine.of(asked)))
                 .findFirst()
                 .ifPresent(command -> out.println("  now: " + command));
         out.println();

@@ -2,6 +2,7 @@ package io.evenkeel.cli.explain;
 
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.text.ReportTimes;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -27,7 +28,7 @@ public record GateTable(List<GateAnswer> gates) {
         out.println();
         table.print(out);
         gates.stream()
-                .filter(gate -> !gate.isYes() && !gate.command().isEmpty())
-                .forEach(gate -> out.println("  to pass " + gate.gate() + ": " + gate.command()));
+                .filter(gate -> !gate.isYes() && !gate.remedies().isEmpty())
+                .forEach(gate -> out.println("  to pass " + gate.gate() + ": " + CommandLine.of(gate.remedies())));
     }
 }

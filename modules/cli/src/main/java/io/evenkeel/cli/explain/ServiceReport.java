@@ -3,9 +3,12 @@ package io.evenkeel.cli.explain;
 import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
@@ -28,11 +31,14 @@ record ServiceReport(PrintWriter out, Instant now) {
         status.map(ServiceStatus::steering)
                 .filter(Steering::route53Decides)
                 .ifPresent(steering -> out.println("  Route 53's own checks decide: " + steering.reason()));
-        out.println("  to see whether it could fail over now: " + CommandLine.evenkeel("can-failover", service));
+        out.println("  to see whether it could fail over now: "
+                + CommandLine.of(new Remedy.CheckFailover(new ServiceId(service))));
         out.println();
         if (alerts.isEmpty()) {
             out.println("No alert about it or its clusters fires.");
         }
-        alerts.stream().sorted(Alert.MOST_URGENT_FIRST).forEach(new AlertReport(out, service, now)::print);
+        alerts.stream()
+                .sorted(Alert.MOST_URGENT_FIRST)
+                .forEach(new AlertReport(out, new Remedy.Explain(new Subject.Named(service)), now)::print);
     }
 }

@@ -13,6 +13,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeSearch;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.health.ClusterExplanation;
 import io.evenkeel.core.health.ClusterHealth;
 import io.evenkeel.core.health.NodeExplanation;
@@ -20,6 +21,7 @@ import io.evenkeel.core.health.NodeHealth;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.health.policy.NodePolicy;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.topology.replay.ClusterReplay;
@@ -118,7 +120,7 @@ public final class WhyCommand implements Callable<Integer> {
             output.printJson(decisions.isEmpty() ? alerts : decisions);
             return;
         }
-        alerts.forEach(new AlertReport(out, subject, session.fleet().now())::print);
+        alerts.forEach(new AlertReport(out, new Remedy.ExplainIncident(subject), session.fleet().now())::print);
         if (!decisions.isEmpty()) {
             new IncidentReport(out, session.fleet().now()).print(decisions);
         }
@@ -133,7 +135,8 @@ public final class WhyCommand implements Callable<Integer> {
         } else if (alerts.isEmpty()) {
             out.println("no " + subject + " alert fires. To list all that do: evenkeel alerts");
         } else {
-            alerts.forEach(new AlertReport(out, subject, session.fleet().now())::print);
+            alerts.forEach(
+                    new AlertReport(out, new Remedy.Explain(Subject.parse(subject)), session.fleet().now())::print);
         }
     }
 
@@ -248,7 +251,7 @@ public final class WhyCommand implements Callable<Integer> {
                 .stream()
                 .filter(alert -> alert.subject().equals(about))
                 .sorted(Alert.MOST_URGENT_FIRST)
-                .forEach(new AlertReport(out, about, session.fleet().now())::print);
+                .forEach(new AlertReport(out, new Remedy.Explain(Subject.parse(about)), session.fleet().now())::print);
     }
 
     private void footer(Optional<String> state, String replayed, Instant from, long records) {

@@ -1,6 +1,6 @@
 package io.evenkeel.cli.lab;
 
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.events.json.Json;
 import java.io.IOException;
 import java.util.Map;
@@ -31,8 +31,8 @@ final class LabStatusCommand implements Callable<Integer> {
         out.println("the lab is running, pid " + addresses.pid());
         addresses.environment().forEach((name, value) -> out.println("  %-30s %s".formatted(name, value)));
         out.println();
-        out.println("For services, clusters and nodes: "
-                + CommandLine.evenkeel("status", "--all", "--config", addresses.config()));
+        out.println("For services, clusters and nodes: " + "evenkeel status --all --config "
+                + CommandLine.quoted(addresses.config()));
         return 0;
     }
 }

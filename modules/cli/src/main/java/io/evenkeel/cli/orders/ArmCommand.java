@@ -1,6 +1,7 @@
 package io.evenkeel.cli.orders;
 
 import io.evenkeel.admin.ActiveOrders;
+import io.evenkeel.core.remedy.CommandLine;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ public final class ArmCommand implements Callable<Integer> {
             var result = session.orders().arm(armed.subject(), armed.action(), lasting, options.author(reason.text()));
             var order = result.order();
             options.print(order.subject() + " is armed" + (lasting == null ? "" : " until " + order.expiresAt())
-                    + ". To end it: " + order.releaseCommand());
+                    + ". To end it: " + CommandLine.of(order.remedy()));
             if (!result.stillDisarmed().isEmpty()) {
                 options.print("These orders still disarm what they cover. To end them:"
                         + ActiveOrders.releaseCommands(result.stillDisarmed()));

@@ -13,7 +13,8 @@ import io.evenkeel.core.decision.OperationPlan;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationStep;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -57,7 +58,7 @@ final class OperationRun {
 
         session.orders().start(draft);
         text().println("This continues if you press Ctrl-C. To see it again: "
-                + CommandLine.evenkeel("why", draft.incident()));
+                + CommandLine.of(new Remedy.ExplainIncident(draft.incident())));
         draft.stopCommand().ifPresent(stop -> text().println("To stop it before the call to AWS: " + stop));
         var decisions = follow(session.history(), draft.incident());
         var state = OperationState.of(decisions);
@@ -122,8 +123,8 @@ final class OperationRun {
 
     private static String summary(OperationState state) {
         return switch (state) {
-            case NOT_STARTED ->
-                "No run process has answered, and the order has expired. Check them: " + CommandLine.evenkeel("doctor");
+            case NOT_STARTED -> "No run process has answered, and the order has expired. Check them: "
+                    + CommandLine.of(new Remedy.Diagnose());
             case RUNNING, OVERDUE -> "This takes too long. Evenkeel continues, and has raised an alert.";
             case REFUSED -> "Not done. The lines above say why.";
             case DONE -> "Done.";

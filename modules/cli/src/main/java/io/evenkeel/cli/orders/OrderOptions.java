@@ -6,6 +6,7 @@ import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.core.decision.OrderScope;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.CommandLine;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -57,7 +58,7 @@ final class OrderOptions {
         var scope = OrderScope.of(order, read.clusterIds(), read.policies().decision().services());
         printAll("Stopped", scope.stopped());
         printAll("Not stopped", scope.possible());
-        print("To end it: " + order.releaseCommand());
+        print("To end it: " + CommandLine.of(order.remedy()));
     }
 
     private void printAll(String title, List<String> lines) {

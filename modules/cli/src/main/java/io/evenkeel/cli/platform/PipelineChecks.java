@@ -5,11 +5,13 @@ import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.ReportTimes;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
@@ -87,7 +89,7 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
     private static List<Finding> failover(FailoverCheck check) {
         String service = check.service().id().value();
         String no = service + " could not fail over now: ";
-        String fix = CommandLine.evenkeel("can-failover", service);
+        String fix = CommandLine.of(new Remedy.CheckFailover(new ServiceId(service)));
         var gates = check.decision()
                 .gates()
                 .stream()

@@ -4,7 +4,7 @@ import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.policy.PolicySet;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.topology.policy.PolicyDifference;
@@ -96,7 +96,7 @@ final class FilePolicy implements AutoCloseable {
 
     private void alert(PolicySet inForce) {
         String difference = PolicyDifference.between(own, inForce);
-        String settle = CommandLine.evenkeel("publish-policy", "--config", file.toString());
+        var settle = new Remedy.PublishPolicy(file.toString());
         LOG.atWarn()
                 .addKeyValue("file", file)
                 .addKeyValue("difference", difference)

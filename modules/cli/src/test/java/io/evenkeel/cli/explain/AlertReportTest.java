@@ -3,6 +3,8 @@ package io.evenkeel.cli.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.remedy.Remedy;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;
@@ -28,7 +30,9 @@ final class AlertReportTest {
                 "a/n1 is down", List.of(), command, Instant.EPOCH, Instant.EPOCH);
         var out = new StringWriter();
 
-        new AlertReport(new PrintWriter(out), asked, Instant.EPOCH).print(alert);
+        new AlertReport(new PrintWriter(out),
+                asked.contains("@") ? new Remedy.ExplainIncident(asked) : new Remedy.Explain(Subject.parse(asked)),
+                Instant.EPOCH).print(alert);
 
         assertThat(out.toString().lines().skip(2).collect(Collectors.joining()))
                 .isEqualTo(printed.isEmpty() ? "" : "  now: " + printed);

@@ -1,5 +1,7 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -63,6 +65,15 @@ public record Alert(String key, int sequence, Status status, Severity severity, 
     public static String fittingTitle(String text) {
         String line = text.replace('\n', ' ').replace('\r', ' ');
         return line.length() <= MAX_TITLE ? line : line.substring(0, MAX_TITLE - 3) + "...";
+    }
+
+    /** What to type next. Each alert has an explanation, even if it names no command. */
+    public String nextCommand() {
+        return command.isEmpty() ? CommandLine.of(explanation()) : command;
+    }
+
+    public Remedy explanation() {
+        return new Remedy.ExplainIncident(key);
     }
 
     public boolean fires() {

@@ -1,5 +1,7 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -18,7 +20,21 @@ record AlertText(String title, List<String> lines, String command) {
         title = fitting;
     }
 
-    static AlertText of(String title, String command, String... lines) {
-        return new AlertText(title, List.of(lines), command);
+    /** @param next empty if there is nothing to do */
+    static AlertText of(String title, List<String> lines, List<? extends Remedy> next) {
+        return new AlertText(title, lines, CommandLine.of(next));
+    }
+
+    static AlertText of(String title, Remedy next, String... lines) {
+        return of(title, List.of(lines), List.of(next));
+    }
+
+    /** There is nothing to do. */
+    static AlertText of(String title, String... lines) {
+        return of(title, List.of(lines), List.of());
+    }
+
+    static AlertText of(Alert alert) {
+        return new AlertText(alert.title(), alert.lines(), alert.command());
     }
 }

@@ -2,14 +2,18 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Times;
 import java.time.Instant;
 import java.util.Collection;
@@ -29,15 +33,14 @@ final class AlertTexts {
         return AlertText.of(
                 "No results from the agents of vantage " + first.vantage().name()
                         + ". Evenkeel continues with the others",
-                why(first.cluster().value()),
+                why(first.cluster()),
                 "Start the agents of " + first.vantage().name() + " again, or repair their connection to Kafka",
                 "They watch: " + clusters(affected), first.reason());
     }
 
     static AlertText doubted(List<KnownVantage> affected) {
         var first = affected.getFirst();
-        return AlertText.of("vantage " + first.vantage().name() + " has a problem of its own",
-                why(first.cluster().value()),
+        return AlertText.of("vantage " + first.vantage().name() + " has a problem of its own", why(first.cluster()),
                 "Evenkeel ignores the failures that it reports. Check its host and network",
                 "Clusters: " + clusters(affected), first.reason());
     }
@@ -53,27 +56,23 @@ final class AlertTexts {
                 .map(cluster -> cluster.cluster().value())
                 .toList();
         return AlertText.of("Evenkeel does not know the state of any cluster, so it cannot detect failures",
-                CommandLine.evenkeel("doctor"),
+                new Remedy.Diagnose(),
                 "Check whether your clients are served. Then start the agents, or repair their connection to Kafka",
                 failed.isEmpty() ? "" : "Before that, these had failed: " + String.join(", ", failed),
                 silent.isEmpty() ? "" : "No results from: " + String.join(", ", silent));
     }
 
     static AlertText actionsStalled() {
-        return AlertText.of("Evenkeel cannot act: no process carries out its decisions", CommandLine.evenkeel("alerts"),
+        return AlertText.of("Evenkeel cannot act: no process carries out its decisions", new Remedy.ListAlerts(),
                 "Other alerts may say that Evenkeel acts. It does not: replace nodes and move traffic yourself",
                 "Read the logs of the run processes");
     }
 
     static AlertText noPager(Set<String> pagers) {
         return AlertText.of("Pages reach nobody: no channel delivers them",
-                pagers.stream()
-                        .sorted()
-                        .findFirst()
-                        .map(channel -> CommandLine.evenkeel("alerts", "send-test", channel))
-                        .orElse(""),
-                "Channels: " + pagers.stream().sorted().collect(Collectors.joining(", ")),
-                "Until one delivers again, look at: " + CommandLine.evenkeel("alerts"));
+                List.of("Channels: " + pagers.stream().sorted().collect(Collectors.joining(", ")),
+                        "Until one delivers again, look at: " + CommandLine.of(new Remedy.ListAlerts())),
+                pagers.stream().sorted().limit(1).map(Remedy.TestChannel::new).toList());
     }
 
     static AlertText incomplete(NodeId node, KnownDecision progress) {
@@ -82,8 +81,9 @@ final class AlertTexts {
                 node + (isOverdue
                         ? " was replaced, but no new node has come up"
                         : " is being replaced. The new node is not up yet"),
-                isOverdue ? why(progress.incident()) : "", progress.blocks().getFirst().detail(),
-                "Evenkeel replaces no other node of " + node.cluster() + " until the new node is UP");
+                List.of(progress.blocks().getFirst().detail(),
+                        "Evenkeel replaces no other node of " + node.cluster() + " until the new node is UP"),
+                isOverdue ? List.of(new Remedy.ExplainIncident(progress.incident())) : List.of());
     }
 
     static AlertText following(Decision decision) {
@@ -91,33 +91,31 @@ final class AlertTexts {
                 decision.verdict() == Decision.Verdict.OVERDUE
                         ? "clients of " + decision.subject() + " do not reach its active cluster"
                         : decision.subject() + " has moved. Clients follow when their DNS entry expires",
-                why(decision.subject()), decision.reason());
+                new Remedy.Explain(new Subject.Named(decision.subject())), decision.reason());
     }
 
     static AlertText notReady(TrafficCheck check) {
-        return new AlertText("a failover of " + check.service() + " would not work now", check.problems(),
-                CommandLine.evenkeel("can-failover", check.service().value()));
+        return AlertText.of("a failover of " + check.service() + " would not work now", check.problems(),
+                List.of(new Remedy.CheckFailover(check.service())));
     }
 
     static AlertText route53Decides(ServiceStatus status) {
         return AlertText.of(
                 "Route 53's own checks decide about " + status.service() + ": " + status.steering().reason(),
-                CommandLine.evenkeel("can-failover", status.service().value()),
-                "They ignore holds and the data of the standby");
+                new Remedy.CheckFailover(status.service()), "They ignore holds and the data of the standby");
     }
 
     static AlertText regionUnreachable(DecisionPolicy.Service service) {
         return AlertText.of(
                 "Evenkeel is cut off from " + service.placement().primary() + ", where " + service.id() + " runs",
-                why(service.primary().value()),
-                "The agent there does not report, and run cannot search " + service.primary(),
+                why(service.primary()), "The agent there does not report, and run cannot search " + service.primary(),
                 "Traffic stays, because too few vantages see a failure");
     }
 
     static AlertText storm(StopCause stop, List<String> nodes) {
-        String cluster = stop.scope();
+        var cluster = new ClusterId(stop.scope());
         return AlertText.of(cluster + ": " + stop.finding() + ". Evenkeel replaces none", why(cluster),
-                "A common cause is likely. Find it first", resume(cluster),
+                "A common cause is likely. Find it first", resume(Subject.of(cluster)),
                 nodes.isEmpty()
                         ? ""
                         : "Nodes: " + nodes.stream().limit(NAMED_NODES).collect(Collectors.joining(", "))
@@ -126,32 +124,32 @@ final class AlertTexts {
 
     static AlertText impaired(Decision decision, StopCause stop) {
         String zone = stop.scope();
-        return AlertText.of("a whole zone fails: " + stop.finding(), why(decision.incident()),
-                "Evenkeel replaces no node in " + zone, resume("zone:" + zone),
+        return AlertText.of("a whole zone fails: " + stop.finding(), new Remedy.ExplainIncident(decision.incident()),
+                "Evenkeel replaces no node in " + zone, resume(new Subject.Zone(zone)),
                 "Consider moving traffic out of the zone by hand (zonal shift)");
     }
 
-    /** @param subject a cluster, or a zone as {@code zone:NAME} */
-    private static String resume(String subject) {
-        return "If the instances are lost, let Evenkeel replace them: " + CommandLine.evenkeel("resume", subject) + " "
-                + CommandLine.REASON;
+    private static String resume(Subject subject) {
+        return "If the instances are lost, let Evenkeel replace them: " + CommandLine.of(new Remedy.Resume(subject));
     }
 
     static AlertText braked(Decision decision, StopCause stop) {
-        return AlertText.of("Evenkeel has stopped all replacements: " + stop.finding(), why(decision.incident()),
+        return AlertText.of("Evenkeel has stopped all replacements: " + stop.finding(),
+                new Remedy.ExplainIncident(decision.incident()),
                 "Services still fail over. No node is replaced until you run: "
-                        + CommandLine.evenkeel("release", "--brake") + " --by NAME " + CommandLine.REASON);
+                        + CommandLine.of(new Remedy.Release(StandingOrder.Kind.BRAKE, Subject.EVERYTHING, null)));
     }
 
     static AlertText factsMissing(String cluster, String problem) {
-        return AlertText.of("Evenkeel cannot see everything that it needs to replace nodes of " + cluster, why(cluster),
-                problem, "If a node fails, a gate may block its replacement until this can be read");
+        return AlertText.of("Evenkeel cannot see everything that it needs to replace nodes of " + cluster,
+                why(new ClusterId(cluster)), problem,
+                "If a node fails, a gate may block its replacement until this can be read");
     }
 
     static AlertText ruleError(String cluster, String error) {
-        return AlertText.of("Evenkeel has an internal error and takes no action for " + cluster,
-                CommandLine.evenkeel("release", cluster),
-                "Check the cluster yourself. Then let Evenkeel try again: " + CommandLine.evenkeel("release", cluster),
+        var retry = new Remedy.Release(StandingOrder.Kind.HOLD, new Subject.Named(cluster), null);
+        return AlertText.of("Evenkeel has an internal error and takes no action for " + cluster, retry,
+                "Check the cluster yourself. Then let Evenkeel try again: " + CommandLine.of(retry),
                 "This is a bug. The record that caused it is on the topic dead-letters", error);
     }
 
@@ -162,14 +160,14 @@ final class AlertTexts {
             case 0 -> "some clusters";
             case 1, 2, 3 -> names;
             default -> clusters.size() + " clusters";
-        } + ". Failures there go unnoticed", CommandLine.evenkeel("doctor"),
+        } + ". Failures there go unnoticed", new Remedy.Diagnose(),
                 "Check whether your clients are served. Then repair the run processes or Kafka",
                 "Last check: " + Times.minute(since, now), clusters.size() > 3 ? "Clusters: " + names : "");
     }
 
     static AlertText notDelivering(Delivery delivery) {
         return AlertText.of("channel " + delivery.channel() + " does not deliver",
-                CommandLine.evenkeel("alerts", "send-test", delivery.channel()),
+                new Remedy.TestChannel(delivery.channel()),
                 delivery.outcome() == Delivery.Outcome.HANDED_OVER
                         ? "Evenkeel uses " + delivery.via() + " instead"
                         : "No other channel takes over. Evenkeel keeps trying",
@@ -190,7 +188,7 @@ final class AlertTexts {
         } + outcome.detail();
     }
 
-    static String why(String subjectOrIncident) {
-        return CommandLine.evenkeel("why", subjectOrIncident);
+    static Remedy why(ClusterId cluster) {
+        return new Remedy.Explain(Subject.of(cluster));
     }
 }

@@ -4,11 +4,12 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command.ClusterTask;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.health.IncidentId;
-import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.remedy.Remedy;
 import java.util.SortedMap;
 
 /** The alerts about write blocks and allocation exclusions that Evenkeel has set. */
@@ -31,7 +32,7 @@ final class CleanupAlerts {
             var text = AlertText.of(
                     "A switch of " + task.subject() + " has blocked writes on " + task.cluster()
                             + ". This also stops replication into it",
-                    OneTimeOrder.unblockCommand(task.subject()),
+                    new Remedy.Unblock(new ServiceId(task.subject())),
                     "The block rejects clients that keep old connections. Remove it when all clients have moved",
                     "Until then, " + task.cluster() + " falls behind and cannot take over", outcome.detail());
             report(subject, Severity.WARN, Labels.of(AlertName.WRITES_BLOCKED, Labels.SERVICE, task.subject()), text);
@@ -51,7 +52,7 @@ final class CleanupAlerts {
                     ? "Writes of " + decision.subject() + " may fail: Evenkeel cannot remove its write block"
                     : "Evenkeel cannot remove its allocation exclusion of " + decision.subject();
             report(subject, blocksWrites ? Severity.PAGE : Severity.WARN, labels, AlertText.of(title,
-                    AlertTexts.why(decision.incident()), "Evenkeel keeps trying", decision.reason()));
+                    new Remedy.ExplainIncident(decision.incident()), "Evenkeel keeps trying", decision.reason()));
         } else if (decision.verdict() != Verdict.IN_PROGRESS) {
             step.resolve(subject, decision.reason());
         }

@@ -1,10 +1,11 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.state.DataVerdict;
 import io.evenkeel.core.health.event.ClusterCause;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,7 +37,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
     }
 
     AlertText undecided() {
-        return AlertText.of(names(served()) + " down", "", reason());
+        return AlertText.of(names(served()) + " down", reason());
     }
 
     AlertText failed() {
@@ -52,7 +53,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
         if (unproved.isPresent()) {
             var use = unproved.get();
             return AlertText.of(use.service() + " may still be down. Traffic was moved to " + use.other(),
-                    CommandLine.evenkeel("why", use.service().value()), "No search through its name has worked yet",
+                    new Remedy.Explain(Subject.of(use.service())), "No search through its name has worked yet",
                     reason());
         }
         var first = uses.getFirst();
@@ -76,7 +77,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                 .filter(use -> !use.equals(stuck))
                 .forEach(use -> lines.add(use.service() + ": " + texts(use).sentence()));
         lines.add(reason());
-        return new AlertText(names(served) + " down. " + texts.sentence(), lines, texts.command());
+        return AlertText.of(names(served) + " down. " + texts.sentence(), lines, texts.next());
     }
 
     private FailoverTexts texts(ServiceUse use) {
@@ -110,8 +111,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
 
     AlertText degraded() {
         if (cluster.isRecovering() && cluster.cause() != ClusterCause.LOGINS_FAIL) {
-            return AlertText.of(cluster.cluster() + " works again. Evenkeel watches it until it is stable", "",
-                    reason());
+            return AlertText.of(cluster.cluster() + " works again. Evenkeel watches it until it is stable", reason());
         }
         return switch (cluster.cause()) {
             case LOGINS_FAIL -> AlertText.of("Logins fail on " + cluster.cluster() + ": it cannot check any API key",
@@ -145,14 +145,14 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
     static AlertText unprotected(ServiceUse use, ClusterId primary, boolean works, DataVerdict data) {
         String still = use.service() + " runs on " + use.other() + " and cannot fail over again. ";
         if (!works) {
-            return AlertText.of(still + primary + " is not healthy yet", "");
+            return AlertText.of(still + primary + " is not healthy yet");
         }
-        String why = CommandLine.evenkeel("why", use.service().value());
-        String back = OneTimeOrder.switchCommand(use.service(), primary);
+        var why = new Remedy.Explain(Subject.of(use.service()));
+        var back = new Remedy.Switch(use.service(), primary);
         String copy = "First copy the new data from " + use.other() + " to " + primary;
         return switch (data) {
             case DataVerdict.NotChecked _ -> AlertText.of(still + primary + " works: move traffic back", why,
-                    copy + " (data not checked). Then run: " + back);
+                    copy + " (data not checked). Then run: " + CommandLine.of(back));
             case DataVerdict.CaughtUp(var detail) ->
                 AlertText.of(use.service() + " runs on " + use.other() + ". " + primary + " is ready for a failback",
                         back, detail);
@@ -162,8 +162,8 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
         };
     }
 
-    private String why() {
-        return CommandLine.evenkeel("why", cluster.cluster().value());
+    private Remedy why() {
+        return AlertTexts.why(cluster.cluster());
     }
 
     private String reason() {

@@ -3,12 +3,13 @@ package io.evenkeel.core.alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.state.DataVerdict;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.util.List;
 
@@ -63,7 +64,7 @@ final class DataAlerts {
                     : "its data cannot be compared";
             reportAfter(delay, name, Severity.WARN, service.id(),
                     AlertText.of(service.id() + " would not fail over, because " + why,
-                            CommandLine.evenkeel("can-failover", service.id().value()), verdict.detail()));
+                            new Remedy.CheckFailover(service.id()), verdict.detail()));
         } else {
             state.begun().remove(subject(name, service.id()));
         }
@@ -88,7 +89,7 @@ final class DataAlerts {
                     AlertText.of(
                             "Clients of " + service.id() + " wrote to " + old + " after traffic moved. " + active
                                     + " lacks these writes",
-                            CommandLine.evenkeel("why", service.id().value()), "Indices: " + String.join(", ", indices),
+                            new Remedy.Explain(Subject.of(service.id())), "Indices: " + String.join(", ", indices),
                             "Restart the clients that keep old connections. Then copy their writes to " + active));
         }
     }
@@ -100,7 +101,7 @@ final class DataAlerts {
                 .ifPresentOrElse(
                         steps -> reportAfter(Duration.ZERO, name, Severity.PAGE, service.id(),
                                 AlertText.of("Writes fail for " + service.id() + ": " + active + " is a CCR follower",
-                                        CommandLine.evenkeel("why", service.id().value()), steps)),
+                                        new Remedy.Explain(Subject.of(service.id())), steps)),
                         () -> resolve(name, service.id(), active + " is no CCR follower"));
     }
 

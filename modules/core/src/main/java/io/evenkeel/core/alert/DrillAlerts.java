@@ -2,7 +2,7 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.IncidentId;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;
@@ -93,7 +93,7 @@ public final class DrillAlerts {
     private Problem interrupted(String subject, DrillRun run) {
         var text =
                 AlertText.of("The drill " + run.drill() + " was interrupted. " + run.target() + " may still be broken",
-                        CommandLine.evenkeel("drill", "undo"),
+                        new Remedy.UndoDrill(),
                         run.undo().isEmpty()
                                 ? "It has no fault to undo. Check where the traffic of " + run.service() + " goes"
                                 : "Its fault " + run.undo() + " is not undone",

@@ -1,10 +1,12 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,14 +15,14 @@ import java.util.List;
  * What happens about a service that is down: it fails over now, later, or not until a person acts.
  *
  * @param isMoving whether traffic moves without a person
- * @param command that ends the first block, or moves traffic by hand
+ * @param next ends the first block, or moves traffic by hand
  */
-record FailoverTexts(boolean isMoving, String sentence, List<String> lines, String command) {
+record FailoverTexts(boolean isMoving, String sentence, List<String> lines, List<? extends Remedy> next) {
 
     static FailoverTexts of(ServiceUse use, KnownCluster failed, Instant now) {
         if (use.decision().isEmpty()) {
             return new FailoverTexts(false, "Evenkeel has not decided yet what to do", List.of(),
-                    CommandLine.evenkeel("why", failed.cluster().value()));
+                    List.of(AlertTexts.why(failed.cluster())));
         }
         var decision = use.decision().get();
         var lines = new ArrayList<String>();
@@ -28,18 +30,18 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, Stri
             lines.add(decision.attempt());
         }
         if (decision.verdict() == Verdict.ACT) {
-            return new FailoverTexts(true, "Evenkeel moves its traffic to " + use.other() + " now", lines, "");
+            return new FailoverTexts(true, "Evenkeel moves its traffic to " + use.other() + " now", lines, List.of());
         }
         var lasting = decision.lasting();
         if (lasting.stream()
                 .anyMatch(block -> block.gate() == GateName.LATCH && block.answer() == GateAnswer.Answer.WAIT)) {
-            return new FailoverTexts(true, "A switch to " + use.other() + " is in progress", lines, "");
+            return new FailoverTexts(true, "A switch to " + use.other() + " is in progress", lines, List.of());
         }
         if (lasting.isEmpty()) {
             lines.add("To keep traffic on " + failed.cluster() + ": "
-                    + CommandLine.evenkeel("hold", use.service().value()) + " " + CommandLine.REASON);
+                    + CommandLine.of(new Remedy.Hold(Subject.of(use.service()))));
             return new FailoverTexts(true, "Traffic moves to " + use.other() + " " + decision.when(now) + ", unless "
-                    + failed.cluster() + " recovers", lines, "");
+                    + failed.cluster() + " recovers", lines, List.of());
         }
         return blocked(use, decision, lasting, lines);
     }
@@ -64,11 +66,15 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, Stri
             lasting.stream()
                     .skip(1)
                     .forEach(block -> lines.add("Also blocked by: " + phrase(block, use)
-                            + (block.command().isEmpty() ? "" : ". To end that: " + block.command())));
+                            + (block.remedies().isEmpty()
+                                    ? ""
+                                    : ". To end that: " + CommandLine.of(block.remedies()))));
         }
 
-        String command = first.command().isEmpty() ? AlertTexts.why(decision.incident()) : first.command();
-        return new FailoverTexts(false, sentence, lines, command);
+        return new FailoverTexts(false, sentence, lines,
+                first.remedies().isEmpty()
+                        ? List.of(new Remedy.ExplainIncident(decision.incident()))
+                        : first.remedies());
     }
 
     private static String phrase(GateAnswer block, ServiceUse use) {

@@ -67,7 +67,7 @@ final class NodeAlerts {
         state.begun().put(LEFT + node.node(), step.now());
         report(node, AlertName.NODE_DOWN, Severity.WARN,
                 AlertText.of(node.node() + " has left its cluster. Evenkeel did not watch it, and does not replace it",
-                        AlertTexts.why(node.node().cluster().value()), "Check whether it was removed on purpose"));
+                        AlertTexts.why(node.node().cluster()), "Check whether it was removed on purpose"));
     }
 
     private void forgetLeft() {

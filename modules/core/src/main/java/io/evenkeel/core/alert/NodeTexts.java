@@ -1,11 +1,14 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +41,7 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
         String risk = hasQuorum ? "If one more master fails, " + writes : "Too few masters are up, so " + writes;
         String consequence = isLastVoter() ? risk : "Enough other masters are up";
         if (hasQuorum && node.dead() && node.inGroup()) {
-            return AlertText.of(node.node() + " is down. " + consequence,
-                    CommandLine.evenkeel("replace", node.node().toString()) + " " + CommandLine.REASON,
+            return AlertText.of(node.node() + " is down. " + consequence, new Remedy.Replace(node.node()),
                     "Evenkeel never replaces a master by itself. Start it again, or replace its instance",
                     node.voters().toString(), node.reason());
         }
@@ -50,7 +52,7 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
 
     private AlertText dataNodeDown() {
         if (decision == null) {
-            return AlertText.of(node.node() + " is down", "", node.reason());
+            return AlertText.of(node.node() + " is down", node.reason());
         }
         var lines = new ArrayList<String>();
         if (!decision.attempt().isEmpty()) {
@@ -59,38 +61,39 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
         var lasting = decision.lasting();
         if (decision.verdict() == Verdict.ACT) {
             lines.add(node.reason());
-            return new AlertText(node.node() + " is down. Evenkeel replaces it now", lines, "");
+            return AlertText.of(node.node() + " is down. Evenkeel replaces it now", lines, List.of());
         }
         if (lasting.isEmpty()) {
-            lines.add("To keep its instance: " + CommandLine.evenkeel("hold", node.node().toString()) + " "
-                    + CommandLine.REASON);
+            lines.add("To keep its instance: " + CommandLine.of(new Remedy.Hold(Subject.of(node.node()))));
             lines.add(node.reason());
-            return new AlertText(
+            return AlertText.of(
                     node.node() + " is down. Evenkeel replaces it " + decision.when(now) + ", unless it recovers",
-                    lines, "");
+                    lines, List.of());
         }
         var first = lasting.getFirst();
         lines.add(node.reason());
         // Other nodes still serve users, so there is time to ask the colleague who gave the order.
         boolean ordered = KnownDecision.isOrder(first);
-        if (ordered && !first.command().isEmpty()) {
-            lines.add("To let Evenkeel replace it: " + first.command());
+        if (ordered && !first.remedies().isEmpty()) {
+            lines.add("To let Evenkeel replace it: " + CommandLine.of(first.remedies()));
         }
         String cause =
                 first.gate() == GateName.ARMED ? "Evenkeel is in dry run for " + node.node().cluster() : first.detail();
-        String command = ordered || first.command().isEmpty() ? why() : first.command();
-        return new AlertText(node.node() + " is down and is NOT replaced: " + cause, lines, command);
+
+        return AlertText.of(node.node() + " is down and is NOT replaced: " + cause, lines,
+                ordered || first.remedies().isEmpty() ? List.of(why()) : first.remedies());
     }
 
     AlertText recovering() {
-        return AlertText.of(node.node() + " is back. Evenkeel watches it until it is stable", "", node.reason());
+        return AlertText.of(node.node() + " is back. Evenkeel watches it until it is stable", node.reason());
     }
 
     /** @param lasts longer than after a restart; until then there is nothing to do */
     AlertText unreachable(boolean lasts) {
-        return AlertText.of(node.node() + " is alive, but the agents cannot reach it", lasts ? why() : "",
-                "Evenkeel does not replace a node that is alive. Check the network between it and the agents",
-                node.reason());
+        return AlertText.of(node.node() + " is alive, but the agents cannot reach it",
+                List.of("Evenkeel does not replace a node that is alive. Check the network between it and the agents",
+                        node.reason()),
+                lasts ? List.of(why()) : List.of());
     }
 
     AlertText flapping() {
@@ -107,7 +110,7 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
                 "If it fails, Evenkeel does not replace it", node.reason());
     }
 
-    private String why() {
-        return CommandLine.evenkeel("why", node.node().toString());
+    private Remedy why() {
+        return new Remedy.Explain(Subject.of(node.node()));
     }
 }

@@ -8,7 +8,7 @@ import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.VantageTransition;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -149,15 +149,12 @@ final class ObserverAlerts {
         }
         var since = begin(subject);
         if (!step.now().isBefore(since.plus(BLIND_AFTER))) {
-            step.report(
-                    new Problem(subject, new IncidentId("verdicts", since).toString(), Severity.PAGE,
-                            Labels.of(AlertName.HEALTH_STALLED),
-                            AlertText.of(
-                                    "Evenkeel has no state for " + String.join(", ", missing)
-                                            + ". Failures there go unnoticed",
-                                    CommandLine.evenkeel("doctor"),
-                                    "Start agents that have these clusters in their configuration"),
-                            since));
+            step.report(new Problem(subject, new IncidentId("verdicts", since).toString(), Severity.PAGE,
+                    Labels.of(AlertName.HEALTH_STALLED),
+                    AlertText.of(
+                            "Evenkeel has no state for " + String.join(", ", missing) + ". Failures there go unnoticed",
+                            new Remedy.Diagnose(), "Start agents that have these clusters in their configuration"),
+                    since));
         }
     }
 

@@ -13,7 +13,7 @@ record Problem(String subject, String incident, Severity severity, SortedMap<Str
         Instant since) {
 
     static Problem of(Alert alert) {
-        return new Problem(alert.subject(), alert.key(), alert.severity(), alert.labels(),
-                new AlertText(alert.title(), alert.lines(), alert.command()), alert.since());
+        return new Problem(alert.subject(), alert.key(), alert.severity(), alert.labels(), AlertText.of(alert),
+                alert.since());
     }
 }

@@ -2,9 +2,12 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.Alert.Status;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A process reports a problem that only it can see, or the end of that problem. ALERT keeps one alert for each name and
@@ -24,9 +27,11 @@ public record ProblemReported(AlertName name, String source, Status status, Seve
         lines = List.copyOf(lines);
     }
 
+    /** @param next null if no command helps */
     public static ProblemReported firing(AlertName name, String source, Severity severity, String title,
-            List<String> lines, String command) {
-        return new ProblemReported(name, source, Status.FIRING, severity, Map.of(), title, lines, command);
+            List<String> lines, @Nullable Remedy next) {
+        return new ProblemReported(name, source, Status.FIRING, severity, Map.of(), title, lines,
+                next == null ? "" : CommandLine.of(next));
     }
 
     public static ProblemReported resolved(AlertName name, String source, String reason) {

@@ -1,7 +1,9 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.alert.Alert.Severity;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.util.List;
 
 /** The problems that a {@code run} process reports about itself. */
@@ -16,16 +18,17 @@ public final class RunProblems {
         }
         return ProblemReported.firing(AlertName.RIGHTS_MISSING, host, Severity.PAGE,
                 "Evenkeel on " + host + " lacks rights on Kafka, so it may fail to act or to alert",
-                List.of("To grant them: " + grants), CommandLine.evenkeel("doctor"));
+                List.of("To grant them: " + grants), new Remedy.Diagnose());
     }
 
     /**
-     * @param publish the command that puts the file in force. It is not the next command, because the file may be wrong
+     * @param publish puts the file in force. It is not the next command, because the file may be wrong
      */
-    public static ProblemReported policyDiffers(String source, String host, String difference, String publish) {
+    public static ProblemReported policyDiffers(String source, String host, String difference, Remedy publish) {
         return ProblemReported.firing(AlertName.POLICY_DIFFERS, source, Severity.WARN,
                 "the configuration file on " + host + " differs from the policy in force",
-                List.of(difference + ". To use the file everywhere: " + publish), CommandLine.evenkeel("doctor"));
+                List.of(difference + ". To use the file everywhere: " + CommandLine.of(publish)),
+                new Remedy.Diagnose());
     }
 
     public static ProblemReported brakeFile(String host, String file, boolean exists) {
@@ -35,7 +38,7 @@ public final class RunProblems {
         }
         return ProblemReported.firing(AlertName.BRAKE_FILE, host, Severity.PAGE,
                 "the file " + file + " on " + host + " stops all actions",
-                List.of("To let Evenkeel act again, delete it on that host"), "");
+                List.of("To let Evenkeel act again, delete it on that host"), null);
     }
 
     /** @param topics each with what is wrong; empty if nothing is */
@@ -45,8 +48,7 @@ public final class RunProblems {
         }
         return ProblemReported.firing(AlertName.TOPIC_WRONG, "kafka", Severity.PAGE,
                 "Kafka will delete records that Evenkeel needs: topics have the wrong cleanup.policy",
-                List.of("Correct it with kafka-configs.sh: " + String.join(", ", topics)),
-                CommandLine.evenkeel("topics"));
+                List.of("Correct it with kafka-configs.sh: " + String.join(", ", topics)), new Remedy.ListTopics());
     }
 
     /** @param partitions that a transaction has blocked for a while; empty if there are none */
@@ -58,7 +60,7 @@ public final class RunProblems {
                 "Evenkeel cannot read its input: a publisher keeps a transaction open",
                 List.of("Stop that publisher. kafka-transactions.sh describe-producers finds it",
                         "Blocked: " + String.join(", ", partitions)),
-                CommandLine.evenkeel("doctor"));
+                new Remedy.Diagnose());
     }
 
     /** @param evidence why Evenkeel thinks so */
@@ -66,6 +68,6 @@ public final class RunProblems {
         return ProblemReported.firing(AlertName.ORDERS_LOST, "orders", Severity.PAGE,
                 "Evenkeel is in dry run until you arm it, because orders may have been lost",
                 List.of("First set the brake, holds and disarms again that you still need", "Reason: " + evidence),
-                CommandLine.evenkeel("arm", "*") + " " + CommandLine.REASON);
+                new Remedy.Arm(Subject.EVERYTHING, null));
     }
 }

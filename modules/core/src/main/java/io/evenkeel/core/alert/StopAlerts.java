@@ -66,7 +66,7 @@ final class StopAlerts {
                 .filter(alert -> SOON.contains(alert.label(Labels.NAME)) && alert.severity() == Severity.INFO)
                 .filter(alert -> step.pageUnlessExplained(alert.since()) == Severity.PAGE)
                 .forEach(alert -> step.report(new Problem(alert.subject(), alert.key(), Severity.PAGE, alert.labels(),
-                        new AlertText(alert.title(), alert.lines(), alert.command()), alert.since())));
+                        AlertText.of(alert), alert.since())));
     }
 
     private void raise(Decision decision, Severity severity, SortedMap<String, String> labels, AlertText text) {
@@ -94,7 +94,7 @@ final class StopAlerts {
         } else if (open != null && step.now().isBefore(open.alert().since().plusSeconds(60))) {
             var alert = open.alert();
             step.report(new Problem(alert.subject(), alert.key(), alert.severity(), zoneLabels(zone),
-                    new AlertText(alert.title(), alert.lines(), alert.command()), alert.since()));
+                    AlertText.of(alert), alert.since()));
         }
     }
 

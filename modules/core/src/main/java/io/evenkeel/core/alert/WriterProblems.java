@@ -3,7 +3,7 @@ package io.evenkeel.core.alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.time.Durations;
 import java.time.Duration;
 import java.util.List;
@@ -17,15 +17,15 @@ public record WriterProblems(ServiceId service, ClusterId cluster, String index)
             return ProblemReported.resolved(name, source(),
                     name == AlertName.WRITES_REJECTED ? "no new dead letters" : "writes are applied");
         }
-        String doctor = CommandLine.evenkeel("doctor");
+        var doctor = new Remedy.Diagnose();
         return switch (name) {
             case WRITES_DELAYED -> firing(name, Severity.WARN, "gets no writes. They wait in Kafka", reason, doctor);
             case WRITES_REJECTED ->
                 firing(name, Severity.WARN, "lacks writes that became dead letters", reason, doctor);
             case WRITES_STOPPED ->
                 firing(name, Severity.PAGE, "gets no writes, because they would damage it", reason, doctor);
-            case RESTORE_NEEDED -> firing(name, Severity.PAGE, "lacks data and needs a restore", reason,
-                    CommandLine.evenkeel("restore", cluster.value(), "--repository", "NAME"));
+            case RESTORE_NEEDED ->
+                firing(name, Severity.PAGE, "lacks data and needs a restore", reason, new Remedy.Restore(cluster));
             default -> throw new IllegalArgumentException("a writer does not report " + name);
         };
     }
@@ -42,14 +42,14 @@ public record WriterProblems(ServiceId service, ClusterId cluster, String index)
             return ProblemReported.resolved(name, source, "index " + index + " has a recent snapshot");
         }
         String title = "index " + index + " of " + service + " has no snapshot of the last " + Durations.text(maxAge);
-        return ProblemReported.firing(name, source, Severity.WARN, title, findings, CommandLine.evenkeel("doctor"))
+        return ProblemReported.firing(name, source, Severity.WARN, title, findings, new Remedy.Diagnose())
                 .withLabel(Labels.SERVICE, service.value());
     }
 
-    private ProblemReported firing(AlertName name, Severity severity, String what, String reason, String command) {
+    private ProblemReported firing(AlertName name, Severity severity, String what, String reason, Remedy next) {
         return ProblemReported
                 .firing(name, source(), severity, "index " + index + " of " + cluster + " " + what, List.of(reason),
-                        command)
+                        next)
                 .withLabel(Labels.CLUSTER, cluster.value())
                 .withLabel(Labels.SERVICE, service.value());
     }

@@ -11,6 +11,7 @@ import io.evenkeel.core.decision.state.EndedStop;
 import io.evenkeel.core.decision.state.Isolation;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.ScalingInstance;
+import io.evenkeel.core.remedy.CommandLine;
 import java.time.Instant;
 import java.util.List;
 
@@ -131,6 +132,6 @@ public final class DecisionRules {
         var isolation = new Isolation(cluster, error, step.now());
         step.state().isolations().put(cluster.value(), isolation);
         step.publish(isolation.incident(), isolation.cause(), Decision.Verdict.ACT, "a rule of Evenkeel failed for "
-                + cluster + ": " + error + "; it does nothing there until: evenkeel release " + cluster);
+                + cluster + ": " + error + "; it does nothing there until: " + CommandLine.of(isolation.remedy()));
     }
 }

@@ -2,6 +2,7 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.state.ClusterSituation;
 import io.evenkeel.core.decision.state.Freeze;
@@ -10,6 +11,8 @@ import io.evenkeel.core.decision.state.NodeCount;
 import io.evenkeel.core.decision.state.NodeSituation;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -108,7 +111,7 @@ final class Freezes {
                     "storm: " + freeze.cause().finding() + "; no node of " + freeze.subject() + " is replaced until "
                             + words(step.policy().safety().storm().coolDown())
                             + " after fewer fail. To replace them now, one by one: "
-                            + OneTimeOrder.resumeCommand(freeze.orderSubject()));
+                            + CommandLine.of(new Remedy.Resume(freeze.orderSubject())));
             case ZONE -> publish(freeze, Verdict.DRY_RUN, "zone impaired: " + freeze.cause().finding()
                     + "; no node there is replaced. " + "Move traffic out of the zone by hand (zonal shift)");
         }
@@ -132,7 +135,7 @@ final class Freezes {
                 .freezes()
                 .values()
                 .stream()
-                .filter(freeze -> freeze.orderSubject().equals(order.subject()) && !freeze.resumed())
+                .filter(freeze -> freeze.orderSubject().equals(Subject.parse(order.subject())) && !freeze.resumed())
                 .forEach(freeze -> {
                     var resumed = freeze.withResumed(switch (freeze.kind()) {
                         case STORM -> failing(step.state().cluster(new ClusterId(freeze.subject())));

@@ -17,6 +17,7 @@ import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.CommandLine;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -103,18 +104,18 @@ final class GateEvaluator {
     }
 
     /**
-     * The gates whose change is published. For a failover, these are all gates that do not pass, with the commands that
+     * The gates whose change is published. For a failover, these are all gates that do not pass, with the orders that
      * end them, because its alert names them all. For a replacement, it is only the first one, because a storm has
      * thousands.
      */
     private static List<Fault.Block> blocking(GateContext.Automatic context, GateAnswer deciding) {
         if (context instanceof GateContext.Replacement) {
-            return List.of(new Fault.Block(deciding.gate(), ""));
+            return List.of(new Fault.Block(deciding.gate(), List.of()));
         }
         return Gates.answers(context)
                 .stream()
                 .filter(answer -> !answer.isYes())
-                .map(answer -> new Fault.Block(answer.gate(), answer.command()))
+                .map(answer -> new Fault.Block(answer.gate(), answer.remedies()))
                 .toList();
     }
 
@@ -144,7 +145,7 @@ final class GateEvaluator {
         step.state().put(tripped);
         step.publish(new DecisionOutput.StandingOrderRaised(tripped));
         step.publish(brakeIncident(tripped), StopCause.brake(tripped.reason()), Verdict.ACT, "brake tripped: "
-                + tripped.reason() + "; Evenkeel replaces no node until: " + tripped.releaseCommand());
+                + tripped.reason() + "; Evenkeel replaces no node until: " + CommandLine.of(tripped.remedy()));
         return true;
     }
 

@@ -10,6 +10,8 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.OperationOptions;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,7 +122,7 @@ public record OperationPlan(GateContext.@Nullable Ordered context, OperationOpti
                 .toList();
         var unblocked = whyNotBlocked(move, options);
         var steps = SwitchRules.steps(move, unblocked.isEmpty());
-        String unblock = OneTimeOrder.unblockCommand(order.subject());
+        String unblock = CommandLine.of(new Remedy.Unblock(move.service().id()));
         var warnings = new ArrayList<String>();
         unblocked.ifPresent(
                 why -> warnings.add("Writes may be lost: nothing is blocked or awaited, because " + why + "."));

@@ -2,7 +2,8 @@ package io.evenkeel.core.drill;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -85,10 +86,9 @@ public record DrillRun(String id, String drill, String by, ServiceId service, Ta
         return status == Status.RUNNING || !undo.isEmpty();
     }
 
-    /** The command that moves traffic back to the cluster on which it was before the drill. */
-    public String wayBack() {
-        return CommandLine.evenkeel("switch", service.value(), "--to", target.cluster().value()) + " "
-                + CommandLine.REASON;
+    /** Moves traffic back to the cluster on which it was before the drill. */
+    public Remedy wayBack() {
+        return new Remedy.Switch(service, target.cluster());
     }
 
     public DrillRun withStatus(Status next) {

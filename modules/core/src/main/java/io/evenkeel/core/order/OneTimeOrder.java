@@ -1,10 +1,6 @@
 package io.evenkeel.core.order;
 
-import io.evenkeel.core.action.Action;
-import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.health.IncidentId;
-import io.evenkeel.core.text.CommandLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -67,16 +63,6 @@ public record OneTimeOrder(String id, Kind kind, String incident, String subject
                 now.plus(STARTS_WITHIN), 0, options);
     }
 
-    /** The command that moves the traffic of a service. */
-    public static String switchCommand(ServiceId service, ClusterId to) {
-        return CommandLine.evenkeel("switch", service.value(), "--to", to.value()) + " " + CommandLine.REASON;
-    }
-
-    /** The command that removes the write block that a switch has left. */
-    public static String unblockCommand(String service) {
-        return CommandLine.evenkeel("switch", service, "--unblock") + " " + CommandLine.REASON;
-    }
-
     public static OneTimeOrder acknowledgement(String id, String incident, String by, String reason, Instant now) {
         return new OneTimeOrder(id, Kind.ACKNOWLEDGE, incident, "", by, reason, now, now.plus(TAKEN_WITHIN), 0);
     }
@@ -84,19 +70,6 @@ public record OneTimeOrder(String id, Kind kind, String incident, String subject
     /** @param subject a cluster or {@code zone:NAME} */
     public static OneTimeOrder resumption(String id, String subject, String by, String reason, Instant now) {
         return new OneTimeOrder(id, Kind.RESUME, "", subject, by, reason, now, now.plus(TAKEN_WITHIN), 0);
-    }
-
-    /** The command that approves an action. */
-    public static String approveCommand(String incident, Action action, String subject) {
-        // The incident of a node names the node, but a cluster may have several services.
-        return (action == Action.FAIL_OVER
-                ? CommandLine.evenkeel("approve", incident, subject)
-                : CommandLine.evenkeel("approve", incident)) + " " + CommandLine.REASON;
-    }
-
-    /** The command that lets replacements continue. */
-    public static String resumeCommand(String subject) {
-        return CommandLine.evenkeel("resume", subject) + " " + CommandLine.REASON;
     }
 
     /** The same order, which lasts as long from the time at which Kafka has it. The sender's clock may be wrong. */

@@ -1,12 +1,11 @@
 package io.evenkeel.core.order;
 
 import io.evenkeel.core.action.Action;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -156,26 +155,12 @@ public record StandingOrder(String id, Kind kind, String subject, String by, Str
                 && (named.equals(subject) || subject.equals(named + "/" + action.label()));
     }
 
-    /** The command with which any operator can end it. */
-    public String releaseCommand() {
-        var words = new ArrayList<>(List.of("release", subject));
-        switch (kind) {
-            case HOLD -> {
-                // The kind that release means.
-            }
-            case MAINTENANCE, SILENCE, DISARM -> words.add("--" + kind.name().toLowerCase(Locale.ROOT));
-            case BRAKE -> {
-                return CommandLine.evenkeel("release", "--brake", "--by", "NAME") + " " + CommandLine.REASON;
-            }
-            case ARM -> {
-                String name = armedName();
-                return CommandLine.evenkeel("disarm", name)
-                        + (name.equals(subject) ? "" : " " + subject.substring(name.length() + 1));
-            }
+    /** How any operator can end it. */
+    public Remedy.Order remedy() {
+        if (kind != Kind.ARM) {
+            return new Remedy.Release(kind, Subject.parse(subject), id.isEmpty() ? null : id);
         }
-        if (!id.isEmpty()) {
-            words.addAll(List.of("--id", id));
-        }
-        return CommandLine.evenkeel(words.toArray(String[]::new));
+        var action = Arrays.stream(Action.values()).filter(each -> subject.endsWith("/" + each.label())).findFirst();
+        return new Remedy.Disarm(Subject.parse(armedName()), action.orElse(null));
     }
 }

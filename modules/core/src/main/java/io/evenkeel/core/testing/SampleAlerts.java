@@ -20,6 +20,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.event.Decision;
@@ -48,7 +49,9 @@ import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -132,7 +135,8 @@ public final class SampleAlerts {
                 new AlertInput.Decided(new Decision(INCIDENT, "search", Action.FAIL_OVER, Decision.Verdict.WAIT, "hold",
                         List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.WAIT,
                                 "ann holds search until 20:37 UTC (index rebuild)", T0.plusSeconds(3600))
-                                .endedBy("evenkeel release search --id 3f9a1c2b")),
+                                .endedBy(new Remedy.Release(StandingOrder.Kind.HOLD, new Subject.Named("search"),
+                                        "3f9a1c2b"))),
                         "", T0, T0, 2, "r1")));
     }
 
@@ -206,7 +210,7 @@ public final class SampleAlerts {
             case FALLBACK_ACTIVE -> sample.blind().pass(Duration.ofMinutes(3)).blind();
             case POLICY_DIFFERS -> sample.report(RunProblems.policyDiffers("host-1-3f9a", "host-1",
                     "decision.armed is false in the file and true in force",
-                    "evenkeel publish-policy --config evenkeel.yaml"));
+                    new Remedy.PublishPolicy("evenkeel.yaml")));
             case BRAKE_FILE -> sample.report(RunProblems.brakeFile("host-1", "/var/lib/evenkeel/BRAKE", true));
             case DRILL_INTERRUPTED ->
                 sample.on(new AlertInput.Drilled(new DrillRun("3f9a0c1e", "stop-node", "ann", new ServiceId("search"),

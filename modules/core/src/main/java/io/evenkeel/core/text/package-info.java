@@ -1,4 +1,4 @@
-/** Commands and times, as they appear in texts for people. */
+/** Times, as they appear in texts for people. */
 @NullMarked
 package io.evenkeel.core.text;
 

@@ -31,6 +31,7 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -180,7 +181,8 @@ class AlertRulesTest {
 
     @Test
     void aProcessWhoseFileMayBeOutdatedResolvesNoAlertOfAService() {
-        apply(new AlertInput.Reported(RunProblems.policyDiffers("host-1", "host", "services differ", "")));
+        apply(new AlertInput.Reported(RunProblems.policyDiffers("host-1", "host", "services differ",
+                new Remedy.PublishPolicy("evenkeel.yaml"))));
         alertAboutAServiceThatIsNotInTheFile();
         assertThat(alerts).extracting(Alert::status).containsOnly(Status.FIRING);
     }
@@ -244,10 +246,10 @@ class AlertRulesTest {
         apply(new AlertInput.Shared(new DecisionInput.NodeChanged(down)));
         decided(down, Decision.Verdict.WAIT,
                 new GateAnswer(GateName.APPROVAL, GateAnswer.Answer.WAIT, "a person must approve it")
-                        .endedBy("evenkeel approve"));
+                        .endedBy(new Remedy.Approve("inc-1", null)));
         assertThat(alerts.getLast().title())
                 .isEqualTo("primary/d1 is down and is NOT replaced: a person must approve it");
-        assertThat(alerts.getLast().command()).isEqualTo("evenkeel approve");
+        assertThat(alerts.getLast().command()).isEqualTo("evenkeel approve inc-1 --reason TEXT");
     }
 
     @Test
@@ -297,9 +299,9 @@ class AlertRulesTest {
         assertThat(alerts.getLast().severity()).isEqualTo(Alert.Severity.WARN);
         decided(down, Decision.Verdict.REFUSE,
                 new GateAnswer(GateName.ATTEMPTS, GateAnswer.Answer.NO, "tried for 60 min")
-                        .endedBy("evenkeel approve"));
+                        .endedBy(new Remedy.Approve("inc-1", null)));
         assertThat(alerts.getLast().severity()).isEqualTo(Alert.Severity.PAGE);
-        assertThat(alerts.getLast().command()).isEqualTo("evenkeel approve");
+        assertThat(alerts.getLast().command()).isEqualTo("evenkeel approve inc-1 --reason TEXT");
     }
 
     @Test

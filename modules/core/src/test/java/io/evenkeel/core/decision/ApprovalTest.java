@@ -14,6 +14,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.CommandLine;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -90,7 +91,7 @@ class ApprovalTest {
                 .last()
                 .satisfies(waits -> assertThat(waits.gates()).filteredOn(gate -> gate.gate() == GateName.APPROVAL)
                         .singleElement()
-                        .satisfies(gate -> assertThat(gate.command())
+                        .satisfies(gate -> assertThat(CommandLine.of(gate.remedies()))
                                 .isEqualTo("evenkeel approve " + waits.incident() + " search --reason TEXT")));
         asked.order(OneTimeOrder.Kind.APPROVE, asked.last().incident()).later(600);
         assertThat(asked.requests).singleElement()

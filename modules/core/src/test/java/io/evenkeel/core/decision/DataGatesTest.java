@@ -17,6 +17,7 @@ import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.remedy.CommandLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -56,7 +57,7 @@ class DataGatesTest {
         failPrimary();
         assertThat(world.requests).isEmpty();
         assertThat(answer(GateName.CATCH_UP).detail()).contains(reason);
-        assertThat(answer(GateName.CATCH_UP).command())
+        assertThat(CommandLine.of(answer(GateName.CATCH_UP).remedies()))
                 .startsWith("evenkeel switch search --to standby --force catch-up --reason");
     }
 

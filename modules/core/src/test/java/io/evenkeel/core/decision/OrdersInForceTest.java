@@ -12,6 +12,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.core.remedy.CommandLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -111,8 +112,8 @@ class OrdersInForceTest {
         world.cluster(PRIMARY, ClusterState.FAILED);
         assertThat(world.last().gates()).filteredOn(gate -> gate.gate() == GateName.HOLD)
                 .singleElement()
-                .satisfies(gate -> assertThat(gate.command()).contains("evenkeel release search --id ann",
-                        "evenkeel release '*' --id bob"));
+                .satisfies(gate -> assertThat(CommandLine.of(gate.remedies()))
+                        .contains("evenkeel release search --id ann", "evenkeel release '*' --id bob"));
     }
 
     @Test

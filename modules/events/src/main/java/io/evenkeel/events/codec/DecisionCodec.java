@@ -65,12 +65,13 @@ final class DecisionCodec {
     private static io.evenkeel.events.avro.GateAnswer gate(GateAnswer answer) {
         return new io.evenkeel.events.avro.GateAnswer(answer.gate().label(),
                 AvroValues.same(GateVerdict.class, answer.answer()), answer.detail(),
-                AvroValues.micros(answer.nextCheckAt()), answer.command(), answer.lacksData());
+                AvroValues.micros(answer.nextCheckAt()), RemedyCodec.toAvro(answer.remedies()), answer.lacksData());
     }
 
     private static GateAnswer gate(io.evenkeel.events.avro.GateAnswer avro) {
         return new GateAnswer(GateName.parse(avro.getGate()).orElse(GateName.UNKNOWN),
                 AvroValues.same(GateAnswer.Answer.class, avro.getAnswer()), avro.getDetail(),
-                AvroValues.instant(avro.getNextCheckAtMicros()), avro.getCommand(), avro.getLacksData());
+                AvroValues.instant(avro.getNextCheckAtMicros()), RemedyCodec.fromAvro(avro.getRemedies()),
+                avro.getLacksData());
     }
 }

@@ -1,26 +1,43 @@
 package io.evenkeel.events.json;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
+import java.io.IOException;
 
 /** JSON for {@code --output json} and for the API. Times and durations are in ISO 8601. */
 public final class Json {
 
     private static final ObjectMapper MAPPER = JsonMapper.builder()
             .addModule(new JavaTimeModule())
-            // A gate has the same name here as in events and on the command line.
-            .addModule(new SimpleModule().addSerializer(GateName.class, ToStringSerializer.instance))
+            // Gates, subjects and remedies read the same here as on the command line.
+            .addModule(new SimpleModule().addSerializer(GateName.class, ToStringSerializer.instance)
+                    .addSerializer(Subject.class, ToStringSerializer.instance)
+                    .addSerializer(Remedy.class, new AsCommand()))
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
             .build();
 
     private Json() {}
+
+    private static final class AsCommand extends JsonSerializer<Remedy> {
+
+        @Override
+        public void serialize(Remedy remedy, JsonGenerator json, SerializerProvider provider) throws IOException {
+            json.writeString(CommandLine.of(remedy));
+        }
+    }
 
     /** Parses a text. The result is a missing node, on which every path is missing too, when the text is no JSON. */
     public static JsonNode tree(String text) {

@@ -15,6 +15,7 @@ import io.evenkeel.core.cluster.Member;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
@@ -52,6 +53,7 @@ import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
 import io.evenkeel.core.notification.Link;
 import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.LoginProblem;
@@ -63,6 +65,7 @@ import io.evenkeel.core.probe.ProbeResult.Purpose;
 import io.evenkeel.core.probe.ProbeResult.Timing;
 import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.core.probe.Proof;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.events.PolicyRecord;
 import io.evenkeel.events.Tick;
 import java.time.Duration;
@@ -186,7 +189,17 @@ public final class SampleEvents {
                 new Decision("inc-1", NODE.toString(), Action.REPLACE_INSTANCE, Decision.Verdict.DRY_RUN, "not armed",
                         List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.YES, "none"),
                                 new GateAnswer(GateName.ACT_AFTER, GateAnswer.Answer.WAIT, "1 of 60 s",
-                                        T0.plusSeconds(59)).endedBy("evenkeel why inc-1"),
+                                        T0.plusSeconds(59))
+                                        .endedBy(List.of(new Remedy.Approve("inc-1", null),
+                                                new Remedy.Approve("inc-1", new ServiceId("search")),
+                                                new Remedy.Arm(Subject.EVERYTHING, null),
+                                                new Remedy.Disarm(Subject.parse("search"), Action.FAIL_OVER),
+                                                new Remedy.Hold(Subject.parse("primary/data-1")),
+                                                new Remedy.Release(
+                                                        StandingOrder.Kind.HOLD, Subject.parse("primary"), "3f9a1c2b"),
+                                                new Remedy.Resume(new Subject.Zone("zone-a")),
+                                                new Remedy.Switch(new ServiceId("search"), new ClusterId("standby"),
+                                                        GateName.CATCH_UP))),
                                 GateAnswer.noData(GateName.ALLOCATION, "too old")),
                         "req-1", T0, T0.plusSeconds(5), 12, "rev-1",
                         List.of(new Decision.FactAge("COPIES", Duration.ofMillis(1_500))), OperationStep.LAUNCHING,

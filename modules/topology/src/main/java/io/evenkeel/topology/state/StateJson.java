@@ -12,6 +12,7 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.operation.OperationCause;
+import io.evenkeel.core.remedy.Remedy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -24,8 +25,8 @@ import org.apache.kafka.common.errors.SerializationException;
 public final class StateJson {
 
     /** Their JSON names the record that implements them. */
-    private static final List<Class<?>> SEALED =
-            List.of(Command.class, Operation.class, OperationCause.class, ServicePhase.class, Subject.class);
+    private static final List<Class<?>> SEALED = List.of(Command.class, Operation.class, OperationCause.class,
+            ServicePhase.class, Subject.class, Remedy.Order.class);
     private static final ObjectMapper JSON = mapper();
 
     private StateJson() {}

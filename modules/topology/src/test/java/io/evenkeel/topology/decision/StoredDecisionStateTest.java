@@ -46,6 +46,7 @@ import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.topology.state.StateJson;
 import io.evenkeel.topology.state.StoredRows;
@@ -108,11 +109,11 @@ class StoredDecisionStateTest {
                                 CLUSTER, T0, "inc-1")),
                 Map.entry("standing-order",
                         new StandingOrder(StandingOrder.Kind.BRAKE, "*", "evenkeel", "too many", T0, Instant.MAX)),
-                Map.entry("fault",
-                        new Fault("inc-1", Action.REPLACE_INSTANCE, CLUSTER, "d1", T0, 3,
-                                new Fault.Requests(2, 1, 1, T0, new Fault.Delay(1, T0, "Throttling")),
-                                new Fault.Judgement(Verdict.WAIT, List.of(new Fault.Block(GateName.CAPACITY, "")), true,
-                                        GateName.CAPACITY))),
+                Map.entry("fault", new Fault("inc-1", Action.REPLACE_INSTANCE, CLUSTER, "d1", T0, 3,
+                        new Fault.Requests(2, 1, 1, T0, new Fault.Delay(1, T0, "Throttling")),
+                        new Fault.Judgement(Verdict.WAIT,
+                                List.of(new Fault.Block(GateName.CAPACITY, List.of(new Remedy.Approve("inc-1", null)))),
+                                true, GateName.CAPACITY))),
                 Map.entry("operation", OPERATIONS.getFirst()),
                 Map.entry("traffic",
                         new KnownTraffic(new TrafficCheck(new ServiceId("search"), Duration.ofSeconds(1), "primary",

@@ -1,7 +1,9 @@
 package io.evenkeel.core.decision.event;
 
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * One gate's answer.
@@ -9,10 +11,10 @@ import java.time.Instant;
  * @param detail what it found, such as {@code 1 of 2 other data nodes UP}, and for a gate that blocks what a person can
  *     do
  * @param nextCheckAt when time alone may change the answer; {@link Instant#EPOCH} when it does not
- * @param command what a person types to end the block; empty if no command does
+ * @param remedies the orders with which a person ends the block, in turn; empty if no order does
  * @param lacksData whether the facts that the gate needs are missing or too old
  */
-public record GateAnswer(GateName gate, Answer answer, String detail, Instant nextCheckAt, String command,
+public record GateAnswer(GateName gate, Answer answer, String detail, Instant nextCheckAt, List<Remedy.Order> remedies,
         boolean lacksData) {
 
     public enum Answer {
@@ -24,17 +26,25 @@ public record GateAnswer(GateName gate, Answer answer, String detail, Instant ne
         NO
     }
 
+    public GateAnswer {
+        remedies = List.copyOf(remedies);
+    }
+
     /** An answer that time alone does not change. */
     public GateAnswer(GateName gate, Answer answer, String detail) {
         this(gate, answer, detail, Instant.EPOCH);
     }
 
-    /** An answer that no command changes. */
+    /** An answer that no order changes. */
     public GateAnswer(GateName gate, Answer answer, String detail, Instant nextCheckAt) {
-        this(gate, answer, detail, nextCheckAt, "", false);
+        this(gate, answer, detail, nextCheckAt, List.of(), false);
     }
 
-    public GateAnswer endedBy(String next) {
+    public GateAnswer endedBy(Remedy.Order remedy) {
+        return endedBy(List.of(remedy));
+    }
+
+    public GateAnswer endedBy(List<Remedy.Order> next) {
         return new GateAnswer(gate, answer, detail, nextCheckAt, next, lacksData);
     }
 
@@ -56,13 +66,13 @@ public record GateAnswer(GateName gate, Answer answer, String detail, Instant ne
 
     /** The gate blocks without data, because facts are required. */
     public static GateAnswer noData(GateName gate, String why) {
-        return new GateAnswer(gate, Answer.WAIT, "no data: " + why, Instant.EPOCH, "", true);
+        return new GateAnswer(gate, Answer.WAIT, "no data: " + why, Instant.EPOCH, List.of(), true);
     }
 
     /** The gate passes without data, because facts are optional. */
     public static GateAnswer skipped(GateName gate, String why) {
         return new GateAnswer(gate, Answer.SKIPPED, "no data: " + why + "; skipped, facts are optional", Instant.EPOCH,
-                "", true);
+                List.of(), true);
     }
 
     public boolean isYes() {

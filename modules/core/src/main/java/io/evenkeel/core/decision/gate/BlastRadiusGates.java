@@ -6,6 +6,7 @@ import static io.evenkeel.core.decision.event.GateAnswer.waitUntil;
 import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.state.Freeze;
@@ -13,8 +14,8 @@ import io.evenkeel.core.decision.state.NodeSituation;
 import io.evenkeel.core.decision.state.RecentAction;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -36,7 +37,7 @@ final class BlastRadiusGates {
         return impaired
                 .map(freeze -> no(GateName.ZONE,
                         "zone impaired: " + freeze.numbers() + " in " + zone + " since " + freeze.since())
-                        .endedBy(OneTimeOrder.resumeCommand(freeze.orderSubject())))
+                        .endedBy(new Remedy.Resume(freeze.orderSubject())))
                 .orElseGet(() -> yes(GateName.ZONE, zone.isEmpty() ? "unknown" : zone + " is not impaired"));
     }
 
@@ -48,7 +49,7 @@ final class BlastRadiusGates {
                 .map(freeze -> waitUntil(freeze.overAt(context.safety().storm().coolDown()), GateName.STORM,
                         freeze.numbers() + " since " + freeze.since()
                                 + (freeze.isCalm() ? ", fewer since " + freeze.calmSince() : ""))
-                        .endedBy(OneTimeOrder.resumeCommand(freeze.orderSubject())))
+                        .endedBy(new Remedy.Resume(freeze.orderSubject())))
                 .orElseGet(() -> yes(GateName.STORM, "none"));
     }
 
@@ -89,7 +90,7 @@ final class BlastRadiusGates {
     }
 
     private static GateAnswer blockedBy(Operation.Replacement other, GateContext.NodeAction context) {
-        String cluster = other.cluster().value();
+        var cluster = Subject.of(other.cluster());
         String numbers = other.command().describe() + ", " + context.cluster().dataNodesUp(other.excused()) + " of "
                 + other.dataNodes() + " data nodes UP";
         if (!other.progress().isPastDeadline(context.now())) {
@@ -97,8 +98,7 @@ final class BlastRadiusGates {
         }
         return no(GateName.IN_FLIGHT,
                 "overdue: " + numbers + ". If " + cluster + " needs no new node, hold and release it")
-                .endedBy(CommandLine.evenkeel("hold", cluster) + " " + CommandLine.REASON + " && "
-                        + CommandLine.evenkeel("release", cluster));
+                .endedBy(List.of(new Remedy.Hold(cluster), new Remedy.Release(StandingOrder.Kind.HOLD, cluster, null)));
     }
 
     static GateAnswer atOnce(GateContext.NodeAction context) {

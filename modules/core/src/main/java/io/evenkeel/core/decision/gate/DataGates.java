@@ -5,7 +5,7 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Set;
@@ -28,8 +28,7 @@ final class DataGates {
             return GateAnswer.yes(GateName.CATCH_UP, verdict.detail());
         }
         return GateAnswer.notYet(GateName.CATCH_UP, verdict.detail())
-                .endedBy(CommandLine.evenkeel("switch", move.service().id().value(), "--to", move.to().value(),
-                        "--force", GateName.CATCH_UP.label()) + " " + CommandLine.REASON);
+                .endedBy(new Remedy.Switch(move.service().id(), move.to(), GateName.CATCH_UP));
     }
 
     /** A cluster in an outage cannot be read, so the last comparison before the outage still counts. */

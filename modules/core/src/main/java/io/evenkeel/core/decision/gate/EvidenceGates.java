@@ -13,7 +13,6 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.policy.Consequence;
-import io.evenkeel.core.text.CommandLine;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.EnumSet;
@@ -159,7 +158,7 @@ final class EvidenceGates {
                 .findFirst()
                 .map(isolation -> no(GateName.RULE_ERROR,
                         "a rule of Evenkeel failed for " + isolation.cluster() + ": " + isolation.error())
-                        .endedBy(CommandLine.evenkeel("release", isolation.cluster().value())))
+                        .endedBy(isolation.remedy()))
                 .orElseGet(() -> yes(GateName.RULE_ERROR, "none"));
     }
 }

@@ -5,11 +5,12 @@ import static io.evenkeel.core.decision.event.GateAnswer.notYet;
 import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.text.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.util.Optional;
 
 /** Is Evenkeel armed here, and must a person approve first? */
@@ -44,8 +45,8 @@ final class ModeGates {
     }
 
     /** Allows one more action, or another hour of attempts. */
-    static String approve(Fault fault) {
-        return OneTimeOrder.approveCommand(fault.incident(), fault.action(), fault.subject());
+    static Remedy.Order approve(Fault fault) {
+        return Remedy.Approve.of(fault.incident(), fault.action(), fault.subject());
     }
 
     static GateAnswer armed(GateContext.Automatic context) {
@@ -53,19 +54,18 @@ final class ModeGates {
             var fault = context.fault();
             var runs = context.state().dryRuns(fault).including(fault, context.now());
             return no(GateName.ARMED, "dry run: would have acted " + runs.times() + " times here since " + runs.since())
-                    .endedBy(armCommand(context));
+                    .endedBy(arm(context));
         });
     }
 
     /** An order in dry run does not count among the actions that Evenkeel would have taken. */
     static GateAnswer armedForOrder(GateContext context) {
         return armedBy(context).map(by -> yes(GateName.ARMED, by))
-                .orElseGet(() -> no(GateName.ARMED, "Evenkeel is in dry run").endedBy(armCommand(context)));
+                .orElseGet(() -> no(GateName.ARMED, "Evenkeel is in dry run").endedBy(arm(context)));
     }
 
-    private static String armCommand(GateContext context) {
-        return CommandLine.evenkeel("arm", context.armingNames().getFirst(), context.action().label()) + " "
-                + CommandLine.REASON;
+    private static Remedy.Order arm(GateContext context) {
+        return new Remedy.Arm(new Subject.Named(context.armingNames().getFirst()), context.action());
     }
 
     private static Optional<String> armedBy(GateContext context) {

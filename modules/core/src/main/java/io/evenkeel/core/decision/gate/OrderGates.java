@@ -40,7 +40,7 @@ final class OrderGates {
         return (kind == Kind.DISARM
                 ? GateAnswer.no(gate, numbers)
                 : GateAnswer.waitUntil(end.equals(Instant.MAX) ? Instant.EPOCH : end, gate, numbers))
-                .endedBy(stopping.stream().map(StandingOrder::releaseCommand).collect(Collectors.joining(" && ")));
+                .endedBy(stopping.stream().map(StandingOrder::remedy).toList());
     }
 
     /** Such as {@code ann holds search until 20:37 UTC (index rebuild)}. */

@@ -5,11 +5,13 @@ import static io.evenkeel.core.decision.event.GateAnswer.waitUntil;
 import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.state.RecentAction;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.facts.ScalingInstance.Machine;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.util.Comparator;
 
@@ -102,7 +104,7 @@ final class PaceGates {
                 .map(order -> yes(GateName.BLOCK_PERIOD, "resumed by " + order.by() + ": " + order.reason()))
                 .orElseGet(() -> waitUntil(over, GateName.BLOCK_PERIOD,
                         "last replacement in this cluster at " + action.at() + ", the next one not before " + over)
-                        .endedBy(OneTimeOrder.resumeCommand(cluster)));
+                        .endedBy(new Remedy.Resume(Subject.of(context.clusterId()))));
     }
 
     static GateAnswer coolDown(GateContext.Failover context) {

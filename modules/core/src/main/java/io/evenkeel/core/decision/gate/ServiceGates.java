@@ -7,7 +7,7 @@ import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -37,7 +37,7 @@ final class ServiceGates {
         }
         return no(GateName.LATCH,
                 "already failed over at " + status.since() + "; without catchUp, only a person moves traffic back")
-                .endedBy(OneTimeOrder.switchCommand(context.service().id(), context.to()));
+                .endedBy(new Remedy.Switch(context.service().id(), context.to()));
     }
 
     static GateAnswer standby(GateContext.Move context) {

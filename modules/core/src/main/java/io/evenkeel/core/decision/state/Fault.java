@@ -5,6 +5,7 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -87,8 +88,8 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
         }
     }
 
-    /** A gate that does not pass, and the command that ends this, if an alert names it. */
-    public record Block(GateName gate, String command) {}
+    /** A gate that does not pass, and the orders that end this, if an alert names them. */
+    public record Block(GateName gate, List<Remedy.Order> remedies) {}
 
     /** Pauses between refused requests grow from 30 s to 16 min. */
     private static final int MAX_DOUBLINGS = 5;

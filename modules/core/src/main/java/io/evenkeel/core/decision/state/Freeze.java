@@ -1,5 +1,6 @@
 package io.evenkeel.core.decision.state;
 
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.health.IncidentId;
 import java.time.Duration;
@@ -97,7 +98,7 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
     }
 
     /** The subject of the order that resumes it. */
-    public String orderSubject() {
-        return kind == Kind.ZONE ? "zone:" + subject : subject;
+    public Subject orderSubject() {
+        return kind == Kind.ZONE ? new Subject.Zone(subject) : new Subject.Named(subject);
     }
 }

@@ -1,8 +1,11 @@
 package io.evenkeel.core.decision.state;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.health.IncidentId;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 
 /**
@@ -16,5 +19,10 @@ public record Isolation(ClusterId cluster, String error, Instant since) {
 
     public StopCause cause() {
         return new StopCause(StopCause.Kind.RULE_ERROR, cluster.value(), error);
+    }
+
+    /** Lets Evenkeel try again. */
+    public Remedy.Order remedy() {
+        return new Remedy.Release(StandingOrder.Kind.HOLD, Subject.of(cluster), null);
     }
 }

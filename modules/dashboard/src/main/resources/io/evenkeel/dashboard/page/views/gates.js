@@ -11,7 +11,7 @@ const row = (gate, control) => html`
     ${badge(gate.answer, ANSWERS[gate.answer])}<b>${gate.gate}</b>
     <div class=${passes(gate) ? 'muted' : nothing}>
       ${gate.detail} ${Date.parse(gate.nextCheckAt) > now() ? html`(may change ${ahead(gate.nextCheckAt)})` : nothing}
-      ${control ? control(gate) : gate.command && html`<p><code>${gate.command}</code></p>`}
+      ${control ? control(gate) : gate.remedies.length ? html`<p><code>${gate.remedies.join(' && ')}</code></p>` : nothing}
     </div>
   </li>`;
 

@@ -1,0 +1,91 @@
+package io.evenkeel.core.remedy;
+
+import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.StandingOrder;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prints a remedy as a command that operators paste into a shell. Names come from other systems, so they are quoted.
+ */
+public final class CommandLine {
+
+    /** Stands where the operator types a reason. */
+    private static final String REASON = " --reason TEXT";
+
+    private static final Pattern SAFE = Pattern.compile("[A-Za-z0-9@%+=:,./_-]+");
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+");
+
+    private CommandLine() {}
+
+    /** Such as {@code evenkeel why primary}. */
+    public static String of(Remedy remedy) {
+        return "evenkeel " + switch (remedy) {
+            case Remedy.Order order -> order(order);
+            case Remedy.SwitchDirectly(var service, var to) ->
+                words("switch", service, "--to", to, "--direct") + REASON;
+            case Remedy.Unblock(var service) -> words("switch", service, "--unblock") + REASON;
+            case Remedy.Replace(var node) -> words("replace", node) + REASON;
+            case Remedy.Acknowledge(var incident) -> words("acknowledge", incident) + REASON;
+            case Remedy.Silence(var subject) -> words("silence", subject) + REASON;
+            case Remedy.Restore(var cluster) -> words("restore", cluster, "--repository", "NAME");
+            case Remedy.PublishPolicy(var file) -> words("publish-policy", "--config", file);
+            case Remedy.UndoDrill() -> "drill undo";
+            case Remedy.Explain(var subject) -> words("why", subject);
+            case Remedy.ExplainIncident(var incident) -> words("why", incident);
+            case Remedy.CheckFailover(var service) -> words("can-failover", service);
+            case Remedy.TestChannel(var channel) -> words("alerts", "send-test", channel);
+            case Remedy.Diagnose() -> "doctor";
+            case Remedy.ListAlerts() -> "alerts";
+            case Remedy.ListOrders() -> "orders";
+            case Remedy.ListTopics() -> "topics";
+        };
+    }
+
+    /** One line that runs the commands in turn, and stops at the first that fails. */
+    public static String of(List<? extends Remedy> remedies) {
+        return remedies.stream().map(CommandLine::of).collect(Collectors.joining(" && "));
+    }
+
+    private static String order(Remedy.Order order) {
+        return switch (order) {
+            case Remedy.Approve(var incident, var service) -> words("approve", incident) + option("", service) + REASON;
+            case Remedy.Arm(var subject, var action) ->
+                words("arm", subject) + (action == null ? "" : " " + action.label()) + REASON;
+            case Remedy.Disarm(var subject, var action) ->
+                words("disarm", subject) + (action == null ? "" : " " + action.label());
+            case Remedy.Hold(var subject) -> words("hold", subject) + REASON;
+            case Remedy.Release(var kind, var subject, var id) -> release(kind, subject) + option("--id ", id);
+            case Remedy.Resume(var subject) -> words("resume", subject) + REASON;
+            case Remedy.Switch(var service, var to, var forced) ->
+                words("switch", service, "--to", to) + (forced == null ? "" : " --force " + forced.label()) + REASON;
+        };
+    }
+
+    private static String release(StandingOrder.Kind kind, Subject subject) {
+        return switch (kind) {
+            case HOLD -> words("release", subject);
+            case MAINTENANCE, SILENCE, DISARM -> words("release", subject, "--" + kind.name().toLowerCase(Locale.ROOT));
+            case BRAKE -> "release --brake --by NAME" + REASON;
+            case ARM -> throw new IllegalArgumentException("only disarming ends the arming of " + subject);
+        };
+    }
+
+    private static String option(String prefix, @Nullable Object value) {
+        return value == null ? "" : " " + prefix + words(value);
+    }
+
+    private static String words(Object... words) {
+        return Stream.of(words).map(word -> quoted(word.toString())).collect(Collectors.joining(" "));
+    }
+
+    /** One word for a shell. */
+    public static String quoted(String word) {
+        String line = CONTROL.matcher(word).replaceAll(" ").strip();
+        return SAFE.matcher(line).matches() ? line : "'" + line.replace("'", "'\\''") + "'";
+    }
+}

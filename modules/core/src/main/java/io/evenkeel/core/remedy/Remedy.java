@@ -1,0 +1,81 @@
+package io.evenkeel.core.remedy;
+
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.StandingOrder;
+import org.jspecify.annotations.Nullable;
+
+/** What a person can do next. It knows no names of commands or options: {@link CommandLine} prints it. */
+public sealed interface Remedy {
+
+    /** An order that lets an action pass a gate. Gates return these, so they are published and stored. */
+    sealed interface Order extends Remedy {}
+
+    /** @param service of a failover, because a cluster may have several. The incident of a node names the node */
+    record Approve(String incident, @Nullable ServiceId service) implements Order {
+
+        public static Approve of(String incident, Action action, String subject) {
+            return new Approve(incident, action == Action.FAIL_OVER ? new ServiceId(subject) : null);
+        }
+    }
+
+    /** @param action null for all actions */
+    record Arm(Subject subject, @Nullable Action action) implements Order {}
+
+    /** @param action null for all actions */
+    record Disarm(Subject subject, @Nullable Action action) implements Order {}
+
+    record Hold(Subject subject) implements Order {}
+
+    /** @param id null for the orders of the person who runs it */
+    record Release(StandingOrder.Kind kind, Subject subject, @Nullable String id) implements Order {}
+
+    record Resume(Subject subject) implements Order {}
+
+    /** @param forced the gate to override; null for none */
+    record Switch(ServiceId service, ClusterId to, @Nullable GateName forced) implements Order {
+
+        public Switch(ServiceId service, ClusterId to) {
+            this(service, to, null);
+        }
+    }
+
+    /** Moves traffic without Kafka. */
+    record SwitchDirectly(ServiceId service, ClusterId to) implements Remedy {}
+
+    /** Removes the write block that a switch has left. */
+    record Unblock(ServiceId service) implements Remedy {}
+
+    record Replace(NodeId node) implements Remedy {}
+
+    record Acknowledge(String incident) implements Remedy {}
+
+    record Silence(Subject subject) implements Remedy {}
+
+    record Restore(ClusterId cluster) implements Remedy {}
+
+    record PublishPolicy(String file) implements Remedy {}
+
+    record UndoDrill() implements Remedy {}
+
+    record Explain(Subject subject) implements Remedy {}
+
+    record ExplainIncident(String incident) implements Remedy {}
+
+    record CheckFailover(ServiceId service) implements Remedy {}
+
+    record TestChannel(String channel) implements Remedy {}
+
+    /** Checks Evenkeel's own processes and what they depend on. */
+    record Diagnose() implements Remedy {}
+
+    record ListAlerts() implements Remedy {}
+
+    record ListOrders() implements Remedy {}
+
+    record ListTopics() implements Remedy {}
+}

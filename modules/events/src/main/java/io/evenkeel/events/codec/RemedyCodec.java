@@ -1,0 +1,72 @@
+package io.evenkeel.events.codec;
+
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.events.avro.RemedyKind;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The remedies in the answer of a gate. */
+final class RemedyCodec {
+
+    private RemedyCodec() {}
+
+    static List<io.evenkeel.events.avro.Remedy> toAvro(List<Remedy.Order> remedies) {
+        return remedies.stream().map(remedy -> builder(remedy).build()).toList();
+    }
+
+    private static io.evenkeel.events.avro.Remedy.Builder builder(Remedy.Order remedy) {
+        return switch (remedy) {
+            case Remedy.Approve(var incident, var service) ->
+                builder(RemedyKind.APPROVE, service).setIncident(incident);
+            case Remedy.Arm(var subject, var action) -> builder(RemedyKind.ARM, subject).setAction(name(action));
+            case Remedy.Disarm(var subject, var action) -> builder(RemedyKind.DISARM, subject).setAction(name(action));
+            case Remedy.Hold(var subject) -> builder(RemedyKind.HOLD, subject);
+            case Remedy.Release(var kind, var subject, var id) ->
+                builder(RemedyKind.RELEASE, subject).setOrderKind(kind.name()).setOrderId(id);
+            case Remedy.Resume(var subject) -> builder(RemedyKind.RESUME, subject);
+            case Remedy.Switch(var service, var to, var forced) ->
+                builder(RemedyKind.SWITCH, service).setTo(to.value()).setForced(forced == null ? null : forced.label());
+        };
+    }
+
+    private static io.evenkeel.events.avro.Remedy.Builder builder(RemedyKind kind, @Nullable Object subject) {
+        return io.evenkeel.events.avro.Remedy.newBuilder().setKind(kind).setSubject(Objects.toString(subject, null));
+    }
+
+    private static @Nullable String name(@Nullable Action action) {
+        return action == null ? null : action.name();
+    }
+
+    /** Leaves out the kinds that this version does not know. */
+    static List<Remedy.Order> fromAvro(List<io.evenkeel.events.avro.Remedy> remedies) {
+        return remedies.stream().flatMap(avro -> Stream.ofNullable(remedy(avro))).toList();
+    }
+
+    private static Remedy.@Nullable Order remedy(io.evenkeel.events.avro.Remedy avro) {
+        String subject = avro.getSubject();
+        return switch (avro.getKind()) {
+            case APPROVE -> new Remedy.Approve(avro.getIncident(), subject == null ? null : new ServiceId(subject));
+            case ARM -> new Remedy.Arm(Subject.parse(subject), action(avro));
+            case DISARM -> new Remedy.Disarm(Subject.parse(subject), action(avro));
+            case HOLD -> new Remedy.Hold(Subject.parse(subject));
+            case RELEASE -> new Remedy.Release(StandingOrder.Kind.valueOf(avro.getOrderKind()), Subject.parse(subject),
+                    avro.getOrderId());
+            case RESUME -> new Remedy.Resume(Subject.parse(subject));
+            case SWITCH -> new Remedy.Switch(new ServiceId(subject), new ClusterId(avro.getTo()),
+                    avro.getForced() == null ? null : GateName.parse(avro.getForced()).orElse(GateName.UNKNOWN));
+            case UNKNOWN -> null;
+        };
+    }
+
+    private static @Nullable Action action(io.evenkeel.events.avro.Remedy avro) {
+        return avro.getAction() == null ? null : Action.valueOf(avro.getAction());
+    }
+}
