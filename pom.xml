@@ -66,7 +66,6 @@
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.8</logback.version>
-    <angus-mail.version>2.0.5</angus-mail.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <jspecify.version>1.0.0</jspecify.version>
@@ -113,7 +112,6 @@
         <type>pom</type><scope>import</scope>
       </dependency>
 
-      <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <!-- Stands in for commons-logging, which the Elasticsearch client and the broker ask for. -->

@@ -1,17 +1,14 @@
 package io.evenkeel.channels;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.evenkeel.channels.content.TextLimits;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * Removes secrets from the messages of receivers and libraries, which may quote them. Also removes parts of a secret
- * URL, because some receivers quote only the path, and the Base64 form that SMTP uses for passwords.
+ * URL, because some receivers quote only the path.
  */
 public final class Redactor {
 
@@ -37,7 +34,7 @@ public final class Redactor {
 
     private static Stream<String> forms(String secret) {
         String trimmed = secret.strip();
-        var whole = Stream.of(secret, trimmed, Base64.getEncoder().encodeToString(trimmed.getBytes(UTF_8)));
+        var whole = Stream.of(secret, trimmed);
         return trimmed.contains("://")
                 ? Stream.concat(whole,
                         Arrays.stream(trimmed.split("[/?&=#@:]+")).filter(part -> part.length() >= MIN_PART))

@@ -36,7 +36,6 @@ public final class Notifications {
             case FIRING -> notification(1, kind, "", List.of(SampleAlerts.failed()), 1, 0);
             case UPDATED -> notification(2, kind, "", List.of(failedOver, SampleAlerts.down(Status.FIRING)), 2, 0);
             case REMINDER -> notification(3, kind, "", List.of(failedOver, SampleAlerts.down(Status.FIRING)), 2, 0);
-            case ESCALATED -> notification(4, kind, "", List.of(failedOver, SampleAlerts.down(Status.RESOLVED)), 1, 1);
             case ACKNOWLEDGED -> notification(5, kind, "ops@example.org", List.of(failedOver), 1, 1);
             case RESOLVED -> notification(6, kind, "ops@example.org",
                     List.of(SampleAlerts.failedAndFailedOver(Status.RESOLVED), SampleAlerts.down(Status.RESOLVED)), 0,

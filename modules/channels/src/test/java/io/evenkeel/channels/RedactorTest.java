@@ -19,11 +19,6 @@ class RedactorTest {
     }
 
     @Test
-    void aPasswordIsHiddenAlsoInBase64() {
-        assertThat(REDACTOR.redacted("334 aHVudGVyMmh1bnRlcjI= hunter2hunter2")).isEqualTo("334 *** ***");
-    }
-
-    @Test
     void aSecretIsRemovedBeforeTheTextIsCut() {
         assertThat(REDACTOR.detail("x".repeat(290) + "hunter2hunter2")).doesNotContain("hunter2")
                 .hasSizeLessThanOrEqualTo(300);

@@ -11,8 +11,6 @@ import io.evenkeel.channels.aws.AwsChannels;
 import io.evenkeel.channels.heartbeat.HeartbeatChannel;
 import io.evenkeel.channels.http.Receiver;
 import io.evenkeel.channels.http.Receiver.Answer;
-import io.evenkeel.channels.mail.MailChannel;
-import io.evenkeel.channels.mail.MailSettings;
 import io.evenkeel.channels.pagerduty.PagerDutyChannel;
 import io.evenkeel.channels.slack.SlackChannel;
 import io.evenkeel.channels.webhook.WebhookChannel;
@@ -85,15 +83,12 @@ class SecretsStaySecretTest {
 
     private static List<Channel> channels(String url) {
         var secretUrl = Receiver.secret(url + "/hook/" + KEY);
-        var login = new MailSettings.Login("alerts", Receiver.secret(KEY));
-        var mail = new MailSettings("127.0.0.1", URI.create(url).getPort(), MailSettings.Tls.NONE, Optional.of(login),
-                "a@example.org", List.of("b@example.org"), Duration.ofMillis(500));
         var aws = new AwsChannels.Settings(Duration.ofSeconds(5), Optional.of(URI.create(url)), "");
         return List.of(new PagerDutyChannel(URI.create(url), Receiver.secret(KEY), Receiver.poster()),
                 new SlackChannel(secretUrl, Receiver.poster()),
                 new WebhookChannel(secretUrl, Receiver.secret(KEY), Receiver.poster(),
                         InstantSource.fixed(Receiver.NOW)),
-                new HeartbeatChannel(secretUrl, HeartbeatChannel.Method.POST, Receiver.poster()), new MailChannel(mail),
+                new HeartbeatChannel(secretUrl, HeartbeatChannel.Method.POST, Receiver.poster()),
                 AwsChannels.cloudWatch(new AwsChannels.Metric("Evenkeel", "PipelineHeartbeat", "evenkeel"), "", aws),
                 AwsChannels.sns("arn:aws:sns:eu-central-1:123456789012:alerts", aws));
     }

@@ -121,10 +121,11 @@ class CommandsTest {
         }
     }
 
-    /** {@code alerts --config FILE route-test} must not read another file than it was given. */
+    /** {@code alerts --config FILE send-test} must not read another file than it was given. */
     @Test
     void optionsOfACommandReachItsSubcommands() {
-        var parsed = Evenkeel.commandLine().parseArgs("alerts", "--output", "json", "route-test", "--config", "x.yaml");
+        var parsed = Evenkeel.commandLine()
+                .parseArgs("alerts", "--output", "json", "send-test", "pager", "--config", "x.yaml");
         assertThat(parsed.subcommand().matchedOptionValue("--output", OutputOption.Format.TEXT))
                 .isEqualTo(OutputOption.Format.JSON);
         assertThat(parsed.subcommand().subcommand().matchedOption("--config")).isNotNull();

@@ -4,7 +4,6 @@ import static io.evenkeel.topology.Samples.CLUSTER;
 import static io.evenkeel.topology.Samples.T0;
 import static io.evenkeel.topology.Samples.TOPICS;
 import static io.evenkeel.topology.Samples.moved;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.alert.Alert;
@@ -13,17 +12,9 @@ import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.notification.NotificationPolicy;
-import io.evenkeel.core.notification.TestPage;
 import io.evenkeel.events.Tick;
 import io.evenkeel.topology.alert.AlertTopology;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,26 +59,6 @@ class AlertTopologyTest {
                     .extracting(moved -> moved.at() + " " + moved.title())
                     .containsExactly(T0.plusSeconds(120) + " " + CLUSTER + "/d1 is down",
                             T0.plusSeconds(242) + " Pages reach nobody: no channel delivers them");
-        }
-    }
-
-    @Test
-    void aTestPageIsANotificationAndItsDayIsKept() throws Exception {
-        var policy = NotificationPolicy.oneRoute();
-        var at = LocalTime.ofInstant(T0, ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES);
-        var day = LocalDate.ofInstant(T0, ZoneOffset.UTC);
-        var daily = new NotificationPolicy(policy.route(), policy.inhibitions(), policy.heartbeat(),
-                Optional.of(new TestPage(List.of("pager"), at, Set.of(day.getDayOfWeek()), ZoneOffset.UTC)),
-                policy.eventChannels(), policy.links(), policy.services());
-        try (var driver = new DrivenTopology(state, serdes -> new AlertTopology(TOPICS, serdes, daily).get())) {
-            driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0);
-            driver.write(TOPICS.decisionInputs(), new Tick("run", 2), T0.plusSeconds(1));
-            assertThat(driver.read(TOPICS.notifications(), Notification.class)).singleElement().satisfies(page -> {
-                assertThat(page.id()).isEqualTo("test/" + day + "#1");
-                assertThat(page.kind()).isEqualTo(Notification.Kind.TEST);
-            });
-            var stored = driver.store("notification-state");
-            assertThat(stored.get("test-page/last")).asString(UTF_8).contains(day.toString());
         }
     }
 }

@@ -60,7 +60,6 @@ public record Content(String headline, String summary, List<String> commands, Li
             case FIRING -> severity;
             case UPDATED -> severity + ", update";
             case REMINDER -> severity + ", still open";
-            case ESCALATED -> severity + ", not acknowledged";
             case ACKNOWLEDGED -> severity + ", acknowledged";
             case RESOLVED -> "resolved";
             case TEST -> "test, nothing is wrong";

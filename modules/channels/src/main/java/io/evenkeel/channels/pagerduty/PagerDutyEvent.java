@@ -35,7 +35,7 @@ final class PagerDutyEvent {
      */
     static List<ObjectNode> of(Notification notification) {
         return switch (notification.kind()) {
-            case FIRING, UPDATED, REMINDER, ESCALATED, TEST, EVENT, HEARTBEAT -> List.of(triggering(notification));
+            case FIRING, UPDATED, REMINDER, TEST, EVENT, HEARTBEAT -> List.of(triggering(notification));
             case ACKNOWLEDGED -> forEachPage(notification, "acknowledge");
             case RESOLVED -> forEachPage(notification, "resolve");
         };

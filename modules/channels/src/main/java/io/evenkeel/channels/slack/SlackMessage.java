@@ -52,7 +52,7 @@ final class SlackMessage {
 
     private static String symbol(Notification notification) {
         return switch (notification.kind()) {
-            case FIRING, UPDATED, REMINDER, ESCALATED -> switch (notification.severity()) {
+            case FIRING, UPDATED, REMINDER -> switch (notification.severity()) {
                 case PAGE -> ":rotating_light:";
                 case WARN -> ":warning:";
                 case INFO -> ":information_source:";

@@ -72,7 +72,7 @@ class PagerDutyChannelTest implements HttpContract {
 
     @Test
     void anIncidentIsOneAlertFromTriggerToResolve() throws Exception {
-        for (var kind : List.of(Kind.FIRING, Kind.UPDATED, Kind.REMINDER, Kind.ESCALATED)) {
+        for (var kind : List.of(Kind.FIRING, Kind.UPDATED, Kind.REMINDER)) {
             assertThat(taken(Notifications.of(kind)).path("event_action").asText()).isEqualTo("trigger");
         }
         assertThat(taken(Notifications.of(Kind.ACKNOWLEDGED)).path("event_action").asText()).isEqualTo("acknowledge");

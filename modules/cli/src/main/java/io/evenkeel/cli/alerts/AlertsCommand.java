@@ -19,9 +19,8 @@ import picocli.CommandLine.Spec;
 
 @Command(name = "alerts", header = "List the alerts that fire now", description = """
         Pages come first, then the oldest. SUPPRESSED says why an alert is not sent. 'why' and 'acknowledge' take the \
-        INCIDENT.""", subcommands = {RouteTestCommand.class, SendTestCommand.class}, footer = """
+        INCIDENT.""", subcommands = SendTestCommand.class, footer = """
         evenkeel alerts
-        evenkeel alerts route-test name=ClusterFailed cluster=primary
         evenkeel alerts send-test pager""")
 public final class AlertsCommand implements Callable<Integer> {
 

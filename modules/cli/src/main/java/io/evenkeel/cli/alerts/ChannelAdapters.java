@@ -5,8 +5,6 @@ import io.evenkeel.channels.aws.AwsChannels;
 import io.evenkeel.channels.delivery.Deliverer;
 import io.evenkeel.channels.heartbeat.HeartbeatChannel;
 import io.evenkeel.channels.http.HttpPoster;
-import io.evenkeel.channels.mail.MailChannel;
-import io.evenkeel.channels.mail.MailSettings;
 import io.evenkeel.channels.pagerduty.PagerDutyChannel;
 import io.evenkeel.channels.slack.SlackChannel;
 import io.evenkeel.channels.webhook.WebhookChannel;
@@ -43,7 +41,6 @@ public final class ChannelAdapters {
             case ChannelConfig.Slack(var url) -> new SlackChannel(url, poster());
             case ChannelConfig.Webhook(var url, var secret) ->
                 new WebhookChannel(url, secret, poster(), InstantSource.system());
-            case ChannelConfig.Email email -> new MailChannel(settings(email));
             case ChannelConfig.Sns(var topic, var role) -> AwsChannels.sns(topic, aws(role));
             case ChannelConfig.EventBridge(var bus, var role) -> AwsChannels.eventBridge(bus, aws(role));
             case ChannelConfig.CloudWatch(var metric, var region) -> AwsChannels.cloudWatch(metric, region, aws(""));
@@ -58,16 +55,5 @@ public final class ChannelAdapters {
 
     private static AwsChannels.Settings aws(String role) {
         return new AwsChannels.Settings(CALL_TIMEOUT, Optional.empty(), role);
-    }
-
-    private static MailSettings settings(ChannelConfig.Email email) {
-        var tls = switch (email.tls()) {
-            case STARTTLS -> MailSettings.Tls.REQUIRED;
-            case IMPLICIT -> MailSettings.Tls.IMPLICIT;
-            case NONE -> MailSettings.Tls.NONE;
-        };
-        return new MailSettings(email.host(), email.port(), tls,
-                email.login().map(login -> new MailSettings.Login(login.user(), login.password())), email.from(),
-                email.to(), CALL_TIMEOUT);
     }
 }

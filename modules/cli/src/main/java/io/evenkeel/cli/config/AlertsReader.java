@@ -1,24 +1,18 @@
 package io.evenkeel.cli.config;
 
 import io.evenkeel.cli.config.EvenkeelConfig.Service;
-import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.notification.Inhibition;
 import io.evenkeel.core.notification.LinkTemplate;
 import io.evenkeel.core.notification.NotificationPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The keys of {@code alerts}. */
 final class AlertsReader {
-
-    private static final List<String> NAMES = AlertName.labels();
 
     private static final int MAX_LINKS = 5;
     private static final int MAX_LINK_TEXT = 50;
@@ -42,15 +36,14 @@ final class AlertsReader {
     }
 
     Alerts read(Section section) {
-        var usual = NotificationPolicy.oneRoute();
         var channels = new ChannelReader(topicPrefix).read(section);
         var routes = new RouteReader(channels);
-        var policy = new NotificationPolicy(routes.root(section.section("route"), usual.route()),
-                section.has("inhibit") ? inhibitions(section) : usual.inhibitions(),
+        var route = section.section("route");
+        var defaultRoute = routes.defaultRoute(route);
+        var policy = new NotificationPolicy(routes.routes(route, defaultRoute), defaultRoute,
                 section.has("heartbeat")
                         ? Optional.of(heartbeat(section.section("heartbeat"), routes, channels))
                         : Optional.empty(),
-                section.has("testPage") ? Optional.of(routes.testPage(section.section("testPage"))) : Optional.empty(),
                 routes.eventChannels(section), links(section), services);
         return new Alerts(policy, channels);
     }
@@ -93,29 +86,5 @@ final class AlertsReader {
                     "must be an http:// or https:// address of at most " + MAX_LINK_URL + " characters");
         }
         return link;
-    }
-
-    private static List<Inhibition> inhibitions(Section section) {
-        return section.sections("inhibit").stream().map(AlertsReader::inhibition).toList();
-    }
-
-    private static Inhibition inhibition(Section section) {
-        var equal = section.texts("equal");
-        RouteReader.checkLabels(section, "equal", equal);
-        return new Inhibition(names(section, "sources"), names(section, "targets"), equal);
-    }
-
-    private static Set<String> names(Section section, String key) {
-        var names = section.texts(key);
-        if (names.isEmpty() || !NAMES.containsAll(names)) {
-            section.complain(key,
-                    "must list names of alerts (" + String.join(", ", NAMES) + ")"
-                            + names.stream()
-                                    .filter(name -> !NAMES.contains(name))
-                                    .findFirst()
-                                    .map(name -> ", was '" + name + "'")
-                                    .orElse(""));
-        }
-        return new TreeSet<>(names);
     }
 }

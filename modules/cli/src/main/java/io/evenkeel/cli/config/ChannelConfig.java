@@ -3,8 +3,6 @@ package io.evenkeel.cli.config;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.channels.aws.AwsChannels;
 import java.net.URI;
-import java.util.List;
-import java.util.Optional;
 
 /** The type and address of a channel. Secrets are read at each use and never kept here. */
 public sealed interface ChannelConfig {
@@ -15,7 +13,6 @@ public sealed interface ChannelConfig {
             case PagerDuty _ -> "pagerduty";
             case Slack _ -> "slack";
             case Webhook _ -> "webhook";
-            case Email _ -> "email";
             case Sns _ -> "sns";
             case EventBridge _ -> "eventbridge";
             case DeadManSwitch _ -> "heartbeat";
@@ -31,7 +28,6 @@ public sealed interface ChannelConfig {
             case PagerDuty _,
                     Slack _,
                     Webhook _,
-                    Email _,
                     Sns _,
                     EventBridge _ -> false;
         };
@@ -51,22 +47,6 @@ public sealed interface ChannelConfig {
      * @param secret signs each request
      */
     record Webhook(Secret url, Secret secret) implements ChannelConfig {}
-
-    /** @param login empty if the server needs none */
-    record Email(String host, int port, Tls tls, String from, List<String> to, Optional<Login> login)
-            implements ChannelConfig {
-
-        public Email {
-            to = List.copyOf(to);
-        }
-
-        /** How the connection is encrypted. */
-        public enum Tls {
-            STARTTLS, IMPLICIT, NONE
-        }
-
-        public record Login(String user, Secret password) {}
-    }
 
     /** @param role ARN of the IAM role to assume; empty for the credentials of the process */
     record Sns(String topicArn, String role) implements ChannelConfig {}

@@ -3,12 +3,10 @@ package io.evenkeel.cli.config;
 import io.evenkeel.channels.aws.AwsChannels;
 import io.evenkeel.channels.delivery.DeliveryPolicy;
 import io.evenkeel.channels.delivery.RateLimit;
-import io.evenkeel.cli.config.ChannelConfig.Email;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -22,7 +20,6 @@ final class ChannelReader {
     private static final Pattern REGION = Pattern.compile("[a-z]+(-[a-z]+)+-[0-9]+");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
     private static final Pattern RATE = Pattern.compile("(\\d{1,4})/(s|m|h)");
-    private static final Pattern ADDRESS = Pattern.compile("[^\\s@<>]+@[^\\s@<>]+");
     /** PagerDuty's API reference, "Send an event to PagerDuty". */
     private static final URI PAGER_DUTY = URI.create("https://events.pagerduty.com");
 
@@ -62,7 +59,7 @@ final class ChannelReader {
         if (!section.has("type")) {
             section.complain("type", "is missing");
         }
-        var config = config(section, section.choice("type", UNKNOWN, "pagerduty", "slack", "webhook", "email", "sns",
+        var config = config(section, section.choice("type", UNKNOWN, "pagerduty", "slack", "webhook", "sns",
                 "eventbridge", "heartbeat", "cloudwatch"));
         return new Alerts.Channel(terms, config);
     }
@@ -87,7 +84,6 @@ final class ChannelReader {
             case "slack" -> new ChannelConfig.Slack(secrets.required(section, "url"));
             case "webhook" ->
                 new ChannelConfig.Webhook(secrets.address(section, "url"), secrets.required(section, "secret"));
-            case "email" -> email(section);
             case "sns" -> new ChannelConfig.Sns(section.text("topicArn"), section.text("role", ""));
             case "eventbridge" -> new ChannelConfig.EventBridge(section.text("bus"), section.text("role", ""));
             case "heartbeat" -> new ChannelConfig.DeadManSwitch(secrets.required(section, "url"));
@@ -120,37 +116,6 @@ final class ChannelReader {
         } catch (IllegalArgumentException refused) {
             return Optional.empty();
         }
-    }
-
-    private Email email(Section section) {
-        var tls = Email.Tls
-                .valueOf(section.choice("tls", "starttls", "starttls", "implicit", "none").toUpperCase(Locale.ROOT));
-        int port = switch (tls) {
-            case STARTTLS -> 587;
-            case IMPLICIT -> 465;
-            case NONE -> 25;
-        };
-        var to = section.texts("to");
-        if (to.isEmpty() || !to.stream().allMatch(address -> ADDRESS.matcher(address).matches())) {
-            section.complain("to", "must list at least one address, such as ops@example.com");
-        }
-        return new Email(section.text("host"), section.integer("port", port, 1, 65_535), tls,
-                section.parsed("from", section.has("from") ? "" : section.text("from"),
-                        "must be an address, such as evenkeel@example.com",
-                        text -> ADDRESS.matcher(text).matches() ? Optional.of(text) : Optional.empty()),
-                to, login(section, tls));
-    }
-
-    private Optional<Email.Login> login(Section section, Email.Tls tls) {
-        var user = section.optionalText("user");
-        var password = secrets.optional(section, "password");
-        if (user.isPresent() != password.isPresent()) {
-            section.complain(user.isPresent() ? "password" : "user", "user and password must be set together");
-        }
-        if (password.isPresent() && tls == Email.Tls.NONE) {
-            section.complain("tls", "must not be none with a password, which would be sent unencrypted");
-        }
-        return user.flatMap(name -> password.map(secret -> new Email.Login(name, secret)));
     }
 
     private static void checkFallbacks(Map<String, Section> sections, Map<String, Alerts.Channel> channels) {

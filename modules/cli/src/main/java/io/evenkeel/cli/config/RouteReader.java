@@ -2,33 +2,21 @@ package io.evenkeel.cli.config;
 
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.notification.Matcher;
-import io.evenkeel.core.notification.OpeningHours;
+import io.evenkeel.core.notification.NotificationPolicy;
 import io.evenkeel.core.notification.Route;
-import io.evenkeel.core.notification.TestPage;
-import io.evenkeel.core.time.Durations;
-import java.time.DateTimeException;
-import java.time.DayOfWeek;
 import java.time.Duration;
-import java.time.LocalTime;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
-/** Reads {@code alerts.route}, where a route inherits what it leaves out, and {@code alerts.testPage}. */
+/** Reads {@code alerts.route}, which is the default route, and the list of routes in it. */
 final class RouteReader {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration DAY = Duration.ofDays(1);
     private static final Duration MONTH = Duration.ofDays(30);
-    private static final List<String> DAYS = List.of("mon", "tue", "wed", "thu", "fri", "sat", "sun");
 
     private final Map<String, Alerts.Channel> channels;
 
@@ -37,37 +25,31 @@ final class RouteReader {
         this.channels = channels;
     }
 
-    /** @param usual the defaults */
-    Route root(Section section, Route usual) {
+    Route defaultRoute(Section section) {
         if (!section.has("channels")) {
             section.complain("channels",
                     "is missing: list the channels for alerts that match no other route, or none: []");
         }
-        return read(section, usual.path(), usual, List.of(), Optional.empty(), false);
+        var usual = NotificationPolicy.oneRoute().defaultRoute();
+        return read(section, usual.path(), usual, List.of());
     }
 
-    private Route child(Section section, String path, Route parent) {
-        var matchers = matchers(section);
-        var hours =
-                section.has("hours") ? Optional.of(hours(section.section("hours"))) : Optional.<OpeningHours>empty();
-        if (matchers.isEmpty() && hours.isEmpty()) {
-            section.complain("match", "must have a condition, or hours: otherwise all alerts would take this route");
-        }
-        return read(section, path, parent, matchers, hours, section.flag("continue", false));
-    }
-
-    private Route read(Section section, String path, Route parent, List<Matcher> matchers, Optional<OpeningHours> hours,
-            boolean goesOn) {
-        var own = new Route(path, matchers, hours,
-                section.has("channels") ? channelNames(section, "channels") : parent.channels(),
-                section.has("groupBy") ? groupBy(section) : parent.groupBy(), pace(section, parent.pace()),
-                section.has("escalate") ? escalation(section) : parent.escalation(), goesOn, List.of());
-        var children = new ArrayList<Route>();
+    /** @param defaultRoute has the values that a route leaves out */
+    List<Route> routes(Section section, Route defaultRoute) {
+        var routes = new ArrayList<Route>();
         for (var each : section.sections("routes")) {
-            children.add(child(each, path + ".routes[" + children.size() + "]", own));
+            var matchers = matchers(each);
+            if (matchers.isEmpty()) {
+                each.complain("match", "must have a condition: otherwise all alerts would take this route");
+            }
+            routes.add(read(each, defaultRoute.path() + ".routes[" + routes.size() + "]", defaultRoute, matchers));
         }
-        return new Route(path, matchers, hours, own.channels(), own.groupBy(), own.pace(), own.escalation(), goesOn,
-                children);
+        return routes;
+    }
+
+    private Route read(Section section, String path, Route usual, List<Matcher> matchers) {
+        return new Route(path, matchers, section.has("channels") ? channelNames(section, "channels") : usual.channels(),
+                section.has("groupBy") ? groupBy(section) : usual.groupBy(), pace(section, usual.pace()));
     }
 
     private static Route.Pace pace(Section section, Route.Pace usual) {
@@ -119,7 +101,7 @@ final class RouteReader {
         return labels;
     }
 
-    static void checkLabels(Section section, String key, List<String> labels) {
+    private static void checkLabels(Section section, String key, List<String> labels) {
         // A misspelled label would never match.
         labels.stream()
                 .filter(label -> !Labels.ALL.contains(label))
@@ -140,96 +122,5 @@ final class RouteReader {
             }
         }
         return matchers;
-    }
-
-    private List<Route.Step> escalation(Section section) {
-        var steps = new ArrayList<Route.Step>();
-        var before = Duration.ZERO;
-        for (var each : section.sections("escalate")) {
-            if (!each.has("after")) {
-                each.complain("after", "is missing");
-            }
-            var after = each.duration("after", before.plus(SECOND), SECOND, Duration.ofDays(7));
-            if (after.compareTo(before) <= 0) {
-                each.complain("after", "must be later than the step before it (" + Durations.text(before) + "), was "
-                        + Durations.text(after));
-            }
-            var names = channelNames(each, "channels");
-            if (names.isEmpty()) {
-                each.complain("channels", "must list at least one channel");
-            }
-            steps.add(new Route.Step(after, names));
-            before = after;
-        }
-        return steps;
-    }
-
-    private static OpeningHours hours(Section section) {
-        return new OpeningHours(days(section), time(section, "from"), time(section, "to"), zone(section));
-    }
-
-    TestPage testPage(Section section) {
-        if (!section.has("at")) {
-            section.complain("at", "is missing; write a time of day, such as \"09:00\"");
-        }
-        var page = new TestPage(
-                channelNames(section, "channels"), section.parsed("at", LocalTime.MIDNIGHT,
-                        "must be a time of day from 00:00 to 23:59, such as \"09:00\"", RouteReader::time),
-                days(section), zone(section));
-        if (page.channels().isEmpty()) {
-            section.complain("channels",
-                    "must list at least one channel of this file (" + String.join(", ", channels.keySet()) + ")");
-        }
-        return page;
-    }
-
-    private static Set<DayOfWeek> days(Section section) {
-        return section.parsed("days", EnumSet.allOf(DayOfWeek.class),
-                "must be days and ranges of them, such as mon-fri or sat,sun", RouteReader::days);
-    }
-
-    private static ZoneId zone(Section section) {
-        return section.parsed("zone", ZoneOffset.UTC, "must be a time zone, such as Europe/Berlin or UTC",
-                RouteReader::zone);
-    }
-
-    private static LocalTime time(Section section, String key) {
-        return section.parsed(key, LocalTime.MIDNIGHT, "must be a time of day from 00:00 to 24:00, such as \"08:30\"",
-                text -> text.equals("24:00") ? Optional.of(LocalTime.MIDNIGHT) : time(text));
-    }
-
-    private static Optional<LocalTime> time(String text) {
-        try {
-            return Optional.of(LocalTime.parse(text));
-        } catch (DateTimeParseException notATime) {
-            return Optional.empty();
-        }
-    }
-
-    private static Optional<ZoneId> zone(String text) {
-        try {
-            return Optional.of(ZoneId.of(text));
-        } catch (DateTimeException notAZone) {
-            return Optional.empty();
-        }
-    }
-
-    private static Optional<Set<DayOfWeek>> days(String text) {
-        var days = EnumSet.noneOf(DayOfWeek.class);
-        for (String part : text.toLowerCase(Locale.ROOT).split(",", -1)) {
-            var ends = part.strip().split("-", -1);
-            int from = DAYS.indexOf(ends[0].strip());
-            int to = DAYS.indexOf(ends[ends.length - 1].strip());
-            if (from < 0 || to < 0 || ends.length > 2) {
-                return Optional.empty();
-            }
-            for (int day = from;; day = (day + 1) % DAYS.size()) {
-                days.add(DayOfWeek.of(day + 1));
-                if (day == to) {
-                    break;
-                }
-            }
-        }
-        return Optional.of(days);
     }
 }

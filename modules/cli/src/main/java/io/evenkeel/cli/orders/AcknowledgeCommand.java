@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "acknowledge", header = "Acknowledge an incident: stop its reminders and escalation", description = """
+@Command(name = "acknowledge", header = "Acknowledge an incident: stop its reminders", description = """
         It starts no action and resolves nothing. After a storm, use 'resume' to continue replacements.""", footer = """
         evenkeel acknowledge primary/data-1@1795341720000000 --reason looking""")
 public final class AcknowledgeCommand implements Callable<Integer> {

@@ -194,7 +194,6 @@ record ClusterChecks(EvenkeelConfig config) {
             case ChannelConfig.PagerDuty(_, var key) -> List.of(key);
             case ChannelConfig.Slack(var url) -> List.of(url);
             case ChannelConfig.Webhook(var url, var secret) -> List.of(url, secret);
-            case ChannelConfig.Email email -> email.login().map(ChannelConfig.Email.Login::password).stream().toList();
             case ChannelConfig.DeadManSwitch(var url) -> List.of(url);
             case ChannelConfig.Sns _,
                     ChannelConfig.EventBridge _,

@@ -8,7 +8,6 @@ import io.evenkeel.channels.delivery.DeliveryPolicy;
 import io.evenkeel.channels.delivery.RateLimit;
 import io.evenkeel.cli.config.ChannelConfig.CloudWatch;
 import io.evenkeel.cli.config.ChannelConfig.DeadManSwitch;
-import io.evenkeel.cli.config.ChannelConfig.Email;
 import io.evenkeel.cli.config.ChannelConfig.EventBridge;
 import io.evenkeel.cli.config.ChannelConfig.PagerDuty;
 import io.evenkeel.cli.config.ChannelConfig.Slack;
@@ -17,27 +16,18 @@ import io.evenkeel.cli.config.ChannelConfig.Webhook;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.notification.Inhibition;
 import io.evenkeel.core.notification.LinkTemplate;
 import io.evenkeel.core.notification.Matcher;
 import io.evenkeel.core.notification.NotificationPolicy;
-import io.evenkeel.core.notification.OpeningHours;
 import io.evenkeel.core.notification.Route;
-import io.evenkeel.core.notification.TestPage;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DayOfWeek;
 import java.time.Duration;
-import java.time.LocalTime;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,11 +50,9 @@ class AlertsConfigTest {
             alerts:
               channels:
                 pager: {type: pagerduty, url: "https://events.eu.pagerduty.com", routingKey: {env: PAGER_KEY},
-                        fallback: mail, fallbackAfter: 90s, rate: 30/m}
+                        fallback: people, fallbackAfter: 90s, rate: 30/m}
                 chat: {type: slack, url: "${SLACK_URL}"}
                 hook: {type: webhook, url: "https://example.com/hook", secret: {secretsManager: evenkeel/hook}}
-                mail: {type: email, host: smtp.example.com, port: 2525, tls: implicit, from: evenkeel@example.com,
-                       to: [ops@example.com, lead@example.com], user: evenkeel, password: {env: MAIL_PASSWORD}}
                 people: {type: sns, topicArn: "arn:aws:sns:r:1:t"}
                 bus: {type: eventbridge, bus: evenkeel, role: "arn:aws:iam::1:role/r"}
                 deadman: {type: heartbeat, url: {env: DEADMAN_URL}}
@@ -76,19 +64,13 @@ class AlertsConfigTest {
                 groupInterval: 2s
                 remind: 3m
                 repeat: 4h
-                escalate: [{after: 5m, channels: [pager]}, {after: 10m, channels: [mail]}]
                 routes:
                   - match: ['severity=page']
-                    hours: {days: mon-fri, from: "08:00", to: "18:00", zone: Europe/Berlin}
                     channels: [pager, chat]
-                    continue: true
-                    routes:
-                      - {match: ['name=~Node.*', 'zone!=z1'], remind: 1h, escalate: []}
-                  - {hours: {days: "sat,sun"}, groupBy: [], channels: []}
+                  - {match: ['name=~Node.*', 'zone!=z1'], remind: 1h}
+                  - {match: ['cluster=standby'], groupBy: [], channels: []}
               heartbeat: {channels: [deadman], every: 30s}
-              testPage: {channels: [pager], at: "09:00", days: mon-fri, zone: Europe/Berlin}
               eventChannels: [people, bus]
-              inhibit: [{sources: [ClusterFailed], targets: [NodeDown, NodeUnknown], equal: [cluster]}]
               links:
                 - {text: Runbook, url: "https://runbooks.example.com/{name}"}
                 - {text: Dashboard, url: "https://{cluster}.example.com/d?incident={incident}"}
@@ -96,7 +78,7 @@ class AlertsConfigTest {
 
     private static Alerts parse(String text) {
         var environment = Map.of("PAGER_KEY", "key-of-pager", "SLACK_URL", "https://hooks.example.com/T/B/token",
-                "MAIL_PASSWORD", "password-of-mail", "DEADMAN_URL", "https://beat.example.com/token");
+                "DEADMAN_URL", "https://beat.example.com/token");
         return ConfigFile.parse("evenkeel.yaml", text, name -> Optional.ofNullable(environment.get(name))).alerts();
     }
 
@@ -118,8 +100,8 @@ class AlertsConfigTest {
         var alerts = parse(BASE);
         var usual = NotificationPolicy.oneRoute();
         assertThat(alerts.channels()).isEmpty();
-        assertThat(alerts.policy()).isEqualTo(new NotificationPolicy(usual.route(), usual.inhibitions(),
-                Optional.empty(), Optional.empty(), List.of(), List.of(), List.of(service("search"), service("logs"))));
+        assertThat(alerts.policy()).isEqualTo(new NotificationPolicy(List.of(), usual.defaultRoute(), Optional.empty(),
+                List.of(), List.of(), List.of(service("search"), service("logs"))));
     }
 
     private static DecisionPolicy.Service service(String name) {
@@ -128,29 +110,22 @@ class AlertsConfigTest {
 
     @Test
     void theDefaultsAreThoseOfTheRules() {
-        var alerts = parse(
-                BASE + """
-                        alerts:
-                          channels: {mail: {type: email, host: h, from: a@b.example, to: [c@d.example]}, p: {type: pagerduty, routingKey: {env: PAGER_KEY}}}
-                          route: {channels: [mail], routes: [{match: ['cluster=primary']}]}
-                          heartbeat: {channels: [mail]}
-                          testPage: {channels: [mail], at: "07:30"}
-                        """);
+        var alerts = parse(BASE + """
+                alerts:
+                  channels: {mail: {type: sns, topicArn: t}, p: {type: pagerduty, routingKey: {env: PAGER_KEY}}}
+                  route: {channels: [mail], routes: [{match: ['cluster=primary']}]}
+                  heartbeat: {channels: [mail]}
+                """);
         var usual = NotificationPolicy.oneRoute();
         assertThat(channel(alerts, "mail").terms()).isEqualTo(DeliveryPolicy.DEFAULT);
-        assertThat(config(alerts, "mail", Email.class)).isEqualTo(
-                new Email("h", 587, Email.Tls.STARTTLS, "a@b.example", List.of("c@d.example"), Optional.empty()));
         assertThat(config(alerts, "p", PagerDuty.class).url()).isEqualTo(URI.create("https://events.pagerduty.com"));
-        var route = alerts.policy().route();
-        assertThat(route.groupBy()).isEqualTo(usual.route().groupBy());
+        var route = alerts.policy().defaultRoute();
+        assertThat(route.groupBy()).isEqualTo(usual.defaultRoute().groupBy());
         assertThat(route.pace()).isEqualTo(Route.Pace.DEFAULT);
-        assertThat(route.escalation()).isEmpty();
-        assertThat(alerts.policy().inhibitions()).isEqualTo(Inhibition.DEFAULTS);
         assertThat(alerts.policy().heartbeat()).get()
                 .extracting(NotificationPolicy.Heartbeat::every)
                 .isEqualTo(Duration.ofMinutes(1));
-        assertThat(alerts.policy().testPage()).contains(
-                new TestPage(List.of("mail"), LocalTime.of(7, 30), EnumSet.allOf(DayOfWeek.class), ZoneOffset.UTC));
+
     }
 
     @ParameterizedTest
@@ -165,9 +140,9 @@ class AlertsConfigTest {
     @Test
     void everyChannelIsRead() {
         var alerts = parse(EVERYTHING);
-        assertThat(alerts.channels().keySet()).containsExactly("bus", "chat", "deadman", "hook", "mail", "metric",
-                "pager", "people");
-        assertThat(channel(alerts, "pager").terms()).isEqualTo(new DeliveryPolicy(Optional.of("mail"),
+        assertThat(alerts.channels().keySet()).containsExactly("bus", "chat", "deadman", "hook", "metric", "pager",
+                "people");
+        assertThat(channel(alerts, "pager").terms()).isEqualTo(new DeliveryPolicy(Optional.of("people"),
                 Duration.ofSeconds(90), new RateLimit(Duration.ofSeconds(2), RateLimit.DEFAULT.burst())));
         var pager = config(alerts, "pager", PagerDuty.class);
         assertThat(pager.url()).isEqualTo(URI.create("https://events.eu.pagerduty.com"));
@@ -177,13 +152,6 @@ class AlertsConfigTest {
         var hook = config(alerts, "hook", Webhook.class);
         assertThat(hook.url().value()).isEqualTo("https://example.com/hook");
         assertThat(hook.secret().source()).isEqualTo("AWS Secrets Manager, evenkeel/hook");
-        var mail = config(alerts, "mail", Email.class);
-        assertThat(mail).isEqualTo(new Email("smtp.example.com", 2525, Email.Tls.IMPLICIT, "evenkeel@example.com",
-                List.of("ops@example.com", "lead@example.com"), mail.login()));
-        assertThat(mail.login()).get().satisfies(login -> {
-            assertThat(login.user()).isEqualTo("evenkeel");
-            assertThat(login.password().value()).isEqualTo("password-of-mail");
-        });
         assertThat(config(alerts, "people", Sns.class)).isEqualTo(new Sns("arn:aws:sns:r:1:t", ""));
         assertThat(config(alerts, "bus", EventBridge.class))
                 .isEqualTo(new EventBridge("evenkeel", "arn:aws:iam::1:role/r"));
@@ -193,7 +161,7 @@ class AlertsConfigTest {
         assertThat(config(alerts, "metric", CloudWatch.class).metric())
                 .isEqualTo(new AwsChannels.Metric("Ops/Search", "Alive", "blue"));
         assertThat(alerts.channels().values().stream().map(each -> each.config().type())).containsExactly("eventbridge",
-                "slack", "heartbeat", "webhook", "email", "cloudwatch", "pagerduty", "sns");
+                "slack", "heartbeat", "webhook", "cloudwatch", "pagerduty", "sns");
     }
 
     @Test
@@ -223,37 +191,25 @@ class AlertsConfigTest {
         var policy = parse(EVERYTHING).policy();
         var pace = new Route.Pace(Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofMinutes(3),
                 Duration.ofHours(4));
-        var steps = List.of(new Route.Step(Duration.ofMinutes(5), List.of("pager")),
-                new Route.Step(Duration.ofMinutes(10), List.of("mail")));
         var groupBy = List.of("cluster", "zone");
-        var root = policy.route();
-        assertThat(root).isEqualTo(new Route("route", List.of(), Optional.empty(), List.of("chat"), groupBy, pace,
-                steps, false, root.routes()));
-        var pages = root.at("route.routes[0]").orElseThrow();
+        assertThat(policy.defaultRoute()).isEqualTo(new Route("route", List.of(), List.of("chat"), groupBy, pace));
+        assertThat(policy.routes()).hasSize(3);
+        var pages = policy.routes().getFirst();
         assertThat(pages.matchers()).extracting(Matcher::toString).containsExactly("severity=page");
-        assertThat(pages).isEqualTo(new Route("route.routes[0]", pages.matchers(),
-                Optional.of(new OpeningHours(EnumSet.range(DayOfWeek.MONDAY, DayOfWeek.FRIDAY), LocalTime.of(8, 0),
-                        LocalTime.of(18, 0), ZoneId.of("Europe/Berlin"))),
-                List.of("pager", "chat"), groupBy, pace, steps, true, pages.routes()));
-        var nodes = root.at("route.routes[0].routes[0]").orElseThrow();
+        assertThat(pages)
+                .isEqualTo(new Route("route.routes[0]", pages.matchers(), List.of("pager", "chat"), groupBy, pace));
+        var nodes = policy.routes().get(1);
         assertThat(nodes.matchers()).extracting(Matcher::toString).containsExactly("name=~Node.*", "zone!=z1");
-        assertThat(nodes.channels()).containsExactly("pager", "chat");
+        assertThat(nodes.channels()).containsExactly("chat");
         assertThat(nodes.pace())
                 .isEqualTo(new Route.Pace(pace.groupWait(), pace.groupInterval(), Duration.ofHours(1), pace.repeat()));
-        assertThat(nodes.escalation()).isEmpty();
-        assertThat(nodes.hours()).isEmpty();
-        var weekend = root.at("route.routes[1]").orElseThrow();
-        assertThat(weekend.hours()).contains(new OpeningHours(Set.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY),
-                LocalTime.MIDNIGHT, LocalTime.MIDNIGHT, ZoneOffset.UTC));
-        assertThat(weekend.channels()).isEmpty();
-        assertThat(weekend.groupBy()).isEmpty();
+        var standby = policy.routes().getLast();
+        assertThat(standby.channels()).isEmpty();
+        assertThat(standby.groupBy()).isEmpty();
         assertThat(policy.heartbeat())
                 .contains(new NotificationPolicy.Heartbeat(List.of("deadman"), Duration.ofSeconds(30)));
-        assertThat(policy.testPage()).contains(new TestPage(List.of("pager"), LocalTime.of(9, 0),
-                EnumSet.range(DayOfWeek.MONDAY, DayOfWeek.FRIDAY), ZoneId.of("Europe/Berlin")));
         assertThat(policy.eventChannels()).containsExactly("people", "bus");
-        assertThat(policy.inhibitions()).containsExactly(
-                new Inhibition(Set.of("ClusterFailed"), Set.of("NodeDown", "NodeUnknown"), List.of("cluster")));
+
     }
 
     @Test
@@ -290,13 +246,7 @@ class AlertsConfigTest {
             "{type: slack, url: {}}| url: must have exactly one of env, file and secretsManager",
             "{type: slack}| url: is missing", "{type: webhook, url: 'ftp://hidden'}| url: must be an http:// or",
             "{type: webhook}| url: is missing", "{type: webhook, url: 'http://a', secret: hidden}| secret: is a secret",
-            "{type: email, host: h, from: a@b, to: [c@d], user: u, password: hidden}| password: is a secret",
-            "{type: email, host: h, from: a@b, to: [c@d], user: u}| password: user and password must be set together",
-            "{type: email, host: h, from: a@b, to: []}| to: must list at least one address",
-            "{type: email, host: h, from: nobody, to: [c@d]}| from: must be an address",
-            "{type: email, host: h, to: [c@d]}| from: is missing",
-            "{type: email, host: h, from: a@b, to: [c@d], tls: none, user: u, password: {env: P}}| tls: must not be none",
-            "{type: sms}| type: must be one of pagerduty, slack, webhook, email, sns, eventbridge, heartbeat, cloudwatch, was 'sms'",
+            "{type: sms}| type: must be one of pagerduty, slack, webhook, sns, eventbridge, heartbeat, cloudwatch, was 'sms'",
             "{type: cloudwatch, namespace: AWS/EC2}| namespace: must be at most 255 letters",
             "{type: cloudwatch, region: us-east-2a}| region: must be a Region, such as us-east-2",
             "{type: cloudwatch, metric: ''}| metric: must be at most 255 printable ASCII characters",
@@ -346,80 +296,26 @@ class AlertsConfigTest {
                           channels: {a: {type: sns, topicArn: t}, beat: {type: heartbeat, url: {env: DEADMAN_URL}}, metric: {type: cloudwatch}, pager: {type: pagerduty, routingKey: {env: PAGER_KEY}}}
                           route:
                             groupBy: [clutser]
-                            escalate:
-                              - {after: 5m, channels: [beat]}
-                              - {after: 4m, channels: []}
-                              - {channels: [a]}
                             routes:
                               - {channels: [a, b]}
                               - {match: ['zone=z1'], channels: [metric]}
                               - {match: ['severity is page', 'severty=page', 'zone=~(']}
-                              - {hours: {days: mon-fry, from: "8", zone: Berlin}}
+                              - {match: ['zone=z2'], routes: [{match: ['severity=page']}]}
                           heartbeat: {channels: [b]}
                           eventChannels: [a, metric, pager]
-                          inhibit: [{sources: [Nonsense], targets: [], equal: [x]}]
                         """,
                 "evenkeel.yaml:11:5: alerts.route.channels: is missing",
                 "evenkeel.yaml:11:14: alerts.route.groupBy: label must be one of name, severity, cluster, service, zone, node, vantage, channel, drill, was 'clutser'",
-                "evenkeel.yaml:13:31: alerts.route.escalate[0].channels: must not list a channel for heartbeats only",
-                "evenkeel.yaml:14:17: alerts.route.escalate[1].after: must be later than the step before it (5m), was 4m",
-                "alerts.route.escalate[1].channels: must list at least one channel",
-                "alerts.route.escalate[2].after: is missing",
                 "alerts.route.routes[0].channels: must list channels of this file (a, beat, metric, pager), was 'b'",
-                "alerts.route.routes[0].match: must have a condition, or hours",
+                "alerts.route.routes[0].match: must have a condition",
                 "alerts.route.routes[1].channels: must not list a channel for heartbeats only, was 'metric'",
                 "alerts.route.routes[2].match: must be LABEL=VALUE",
                 "alerts.route.routes[2].match: label must be one of", "was 'severty'",
                 "alerts.route.routes[2].match: is not a valid regular expression",
-                "alerts.route.routes[3].hours.days: must be days and ranges of them", "was 'mon-fry'",
-                "alerts.route.routes[3].hours.from: must be a time of day",
-                "alerts.route.routes[3].hours.zone: must be a time zone", "was 'Berlin'",
+                "alerts.route.routes[3].routes: is not a key here",
                 "alerts.heartbeat.channels: must list channels of this file (a, beat, metric, pager), was 'b'",
                 "alerts.eventChannels: must not list a channel for heartbeats only, was 'metric'",
-                "alerts.eventChannels: must not list a pager, which would open an incident for each event, was 'pager'",
-                "alerts.inhibit[0].sources: must list names of alerts (NodeDown, ", "was 'Nonsense'",
-                "alerts.inhibit[0].targets: must list names of alerts",
-                "alerts.inhibit[0].equal: label must be one of");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"{channels: [a]}| at: is missing",
-            "{channels: [a], at: 9}| at: must be a time of day from 00:00 to 23:59",
-            "{at: '09:00'}| channels: must list",
-            "{channels: [a], at: '24:00'}| at: must be a time of day from 00:00 to 23:59",
-            "{channels: [b], at: '09:00'}| channels: must list channels of this file (a, beat, metric), was 'b'",
-            "{channels: [beat], at: '09:00'}| channels: must not list a channel for heartbeats only",
-            "{channels: [metric], at: '09:00'}| channels: must not list a channel for heartbeats only",
-            "{channels: [a], at: '09:00', days: monday}| days: must be days and ranges of them",
-            "{channels: [a], at: '09:00', zone: Berlin}| zone: must be a time zone",
-            "{channels: [a], at: '09:00', every: 1d}| every: is not a key here"})
-    void errorsInATestPageNameLineAndKey(String page, String complaint) {
-        complains(
-                """
-                        alerts:
-                          channels: {a: {type: sns, topicArn: t}, beat: {type: heartbeat, url: {env: DEADMAN_URL}}, metric: {type: cloudwatch}}
-                          route: {channels: []}
-                          testPage: %s
-                        """
-                        .formatted(page),
-                "evenkeel.yaml:11:", "alerts.testPage." + complaint.strip());
-    }
-
-    @Test
-    void hoursCanSpanMidnightAndTheWeekend() {
-        var route = parse(
-                BASE + """
-                        alerts:
-                          channels: {a: {type: sns, topicArn: t}}
-                          route: {channels: [], routes: [{hours: {days: "fri-mon, wed", from: "18:00", to: "24:00"}, channels: [a]}]}
-                        """)
-                .policy()
-                .route()
-                .routes()
-                .getFirst();
-        assertThat(route.hours())
-                .contains(new OpeningHours(EnumSet.complementOf(EnumSet.of(DayOfWeek.TUESDAY, DayOfWeek.THURSDAY)),
-                        LocalTime.of(18, 0), LocalTime.MIDNIGHT, ZoneOffset.UTC));
+                "alerts.eventChannels: must not list a pager, which would open an incident for each event, was 'pager'");
     }
 
     @Test

@@ -61,7 +61,7 @@ final class AlertsFaultIT {
     }
 
     private ChildProcess run(PipelineBench bench, Hook hook) throws IOException {
-        var run = bench.runWith("run-" + started++, hook.configuration(folder, "0s") + "  inhibit: []\n");
+        var run = bench.runWith("run-" + started++, hook.configuration(folder, "0s"));
         await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
         return run;
     }

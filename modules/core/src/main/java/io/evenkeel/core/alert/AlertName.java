@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The kinds of alerts. Each has a section of the same name in {@code docs/operate/alerts.md}. Routes, silences and
- * inhibitions name them, so a label never changes.
+ * The kinds of alerts. Each has a section of the same name in {@code docs/operate/alerts.md}. Routes and silences name
+ * them, so a label never changes.
  */
 public enum AlertName {
     /** A majority of the vantages cannot reach a node. */

@@ -26,13 +26,10 @@ public record AlertGroup(String key, String route, String incident, SortedMap<St
      * The last notification of a group.
      *
      * @param sequence 0: there was none yet
-     * @param escalatingSince when the delays of the escalation steps began
-     * @param steps of the escalation that were reached
      * @param worsened how often a worse page has followed
      */
-    public record LastNotification(int sequence, Severity severity, Instant at, Instant escalatingSince, int steps,
-            int worsened) {
-        static final LastNotification NONE = new LastNotification(0, Severity.INFO, Instant.EPOCH, Instant.EPOCH, 0, 0);
+    public record LastNotification(int sequence, Severity severity, Instant at, int worsened) {
+        static final LastNotification NONE = new LastNotification(0, Severity.INFO, Instant.EPOCH, 0);
     }
 
     public AlertGroup {
@@ -95,14 +92,15 @@ public record AlertGroup(String key, String route, String incident, SortedMap<St
         return new AlertGroup(key, route, incident, labels, members, openedAt, last, by);
     }
 
-    /** The problem got worse after the acknowledgement, so the escalation starts again. */
-    AlertGroup reopened(boolean pages, Instant now) {
-        return new AlertGroup(key, route, incident, labels, members, openedAt, new LastNotification(last.sequence(),
-                last.severity(), last.at(), now, 0, last.worsened() + (pages ? 1 : 0)), "");
+    /** The problem got worse, so the acknowledgement ends. */
+    AlertGroup reopened(boolean pages) {
+        return new AlertGroup(key, route, incident, labels, members, openedAt,
+                new LastNotification(last.sequence(), last.severity(), last.at(), last.worsened() + (pages ? 1 : 0)),
+                "");
     }
 
-    AlertGroup notified(SortedMap<String, String> sent, Severity severity, int steps, Instant now) {
-        return new AlertGroup(key, route, incident, labels, sent, openedAt, new LastNotification(last.sequence() + 1,
-                severity, now, isNotified() ? last.escalatingSince() : now, steps, last.worsened()), acknowledgedBy);
+    AlertGroup notified(SortedMap<String, String> sent, Severity severity, Instant now) {
+        return new AlertGroup(key, route, incident, labels, sent, openedAt,
+                new LastNotification(last.sequence() + 1, severity, now, last.worsened()), acknowledgedBy);
     }
 }

@@ -22,7 +22,7 @@ public record FiringAlert(Alert alert, String suppressed) {
      */
     public static List<FiringAlert> of(NotificationPolicy policy, Collection<Alert> alerts,
             Collection<StandingOrder> standingOrders, Instant now) {
-        var suppression = new Suppression(policy, alerts, standingOrders, now);
+        var suppression = new Suppression(alerts, standingOrders, now);
         return alerts.stream()
                 .filter(Alert::fires)
                 .sorted(Alert.MOST_URGENT_FIRST)

@@ -22,7 +22,7 @@ public record Inhibition(Set<String> sources, Set<String> targets, List<String> 
             AlertName.NODE_FLAPPING, AlertName.NODE_UNKNOWN, AlertName.REPLACEMENT_INCOMPLETE);
 
     /** The alert with the widest cause inhibits the others. */
-    public static final List<Inhibition> DEFAULTS = List.of(
+    public static final List<Inhibition> ALL = List.of(
             new Inhibition(names(AlertName.BLIND),
                     names(AlertName.VANTAGE_SILENT, AlertName.VANTAGE_UNRELIABLE, AlertName.CLUSTER_UNKNOWN,
                             AlertName.NODE_UNKNOWN),

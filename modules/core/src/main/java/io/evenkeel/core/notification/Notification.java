@@ -43,13 +43,11 @@ public record Notification(String incident, int sequence, int page, Kind kind, A
         UPDATED,
         /** Nothing changed, and it still fires. */
         REMINDER,
-        /** Nobody has acknowledged it in time, so more channels are notified. */
-        ESCALATED,
         /** A person has taken it. */
         ACKNOWLEDGED,
         /** All alerts of the incident are resolved. */
         RESOLVED,
-        /** Nothing is wrong: a person tests the channel, or it is the test page of the day. */
+        /** Nothing is wrong: a person tests the channel. */
         TEST,
         /** For programs: one change of an alert, or the end of an action. Routes and silences do not apply. */
         EVENT,
@@ -79,13 +77,6 @@ public record Notification(String incident, int sequence, int page, Kind kind, A
             String acknowledgedBy, List<Link> links, Instant since, Instant at) {
         this(incident, sequence, 1, kind, severity, channels, labels, title, alerts, firing, resolved, acknowledgedBy,
                 links, since, at);
-    }
-
-    /** Without alerts and links. */
-    static Notification plain(String incident, int sequence, Kind kind, List<String> channels, String title,
-            Instant now) {
-        return new Notification(incident, sequence, kind, Alert.Severity.INFO, channels, new TreeMap<>(), title,
-                List.of(), 0, 0, "", List.of(), now, now);
     }
 
     /** The same on every redelivery. */

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,15 +20,13 @@ import java.util.stream.Stream;
 /**
  * Who is notified, and when: the section {@code alerts} of the configuration without the channels.
  *
- * @param route root of the routes; it has no matchers, so every alert has a route
+ * @param routes an alert takes the first one that matches
+ * @param defaultRoute takes the alerts that match none of {@code routes}
  * @param eventChannels get every change of every alert and the end of every action, silenced or not
  * @param links that every notification of an incident has
  */
-public record NotificationPolicy(Route route, List<Inhibition> inhibitions, Optional<Heartbeat> heartbeat,
-        Optional<TestPage> testPage, List<String> eventChannels, List<LinkTemplate> links, List<Service> services) {
-
-    private static final Duration HOUR = Duration.ofHours(1);
-    private static final int HOURS_OF_A_WEEK = 168;
+public record NotificationPolicy(List<Route> routes, Route defaultRoute, Optional<Heartbeat> heartbeat,
+        List<String> eventChannels, List<LinkTemplate> links, List<Service> services) {
 
     /** @param channels dead-man's switches */
     public record Heartbeat(List<String> channels, Duration every) {
@@ -36,13 +35,13 @@ public record NotificationPolicy(Route route, List<Inhibition> inhibitions, Opti
         }
 
         Notification notification(int sequence, Instant now) {
-            return Notification.plain(Notification.HEARTBEATS, sequence, Kind.HEARTBEAT, channels,
-                    "Evenkeel is running", now);
+            return new Notification(Notification.HEARTBEATS, sequence, Kind.HEARTBEAT, Alert.Severity.INFO, channels,
+                    new TreeMap<>(), "Evenkeel is running", List.of(), 0, 0, "", List.of(), now, now);
         }
     }
 
     public NotificationPolicy {
-        inhibitions = List.copyOf(inhibitions);
+        routes = List.copyOf(routes);
         eventChannels = List.copyOf(eventChannels);
         links = List.copyOf(links);
         services = List.copyOf(services);
@@ -50,22 +49,38 @@ public record NotificationPolicy(Route route, List<Inhibition> inhibitions, Opti
 
     /** The defaults, with one route that sends every alert to these channels. */
     public static NotificationPolicy oneRoute(String... channels) {
-        return new NotificationPolicy(
-                new Route("route", List.of(), Optional.empty(), List.of(channels), List.of("cluster"),
-                        Route.Pace.DEFAULT, List.of(), false, List.of()),
-                Inhibition.DEFAULTS, Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
+        return new NotificationPolicy(List.of(),
+                new Route("route", List.of(), List.of(channels), List.of("cluster"), Route.Pace.DEFAULT),
+                Optional.empty(), List.of(), List.of(), List.of());
     }
 
     public NotificationPolicy with(List<Service> next) {
-        return new NotificationPolicy(route, inhibitions, heartbeat, testPage, eventChannels, links, next);
+        return new NotificationPolicy(routes, defaultRoute, heartbeat, eventChannels, links, next);
     }
 
-    /** What the alert rules need. Takes a while, so ask once. */
+    Route routeOf(Alert alert) {
+        return routes.stream().filter(route -> route.matches(alert)).findFirst().orElse(defaultRoute);
+    }
+
+    /** Groups of a route that was removed from the configuration end on the default route. */
+    Route routeOf(AlertGroup group) {
+        return routes.stream().filter(route -> route.path().equals(group.route())).findFirst().orElse(defaultRoute);
+    }
+
+    /** The channels of all routes. */
+    List<String> allChannels() {
+        return Stream.concat(Stream.of(defaultRoute), routes.stream())
+                .flatMap(route -> route.channels().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** What the alert rules need. */
     public AlertPolicy forAlerts() {
         return new AlertPolicy(services, pagers());
     }
 
-    /** The channels that get a page about a failed cluster at any hour of the week. */
+    /** The channels that get a page about a failed cluster. */
     private Set<String> pagers() {
         var clusters = services.stream()
                 .flatMap(service -> Stream.of(service.primary(), service.standby()))
@@ -75,10 +90,7 @@ public record NotificationPolicy(Route route, List<Inhibition> inhibitions, Opti
         var found = new TreeSet<String>();
         for (String cluster : clusters.isEmpty() ? List.of("") : clusters) {
             var page = withServices(Alert.example(AlertName.CLUSTER_FAILED, Alert.Severity.PAGE, cluster));
-            for (int hour = 0; hour < HOURS_OF_A_WEEK; hour++) {
-                route.of(page, Instant.EPOCH.plus(HOUR.multipliedBy(hour)))
-                        .forEach(each -> found.addAll(each.channels(0)));
-            }
+            found.addAll(routeOf(page).channels());
         }
         return found;
     }

@@ -30,10 +30,9 @@ import org.jspecify.annotations.Nullable;
  * new group  an alert is a page, or has lasted for groupWait                                             FIRING
  * notified   gets more severe, or an urgent page joins: at once. An acknowledgement ends                 UPDATED
  *            the operator should do something else: groupInterval after the last notification            UPDATED
- *            is not acknowledged: after the delay of each escalation step, to the step's channels too    ESCALATED
  *            has a page and is not acknowledged: remind after the last notification                      REMINDER
  *            otherwise: repeat after the last notification                                               REMINDER
- *            a person acknowledges it: at once. No escalation any more                                   ACKNOWLEDGED
+ *            a person acknowledges it: at once                                                           ACKNOWLEDGED
  *            all alerts that were sent are resolved: at the next tick                                    RESOLVED
  * </pre>
  *
@@ -104,9 +103,9 @@ public final class NotificationRules {
         }
     }
 
-    private boolean isSource(@Nullable Alert alert) {
+    private static boolean isSource(@Nullable Alert alert) {
         return alert != null && alert.fires()
-                && policy.inhibitions().stream().anyMatch(inhibition -> inhibition.isSource(alert));
+                && Inhibition.ALL.stream().anyMatch(inhibition -> inhibition.isSource(alert));
     }
 
     /** Restarts {@code groupWait} for alerts that are no longer suppressed. */
@@ -148,15 +147,14 @@ public final class NotificationRules {
         if (isRelapse(alert) || outlastsDrill(alert)) {
             groupsWith(alert.key()).forEach(group -> state.put(group.withoutPage(alert.key())));
         }
-        var routes = alert.fires() ? policy.route().of(alert, now) : List.<Route>of();
-        leaveGroups(alert, routes);
+        leaveGroups(alert);
         if (alert.fires() || !groupsWith(alert.key()).isEmpty()) {
             state.alerts().put(alert.key(), alert);
         } else {
             state.alerts().remove(alert.key());
         }
-        for (var route : routes) {
-            var group = join(route, alert);
+        if (alert.fires()) {
+            var group = join(alert);
             if (AlertName.isUrgent(alert)
                     && (!group.hasPaged(alert.key()) || group.last().severity() != Severity.PAGE)) {
                 evaluate(group, suppression());
@@ -186,10 +184,11 @@ public final class NotificationRules {
      * An alert that changes its severity or its labels may take another route, or belong to another group. Groups that
      * have sent it keep it until it is resolved.
      */
-    private void leaveGroups(Alert alert, List<Route> routes) {
-        var keys = routes.stream().map(route -> groupKey(route, alert)).toList();
+    private void leaveGroups(Alert alert) {
+        String key = groupKey(policy.routeOf(alert), alert);
         for (var group : groupsWith(alert.key())) {
-            if (!group.hasSent(alert.key()) && !keys.contains(group.key())) {
+            boolean belongs = alert.fires() && group.key().equals(key);
+            if (!belongs && !group.hasSent(alert.key())) {
                 state.put(group.without(alert.key()));
             }
         }
@@ -199,7 +198,8 @@ public final class NotificationRules {
         return state.groups().rows().values().stream().filter(group -> group.has(alert)).toList();
     }
 
-    private AlertGroup join(Route route, Alert alert) {
+    private AlertGroup join(Alert alert) {
+        var route = policy.routeOf(alert);
         String key = groupKey(route, alert);
         var known = state.groups().get(key);
         var group = (known == null ? AlertGroup.opened(key, route, new TreeMap<>(route.group(alert)), now) : known)
@@ -215,7 +215,7 @@ public final class NotificationRules {
     }
 
     private Suppression suppression() {
-        return new Suppression(policy, state.alerts().rows().values(), state.silences().rows().values(), now);
+        return new Suppression(state.alerts().rows().values(), state.silences().rows().values(), now);
     }
 
     private void onTick() {
@@ -223,14 +223,6 @@ public final class NotificationRules {
         var suppression = suppression();
         state.groups().values().forEach(group -> evaluate(group, suppression));
         policy.heartbeat().ifPresent(this::sendHeartbeat);
-        policy.testPage().ifPresent(this::sendTestPage);
-    }
-
-    private void sendTestPage(TestPage page) {
-        page.dueAt(now).filter(state.lastTestPage()::isBefore).ifPresent(day -> {
-            state.putTestPage(day);
-            notifications.add(page.notification(day, now));
-        });
     }
 
     private void sendHeartbeat(NotificationPolicy.Heartbeat heartbeat) {
@@ -256,22 +248,20 @@ public final class NotificationRules {
             // Everything that fires is suppressed.
         } else if (group.isNotified()) {
             evaluateNotified(group, alerts);
-        } else if (!alerts.due(state.explained(), route(group).pace().groupWait(), now).isEmpty()) {
+        } else if (!alerts.due(state.explained(), policy.routeOf(group).pace().groupWait(), now).isEmpty()) {
             send(Kind.FIRING, alerts.with(group.named(unused(alerts.active().getFirst().key()))));
         }
     }
 
     private void evaluateNotified(AlertGroup group, GroupAlerts alerts) {
         var last = group.last();
-        var pace = route(group).pace();
+        var pace = policy.routeOf(group).pace();
         var reminder = !group.isAcknowledged() && alerts.severity() == Severity.PAGE ? pace.remind() : pace.repeat();
         var news = alerts.due(state.explained(), pace.groupWait(), now).stream().filter(alerts::isNews).toList();
         if (news.stream().anyMatch(alert -> isWorse(group, alert))) {
-            send(Kind.UPDATED, alerts.with(group.reopened(alerts.severity() == Severity.PAGE, now)));
+            send(Kind.UPDATED, alerts.with(group.reopened(alerts.severity() == Severity.PAGE)));
         } else if (!news.isEmpty() && !now.isBefore(last.at().plus(pace.groupInterval()))) {
             send(Kind.UPDATED, alerts);
-        } else if (!group.isAcknowledged() && stepsDue(group) > last.steps()) {
-            send(Kind.ESCALATED, alerts);
         } else if (!now.isBefore(last.at().plus(reminder))) {
             send(Kind.REMINDER, alerts);
         }
@@ -283,30 +273,15 @@ public final class NotificationRules {
                 || (isNewPage && (group.isAcknowledged() || AlertName.isUrgent(alert)));
     }
 
-    private int stepsDue(AlertGroup group) {
-        return (int) route(group).escalation()
-                .stream()
-                .filter(step -> !now.isBefore(group.last().escalatingSince().plus(step.after())))
-                .count();
-    }
-
     /** Alerts that are still suppressed and were never sent become an incident of their own when they are sent. */
     private void end(GroupAlerts alerts) {
         var group = alerts.group();
         send(Kind.RESOLVED, alerts);
         state.groups().remove(group.key());
-        for (var alert : alerts.neverSent()) {
-            policy.route()
-                    .of(alert, now)
-                    .stream()
-                    .filter(route -> route.path().equals(group.route()))
-                    .forEach(route -> join(route, alert));
-        }
-    }
-
-    /** Groups of a route that was removed from the configuration end on the root route. */
-    private Route route(AlertGroup group) {
-        return policy.route().at(group.route()).orElse(policy.route());
+        alerts.neverSent()
+                .stream()
+                .filter(alert -> policy.routeOf(alert).path().equals(group.route()))
+                .forEach(this::join);
     }
 
     private String unused(String incident) {
@@ -323,13 +298,12 @@ public final class NotificationRules {
 
     private void send(Kind kind, GroupAlerts alerts) {
         var group = alerts.group();
-        int steps = kind == Kind.ESCALATED ? stepsDue(group) : group.last().steps();
         var severity = alerts.active().isEmpty() ? group.last().severity() : alerts.severity();
-        var next = group.notified(alerts.sent(), severity, steps, now);
+        var next = group.notified(alerts.sent(), severity, now);
         state.put(next);
         var channels = alerts.active().stream().anyMatch(AlertName::isBlindness)
-                ? policy.route().allChannels().distinct().toList()
-                : route(group).channels(steps);
+                ? policy.allChannels()
+                : policy.routeOf(group).channels();
         if (!channels.isEmpty()) {
             notifications.add(new Notification(next.incident(), next.last().sequence(), next.last().worsened() + 1,
                     kind, severity, channels, next.labels(), alerts.title(), alerts.shown(), alerts.active().size(),

@@ -5,7 +5,6 @@ import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -20,7 +19,6 @@ public final class NotificationState {
     private final Table<Instant> explained = tables.table("explained", Instant.class);
     private final Table<StandingOrder> silences = tables.table("silence", StandingOrder.class);
     private final Table<SentHeartbeat> heartbeats = tables.table("heartbeat", SentHeartbeat.class);
-    private final Table<LocalDate> testPages = tables.table("test-page", LocalDate.class);
 
     /** @param sequence counts up from 1 */
     public record SentHeartbeat(int sequence, Instant at) {}
@@ -72,15 +70,5 @@ public final class NotificationState {
 
     void put(SentHeartbeat heartbeat) {
         heartbeats.put(LAST, heartbeat);
-    }
-
-    /** The day of the last test page in its time zone. */
-    LocalDate lastTestPage() {
-        var last = testPages.get(LAST);
-        return last == null ? LocalDate.MIN : last;
-    }
-
-    void putTestPage(LocalDate day) {
-        testPages.put(LAST, day);
     }
 }

@@ -37,11 +37,9 @@ public final class Suppression {
      * @param alerts resolved ones are ignored
      * @param standingOrders all but active silences and maintenances are ignored
      */
-    public Suppression(NotificationPolicy policy, Collection<Alert> alerts, Collection<StandingOrder> standingOrders,
-            Instant now) {
+    public Suppression(Collection<Alert> alerts, Collection<StandingOrder> standingOrders, Instant now) {
         this.silences = standingOrders.stream().filter(order -> order.activeAt(now)).toList();
-        this.inhibitions = policy.inhibitions()
-                .stream()
+        this.inhibitions = Inhibition.ALL.stream()
                 .map(inhibition -> active(inhibition, alerts))
                 .filter(active -> !active.sources().isEmpty())
                 .toList();

@@ -9,7 +9,6 @@ import io.evenkeel.core.notification.Notification.Kind;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,11 +23,9 @@ class NotificationHistoryTest {
             "standby/d1", "standby", "*/zone/z1", "*/brake");
 
     private static NotificationPolicy policy() {
-        var pages = new Route("route.routes[0]", List.of(Matcher.parse("severity=page")), Optional.empty(),
-                List.of("pager"), List.of("cluster"), NotificationWorld.PACE,
-                List.of(new Route.Step(Duration.ofMinutes(1), List.of("boss"))), true, List.of());
-        var primary = NotificationWorld.route("route.routes[1]", List.of("team"), List.of(), "cluster=primary");
-        return NotificationWorld.policy(NotificationWorld.route("route", List.of("chat"), List.of(pages, primary)));
+        return NotificationWorld.policy(
+                NotificationWorld.route("route.routes[0]", List.of("pager", "chat"), "severity=page"),
+                NotificationWorld.route("route.routes[1]", List.of("team"), "cluster=primary"));
     }
 
     private final NotificationWorld world = new NotificationWorld(policy());
@@ -82,15 +79,14 @@ class NotificationHistoryTest {
     private void assertNothingSuppressedIsSent(int before) {
         // A step may take longer than a silence, so only the last notification can be checked.
         if (world.sent.size() > before && world.sent.getLast().at().equals(world.now)) {
-            var suppression = new Suppression(policy(), world.state.alerts().values(), world.state.silences().values(),
-                    world.now);
+            var suppression =
+                    new Suppression(world.state.alerts().values(), world.state.silences().values(), world.now);
             assertThat(world.sent.getLast().alerts()).filteredOn(Alert::fires).noneMatch(suppression::suppresses);
         }
     }
 
     private void assertEverythingElseIsSent() {
-        var suppression =
-                new Suppression(policy(), world.state.alerts().values(), world.state.silences().values(), world.now);
+        var suppression = new Suppression(world.state.alerts().values(), world.state.silences().values(), world.now);
         assertThat(world.state.alerts().values()).filteredOn(alert -> !suppression.suppresses(alert))
                 .allSatisfy(alert -> assertThat(world.state.groups().values())
                         .anyMatch(group -> group.hasSent(alert.key())));

@@ -11,32 +11,16 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.notification.Notification.Kind;
 import io.evenkeel.core.order.StandingOrder;
-import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.ZoneId;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class NotificationRulesTest {
 
     private NotificationWorld world = NotificationWorld.withOneRoute();
-
-    private void withEscalation() {
-        world = new NotificationWorld(
-                NotificationWorld
-                        .policy(new Route("route", List.of(), Optional.empty(), List.of("chat"), List.of("cluster"),
-                                NotificationWorld.PACE,
-                                List.of(new Route.Step(Duration.ofMinutes(5), List.of("pager")),
-                                        new Route.Step(Duration.ofMinutes(15), List.of("boss", "pager"))),
-                                false, List.of())));
-    }
 
     @Test
     void anUrgentPageIsSentAtOnce() {
@@ -217,43 +201,29 @@ class NotificationRulesTest {
     }
 
     @Test
-    void withoutAnAcknowledgementEachStepEscalates() {
-        withEscalation();
+    void anAcknowledgementStopsReminders() {
         world.fires(AlertName.CLUSTER_FAILED, "primary", Severity.PAGE);
-        world.pass(Duration.ofMinutes(16));
-        assertThat(world.lines()).containsExactly("0 FIRING primary ClusterFailed",
-                "300 ESCALATED primary ClusterFailed", "900 ESCALATED primary ClusterFailed");
-        assertThat(world.sent).extracting(Notification::channels)
-                .containsExactly(List.of("chat"), List.of("chat", "pager"), List.of("chat", "pager", "boss"));
-    }
-
-    @Test
-    void anAcknowledgementStopsEscalationAndReminders() {
-        withEscalation();
-        world.fires(AlertName.CLUSTER_FAILED, "primary", Severity.PAGE);
-        world.pass(Duration.ofMinutes(6));
+        world.pass(Duration.ofMinutes(31));
         world.acknowledge("primary@1");
         world.acknowledge("primary@1");
         world.pass(Duration.ofHours(3));
         assertThat(world.sent).extracting(Notification::kind)
-                .containsExactly(Kind.FIRING, Kind.ESCALATED, Kind.ACKNOWLEDGED);
+                .containsExactly(Kind.FIRING, Kind.REMINDER, Kind.ACKNOWLEDGED);
         assertThat(world.sent.getLast().acknowledgedBy()).isEqualTo("ann");
-        assertThat(world.sent.getLast().channels()).as("all channels that were notified")
-                .containsExactly("chat", "pager");
+        assertThat(world.sent.getLast().channels()).as("all channels that were notified").containsExactly("chat");
     }
 
     @Test
     void aNewPageEndsAnAcknowledgement() {
-        withEscalation();
         world.fires(AlertName.NODE_UNREACHABLE, "primary/d1", Severity.PAGE);
         world.pass(Duration.ofSeconds(10));
         world.acknowledge("primary/d1@1");
         world.pass(Duration.ofMinutes(1));
         world.fires(AlertName.NODE_UNREACHABLE, "primary/d2", Severity.PAGE);
-        world.pass(Duration.ofMinutes(6));
+        world.pass(Duration.ofMinutes(31));
         assertThat(world.lines()).containsExactly("1 FIRING primary/d1 NodeUnreachable",
                 "10 ACKNOWLEDGED primary/d1 NodeUnreachable", "71 UPDATED primary/d1 NodeUnreachable, and 1 more alert",
-                "371 ESCALATED primary/d1 NodeUnreachable, and 1 more alert");
+                "1871 REMINDER primary/d1 NodeUnreachable, and 1 more alert");
         assertThat(world.sent.getLast().acknowledgedBy()).isEmpty();
     }
 
@@ -273,23 +243,21 @@ class NotificationRulesTest {
     }
 
     @Test
-    void routesWorkAsInAlertmanager() {
-        var pages = NotificationWorld.route("route.routes[0]", List.of("pager"), List.of(), "severity=page");
-        var all = new Route("route.routes[1]", List.of(Matcher.parse("cluster=primary")), Optional.empty(),
-                List.of("team"), List.of("cluster"), NotificationWorld.PACE, List.of(), false, List.of());
-        world = new NotificationWorld(
-                NotificationWorld.policy(NotificationWorld.route("route", List.of("chat"), List.of(pages, all))));
+    void anAlertGoesToAllChannelsOfTheFirstRouteThatMatches() {
+        world = new NotificationWorld(NotificationWorld.policy(
+                NotificationWorld.route("route.routes[0]", List.of("pager", "chat"), "severity=page"),
+                NotificationWorld.route("route.routes[1]", List.of("team"), "cluster=primary")));
         world.fires(AlertName.CLUSTER_FAILED, "primary", Severity.PAGE);
         world.fires(AlertName.CLUSTER_DEGRADED, "standby", Severity.WARN);
         world.pass(Duration.ofSeconds(10));
-        assertThat(world.sent).extracting(Notification::channels).containsExactly(List.of("pager"), List.of("chat"));
+        assertThat(world.sent).extracting(Notification::channels)
+                .containsExactly(List.of("pager", "chat"), List.of("chat"));
     }
 
     @Test
     void anAlertThatBecomesAPageTakesAnotherRouteAndIsResolvedOnBoth() {
-        var pages = NotificationWorld.route("route.routes[0]", List.of("pager"), List.of(), "severity=page");
-        world = new NotificationWorld(
-                NotificationWorld.policy(NotificationWorld.route("route", List.of("chat"), List.of(pages))));
+        var pages = NotificationWorld.route("route.routes[0]", List.of("pager"), "severity=page");
+        world = new NotificationWorld(NotificationWorld.policy(pages));
         world.fires(AlertName.CLUSTER_DEGRADED, "primary", Severity.WARN);
         world.pass(Duration.ofSeconds(10));
         world.fires(AlertName.CLUSTER_FAILED, "primary", Severity.PAGE);
@@ -302,9 +270,8 @@ class NotificationRulesTest {
 
     @Test
     void aLinkIsLeftOutIfALabelIsMissing() {
-        world = new NotificationWorld(new NotificationPolicy(
-                NotificationWorld.route("route", List.of("chat"), List.of()), List.of(), Optional.empty(),
-                Optional.empty(), List.of(),
+        world = new NotificationWorld(new NotificationPolicy(List.of(), NotificationWorld.CHAT, Optional.empty(),
+                List.of(),
                 List.of(new LinkTemplate("Runbook", "https://runbooks.example.org/{name}#{severity}"),
                         new LinkTemplate("Incident", "https://ops.example.org/?id={incident}&cluster={cluster}"),
                         new LinkTemplate("Node", "https://ops.example.org/nodes/{node}")),
@@ -318,12 +285,10 @@ class NotificationRulesTest {
 
     @Test
     void alertsOfAClusterAreLabelledWithItsServices() {
-        world = new NotificationWorld(new NotificationPolicy(
-                new Route("route", List.of(), Optional.empty(), List.of("chat"), List.of("service"),
-                        NotificationWorld.PACE, List.of(), false, List.of()),
-                Inhibition.DEFAULTS, Optional.empty(), Optional.empty(), List.of(), List.of(),
-                List.of(new DecisionPolicy.Service(new ServiceId("search"), new ClusterId("primary"),
-                        new ClusterId("standby")))));
+        world = new NotificationWorld(new NotificationPolicy(List.of(),
+                new Route("route", List.of(), List.of("chat"), List.of("service"), NotificationWorld.PACE),
+                Optional.empty(), List.of(), List.of(), List.of(new DecisionPolicy.Service(new ServiceId("search"),
+                        new ClusterId("primary"), new ClusterId("standby")))));
         world.fires(AlertName.CLUSTER_DEGRADED, "primary", Severity.WARN);
         world.fires(AlertName.CLUSTER_DEGRADED, "standby", Severity.WARN);
         world.pass(Duration.ofSeconds(10));
@@ -333,10 +298,9 @@ class NotificationRulesTest {
 
     @Test
     void heartbeatsStopWhileHealthChecksAreStalled() {
-        world = new NotificationWorld(
-                new NotificationPolicy(NotificationWorld.route("route", List.of("chat"), List.of()), List.of(),
-                        Optional.of(new NotificationPolicy.Heartbeat(List.of("deadman"), Duration.ofMinutes(1))),
-                        Optional.empty(), List.of(), List.of(), List.of()));
+        world = new NotificationWorld(new NotificationPolicy(List.of(), NotificationWorld.CHAT,
+                Optional.of(new NotificationPolicy.Heartbeat(List.of("deadman"), Duration.ofMinutes(1))), List.of(),
+                List.of(), List.of()));
         world.pass(Duration.ofMinutes(3));
         assertThat(world.sent).extracting(Notification::id)
                 .containsExactly("heartbeat#1", "heartbeat#2", "heartbeat#3");
@@ -347,9 +311,8 @@ class NotificationRulesTest {
 
     @Test
     void eventChannelsGetEveryChangeOfAnAlertAlsoASilencedOneAndTheEndOfEveryAction() {
-        world = new NotificationWorld(
-                new NotificationPolicy(NotificationWorld.route("route", List.of("chat"), List.of()), List.of(),
-                        Optional.empty(), Optional.empty(), List.of("bus"), List.of(), List.of()));
+        world = new NotificationWorld(new NotificationPolicy(List.of(), NotificationWorld.CHAT, Optional.empty(),
+                List.of("bus"), List.of(), List.of()));
         world.silence("primary", Duration.ofHours(1));
         world.fires(AlertName.NODE_DOWN, "primary/d1", Severity.WARN);
         world.reports(Status.STARTED);
@@ -368,101 +331,6 @@ class NotificationRulesTest {
                         "event/primary/d1@1#2 WARN primary/d1 NodeDown");
         assertThat(world.sent.get(1).labels()).containsAllEntriesOf(Map.of("action", "replace", "cluster", "primary",
                 "node", "d1", "status", "SUCCEEDED", "detail", "marked", "incident", "primary/d1@1"));
-    }
-
-    private void withTestPage(String at, Set<DayOfWeek> days) {
-        world = new NotificationWorld(new NotificationPolicy(
-                NotificationWorld.route("route", List.of("chat"), List.of()), List.of(), Optional.empty(),
-                Optional.of(new TestPage(List.of("pager"), LocalTime.parse(at), days, ZoneId.of("Europe/Berlin"))),
-                List.of(), List.of(), List.of()));
-    }
-
-    /** Ticks from one time to the other in Berlin, and returns what was sent, in UTC. */
-    private List<String> sent(String from, String to, Duration between) {
-        int before = world.sent.size();
-        for (var now = berlin(from); !now.isAfter(berlin(to)); now = now.plus(between)) {
-            world.now = now;
-            world.tick();
-        }
-        return world.sent.stream().skip(before).map(each -> each.at() + " " + each.id()).toList();
-    }
-
-    private static Instant berlin(String local) {
-        return LocalDateTime.parse(local).atZone(ZoneId.of("Europe/Berlin")).toInstant();
-    }
-
-    private List<String> sentAt(String local) {
-        return sent(local, local, Duration.ofSeconds(1));
-    }
-
-    @Test
-    void aTestPageIsSentOnceOnEachOfItsDays() {
-        withTestPage("09:00", EnumSet.range(DayOfWeek.MONDAY, DayOfWeek.FRIDAY));
-        assertThat(sent("2026-11-26T08:59:30", "2026-11-26T09:00:30", Duration.ofSeconds(1)))
-                .containsExactly("2026-11-26T08:00:00Z test/2026-11-26#1");
-        assertThat(world.sent.getLast()).satisfies(page -> {
-            assertThat(page.kind()).isEqualTo(Kind.TEST);
-            assertThat(page.severity()).isEqualTo(Severity.INFO);
-            assertThat(page.channels()).containsExactly("pager");
-            assertThat(page.alerts()).isEmpty();
-        });
-        assertThat(sent("2026-11-26T09:01:00", "2026-12-01T12:00:00", Duration.ofMinutes(1)))
-                .as("Friday and, after the weekend, Monday and Tuesday")
-                .containsExactly("2026-11-27T08:00:00Z test/2026-11-27#1", "2026-11-30T08:00:00Z test/2026-11-30#1",
-                        "2026-12-01T08:00:00Z test/2026-12-01#1");
-    }
-
-    @Test
-    void aClockThatJumpsOverATestPageByUnderAnHourStillSendsIt() {
-        withTestPage("09:00", EnumSet.allOf(DayOfWeek.class));
-        assertThat(sentAt("2026-11-23T08:59:59")).isEmpty();
-        assertThat(sentAt("2026-11-23T09:59:59")).containsExactly("2026-11-23T08:59:59Z test/2026-11-23#1");
-        assertThat(sentAt("2026-11-24T08:59:59")).isEmpty();
-        assertThat(sentAt("2026-11-24T10:00:00")).as("too late, and not made up for").isEmpty();
-        assertThat(sentAt("2026-11-28T09:30:00")).as("of the days in between none")
-                .containsExactly("2026-11-28T08:30:00Z test/2026-11-28#1");
-    }
-
-    @Test
-    void aLateTestPageAfterMidnightCountsForTheDayBefore() {
-        withTestPage("23:45", EnumSet.of(DayOfWeek.FRIDAY));
-        assertThat(sentAt("2026-11-27T23:44:00")).isEmpty();
-        assertThat(sentAt("2026-11-28T00:10:00")).containsExactly("2026-11-27T23:10:00Z test/2026-11-27#1");
-        assertThat(sent("2026-11-28T00:10:01", "2026-12-04T23:44:59", Duration.ofMinutes(1))).isEmpty();
-        assertThat(sentAt("2026-12-04T23:45:00")).hasSize(1);
-    }
-
-    @Test
-    void aTestPageFollowsDaylightSavingTime() {
-        withTestPage("02:30", EnumSet.allOf(DayOfWeek.class));
-        assertThat(sent("2026-03-28T00:00:00", "2026-03-30T12:00:00", Duration.ofMinutes(1)))
-                .as("on the 29th there is no 02:30, and 03:30 is an hour after 01:30")
-                .containsExactly("2026-03-28T01:30:00Z test/2026-03-28#1", "2026-03-29T01:30:00Z test/2026-03-29#1",
-                        "2026-03-30T00:30:00Z test/2026-03-30#1");
-        assertThat(sent("2026-10-24T00:00:00", "2026-10-26T12:00:00", Duration.ofMinutes(1)))
-                .as("on the 25th 02:30 is there twice")
-                .containsExactly("2026-10-24T00:30:00Z test/2026-10-24#1", "2026-10-25T00:30:00Z test/2026-10-25#1",
-                        "2026-10-26T01:30:00Z test/2026-10-26#1");
-    }
-
-    @Test
-    void aTestPageIsNotRepeatedAfterARestart() {
-        withTestPage("09:00", EnumSet.allOf(DayOfWeek.class));
-        assertThat(sentAt("2026-11-23T09:00:00")).hasSize(1);
-        var state = world.state;
-        withTestPage("09:10", EnumSet.allOf(DayOfWeek.class));
-        world.state = state;
-        assertThat(sentAt("2026-11-23T09:20:00")).as("also if the configuration has another time now").isEmpty();
-        assertThat(sentAt("2026-11-22T09:20:00")).isEmpty();
-        assertThat(sentAt("2026-11-24T09:10:00")).containsExactly("2026-11-24T08:10:00Z test/2026-11-24#1");
-    }
-
-    @Test
-    void aSilenceDoesNotApplyToTheTestPage() {
-        withTestPage("09:00", EnumSet.allOf(DayOfWeek.class));
-        world.now = berlin("2026-11-23T08:30:00");
-        world.silence("*", Duration.ofHours(2));
-        assertThat(sentAt("2026-11-23T09:00:00")).hasSize(1);
     }
 
     @Test

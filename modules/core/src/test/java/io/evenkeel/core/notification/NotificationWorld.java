@@ -19,16 +19,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Alerts by name, a clock that a test sets, and what people were sent. */
 final class NotificationWorld {
 
     static final Route.Pace PACE =
             new Route.Pace(Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofMinutes(30), Duration.ofHours(4));
+    static final Route CHAT = route("route", List.of("chat"));
     static final Instant T0 = Instant.parse("2026-11-23T10:00:00Z");
 
     final List<Notification> sent = new ArrayList<>();
-    NotificationState state = new NotificationState();
+    final NotificationState state = new NotificationState();
     Instant now = T0;
     private final NotificationPolicy policy;
     private final Map<String, Alert> newest = new HashMap<>();
@@ -44,17 +46,16 @@ final class NotificationWorld {
 
     /** One route to the channel {@code chat}. */
     static NotificationWorld withOneRoute() {
-        return new NotificationWorld(policy(route("route", List.of("chat"), List.of())));
+        return new NotificationWorld(policy());
     }
 
-    static NotificationPolicy policy(Route route) {
-        return new NotificationPolicy(route, Inhibition.DEFAULTS, Optional.empty(), Optional.empty(), List.of(),
-                List.of(), List.of());
+    /** Alerts that match none of the routes go to the channel {@code chat}. */
+    static NotificationPolicy policy(Route... routes) {
+        return new NotificationPolicy(List.of(routes), CHAT, Optional.empty(), List.of(), List.of(), List.of());
     }
 
-    static Route route(String path, List<String> channels, List<Route> children, String... matchers) {
-        return new Route(path, List.of(matchers).stream().map(Matcher::parse).toList(), Optional.empty(), channels,
-                List.of("cluster"), PACE, List.of(), false, children);
+    static Route route(String path, List<String> channels, String... matchers) {
+        return new Route(path, Stream.of(matchers).map(Matcher::parse).toList(), channels, List.of("cluster"), PACE);
     }
 
     private void apply(NotificationInput input) {

@@ -125,7 +125,7 @@ public final class SampleEvents {
     }
 
     private static Notification notification() {
-        return new Notification("inc-1", 3, 2, Notification.Kind.ESCALATED, Alert.Severity.PAGE,
+        return new Notification("inc-1", 3, 2, Notification.Kind.REMINDER, Alert.Severity.PAGE,
                 List.of("pager", "chat"), new TreeMap<>(Map.of("cluster", "primary")), "2 alerts of primary",
                 List.of(alert(Alert.Severity.WARN), alert(Alert.Severity.PAGE)), 2, 1, "ann",
                 List.of(new Link("Runbook", "https://runbooks.example.org/NodeDown")), T0.minusSeconds(60), T0);
