@@ -45,12 +45,6 @@ groups:
         annotations:
           summary: 'The agent {{ $labels.instance }} starts probes {{ $value | humanizeDuration }} late.'
           action: Give it more CPU, or start a second agent for the same vantage.
-      - alert: EvenkeelConfigurationRefused
-        expr: increase(evenkeel_agent_config_refusals_total[10m]) > 0
-        labels: {severity: warning}
-        annotations:
-          summary: 'The agent {{ $labels.instance }} refused a changed configuration and uses the old one.'
-          action: Run evenkeel check-config with the file.
       - alert: EvenkeelDeadLetters
         expr: sum by (topic, reason) (increase(evenkeel_topology_dead_letters_total[10m])) > 0
         labels: {severity: warning}

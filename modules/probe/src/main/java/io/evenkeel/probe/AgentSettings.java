@@ -12,15 +12,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param vantage where it probes from
  * @param agent name of the process in logs and results, such as {@code host/pid}
- * @param discoveryInterval at least 1 s; default 30 s
+ * @param discoveryInterval at least 1 s
  * @param healthEndpoint null serves no health endpoint and reports no local node
  * @param references addresses outside all clusters, {@code http(s)://host[:port]} or {@code tcp://host:port}. While all
  *     of them and all targets fail, the agent marks its results as unreliable. May be empty
  */
 public record AgentSettings(Vantage vantage, String agent, List<ClusterSettings> clusters, Duration discoveryInterval,
         @Nullable HealthEndpointSettings healthEndpoint, List<URI> references) {
-
-    public static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(30);
 
     /** Without references. */
     public AgentSettings(Vantage vantage, String agent, List<ClusterSettings> clusters, Duration discoveryInterval,

@@ -33,9 +33,6 @@ final class ClusterProbes implements AutoCloseable {
 
     private static final Duration CATCH_UP = Duration.ofSeconds(10);
 
-    /** After its timeout a probe needs this long at most to end. */
-    private static final Duration TO_END = Duration.ofSeconds(1);
-
     private final ClusterSettings settings;
     private final TargetBook book;
     private final AgentBus bus;
@@ -60,11 +57,10 @@ final class ClusterProbes implements AutoCloseable {
      *
      * @param responsible whether this agent, of those of its vantage, discovers the cluster's targets and reads its
      *     facts
-     * @param discoveryInterval read after each discovery
      */
     ClusterProbes(ClusterSettings settings, AutoScalingGroups groups, TargetBook book, AgentBus bus,
             ProbeSchedule schedule, ResultReporter reporter, BooleanSupplier responsible,
-            Supplier<Duration> discoveryInterval) {
+            Duration discoveryInterval) {
         this.settings = settings;
         this.book = book;
         this.bus = bus;
@@ -152,22 +148,6 @@ final class ClusterProbes implements AutoCloseable {
         }
     }
 
-    /** Closes once the running probes have ended. Otherwise they would fail because of us. */
-    void retire() {
-        discovery.close();
-        facts.close();
-        confirmations.close();
-        clusterConfirmation.close();
-        Thread.ofVirtual().name("retire").start(() -> {
-            try {
-                Thread.sleep(settings.longestTimeout().plus(TO_END));
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
-            close();
-        });
-    }
-
     @Override
     public void close() {
         discovery.close();
@@ -223,13 +203,13 @@ final class ClusterProbes implements AutoCloseable {
                 .canary();
     }
 
-    private Duration discover(TargetDiscovery targets, Supplier<Duration> interval) throws InterruptedException {
+    private Duration discover(TargetDiscovery targets, Duration interval) throws InterruptedException {
         // A comparison with an old state of the topic would find differences that are none.
         if (!bus.awaitCaughtUp(CATCH_UP)) {
             return Duration.ZERO;
         }
         targets.round();
-        return interval.get();
+        return interval;
     }
 
     private Duration readFacts() {

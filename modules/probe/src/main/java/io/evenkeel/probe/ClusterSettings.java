@@ -49,11 +49,4 @@ public record ClusterSettings(ClusterId cluster, String clusterName, DiscoverySe
     public ProbePace paceOf(NodeTarget node) {
         return roles.getOrDefault(NodeRole.of(node), pace);
     }
-
-    Duration longestTimeout() {
-        return Stream.concat(Stream.of(pace), roles.values().stream())
-                .map(ProbePace::timeout)
-                .max(Duration::compareTo)
-                .orElse(pace.timeout());
-    }
 }

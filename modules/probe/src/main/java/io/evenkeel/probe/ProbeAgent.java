@@ -63,8 +63,7 @@ public final class ProbeAgent implements AutoCloseable {
         this.references = new ReferenceProbes(settings, selfDoubt);
         this.reporter =
                 new ResultReporter(settings.vantage(), settings.agent(), outbox, selfDoubt, pauses, System::nanoTime);
-        this.targets = new ProbedTargets(groups, bus, schedule, reporter);
-        targets.configure(settings.clusters(), settings.discoveryInterval());
+        this.targets = new ProbedTargets(settings, groups, bus, schedule, reporter);
     }
 
     /**
@@ -85,6 +84,7 @@ public final class ProbeAgent implements AutoCloseable {
         reportLocalNode();
         references.start(extraSchedule);
         outbox.start();
+        targets.start();
         bus.start(targets::targetChanged, targets::sharesChanged);
         LOG.atInfo()
                 .setMessage("agent started")
@@ -94,19 +94,6 @@ public final class ProbeAgent implements AutoCloseable {
                 .addKeyValue("bootId", reporter.bootId())
                 .addKeyValue("clusters", settings.clusters().size())
                 .log();
-    }
-
-    /**
-     * Replaces the clusters. Those with the same settings continue undisturbed. Probes that are running are finished,
-     * and a target keeps its schedule unless its interval changes. For many threads.
-     *
-     * @throws IllegalArgumentException when a CA file can't be used or the settings are invalid. Nothing has changed
-     *     then
-     */
-    public void reconfigure(List<ClusterSettings> clusters, Duration discoveryInterval) {
-        var next = new AgentSettings(settings.vantage(), settings.agent(), clusters, discoveryInterval,
-                settings.healthEndpoint(), settings.references());
-        targets.configure(next.clusters(), next.discoveryInterval());
     }
 
     /** For many threads. */

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The targets that this agent probes: those of the configured clusters that are in its shares. Clusters, targets and
+ * The targets that this agent probes: those of the configured clusters that are in its shares. Targets and
  * shares may change at any time, and only the probes that a change affects are disturbed. For many threads.
  */
 final class ProbedTargets implements AutoCloseable {
@@ -33,22 +33,22 @@ final class ProbedTargets implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProbedTargets.class);
 
-    private final AutoScalingGroups groups;
     private final AgentBus bus;
     private final ProbeSchedule schedule;
-    private final ResultReporter reporter;
     private final TargetBook book = new TargetBook();
     private final Map<String, ClusterProbes> clusters = new HashMap<>();
     private final List<ClusterTask> comparisons = new ArrayList<>();
     private volatile Shares shares = Shares.NONE;
-    private volatile Duration discoveryInterval = AgentSettings.DISCOVERY_INTERVAL;
     private boolean hadShares;
 
-    ProbedTargets(AutoScalingGroups groups, AgentBus bus, ProbeSchedule schedule, ResultReporter reporter) {
-        this.groups = groups;
+    /** @throws IllegalArgumentException when a CA file can't be used */
+    ProbedTargets(AgentSettings settings, AutoScalingGroups groups, AgentBus bus, ProbeSchedule schedule, ResultReporter reporter) {
         this.bus = bus;
         this.schedule = schedule;
-        this.reporter = reporter;
+        for (var cluster : settings.clusters()) {
+            String id = cluster.cluster().value();
+            clusters.put(id, new ClusterProbes(cluster, groups, book, bus, schedule, reporter, () -> shares.hold(id), settings.discoveryInterval()));
+        }
     }
 
     TargetBook book() {
@@ -63,35 +63,12 @@ final class ProbedTargets implements AutoCloseable {
         return clusters.values().stream().mapToInt(ClusterProbes::idleConnections).sum();
     }
 
-    /**
-     * Replaces the clusters. Those with the same settings continue undisturbed.
-     *
-     * @throws IllegalArgumentException when a CA file can't be used. Nothing has changed then
-     */
-    synchronized void configure(List<ClusterSettings> wanted, Duration discovery) {
-        var fresh = new ArrayList<ClusterProbes>();
-        try {
-            for (var settings : wanted) {
-                var present = clusters.get(settings.cluster().value());
-                if (present == null || !present.settings().equals(settings)) {
-                    fresh.add(probes(settings));
-                }
-            }
-        } catch (IllegalArgumentException e) {
-            fresh.forEach(ClusterProbes::close);
-            throw e;
+    /** Starts the tasks of all clusters. They wait until this agent has its shares. */
+    synchronized void start() {
+        for (var cluster : clusters.values()) {
+            cluster.start();
+            cluster.settings().services().forEach(this::startComparing);
         }
-        discoveryInterval = discovery;
-        var names = wanted.stream().map(ClusterSettings::cluster).map(ClusterId::value).toList();
-        for (var gone : List.copyOf(clusters.keySet())) {
-            if (!names.contains(gone)) {
-                end(gone);
-            }
-        }
-        fresh.forEach(this::start);
-        comparisons.forEach(ClusterTask::close);
-        comparisons.clear();
-        wanted.forEach(settings -> settings.services().forEach(this::startComparing));
     }
 
     /** In each vantage, the agent that is responsible for the primary compares the data of a service. */
@@ -112,33 +89,6 @@ final class ProbedTargets implements AutoCloseable {
         });
         comparisons.add(task);
         task.start();
-    }
-
-    private ClusterProbes probes(ClusterSettings settings) {
-        return new ClusterProbes(settings, groups, book, bus, schedule, reporter,
-                () -> shares.hold(settings.cluster().value()), () -> discoveryInterval);
-    }
-
-    private void start(ClusterProbes cluster) {
-        var settings = cluster.settings();
-        var before = clusters.put(settings.cluster().value(), cluster);
-        book.forEach(settings.cluster(), (key, value) -> {
-            if (shares.hold(key)) {
-                cluster.changed(key, value);
-            }
-        });
-        if (before != null) {
-            before.retire();
-        }
-        cluster.start();
-    }
-
-    private void end(String id) {
-        var cluster = clusters.remove(id);
-        if (cluster != null) {
-            book.forEach(cluster.settings().cluster(), (key, _) -> schedule.remove(key));
-            cluster.retire();
-        }
     }
 
     /** A record of {@code targets}. */

@@ -36,7 +36,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 @Command(name = "agent", header = "Probe the clusters from one vantage", description = """
-        Agents of one vantage share its targets. A changed configuration file takes effect within 10 s, or at SIGHUP. \
+        Agents of one vantage share its targets. Restart it after a change of the configuration file. \
         The agent also serves /health/live for an Auto Scaling group, and /health, /health/ready and /health/cluster. \
         The options for them override agent.health of the file.""", footer = """
         evenkeel agent --config evenkeel.yaml --vantage us-east-1a""")
@@ -70,14 +70,9 @@ public final class AgentCommand implements Callable<Integer> {
                 var serdes = new EventSerdes(read.registry().settings());
                 var groups = Groups.of(read);
                 var agent = new ProbeAgent(AgentSetup.agent(read, own, healthEndpoint(read)), kafka, serdes, topics,
-                        groups)) {
-            var reload = new ConfigReload(config.file(), read, next -> {
-                NeedsRestart.check(config.file(), own, read, next);
-                agent.reconfigure(AgentSetup.clusters(next), next.agent().discoveryInterval());
-            }, InstantSource.system());
-            try (var report = new AgentReport(agent::status, reload::status);
-                    var watch = new ConfigWatch(reload);
-                    var access = new AccessWatch(kafka, Rights.of(Role.AGENT, topics),
+                        groups);
+var report = new AgentReport(agent::status);
+var access = new AccessWatch(kafka, Rights.of(Role.AGENT, topics),
                             used.stream().map(TopicSpec::name).toList(),
                             List.of(topics.prefix() + "agents." + own.name()), readiness)) {
                 var metrics = metrics(read, report, readiness);
@@ -94,10 +89,8 @@ public final class AgentCommand implements Callable<Integer> {
                             .log("health endpoint listens");
                 }
                 report.start();
-                watch.start();
                 signal.await();
                 metrics.ifPresent(MetricsEndpoint::close);
-            }
         }
         return 0;
     }

@@ -24,13 +24,11 @@ public final class AgentReport implements AutoCloseable {
 
     private final OpenFiles files = OpenFiles.OWN;
     private final Supplier<AgentStatus> agent;
-    private final Supplier<ConfigStatus> config;
     private final ScheduledExecutorService clock =
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("agent-report").factory());
 
-    public AgentReport(Supplier<AgentStatus> agent, Supplier<ConfigStatus> config) {
+    public AgentReport(Supplier<AgentStatus> agent) {
         this.agent = agent;
-        this.config = config;
     }
 
     void start() {
@@ -39,8 +37,6 @@ public final class AgentReport implements AutoCloseable {
 
     void log() {
         var now = agent.get();
-        var file = config.get();
-        var refusal = file.lastRefusal();
         LOG.atInfo()
                 .addKeyValue("vantage", now.vantage())
                 .addKeyValue("targets", now.targets())
@@ -54,11 +50,6 @@ public final class AgentReport implements AutoCloseable {
                 .addKeyValue("latenessP50Ms", millis(now.lateness().p50()))
                 .addKeyValue("latenessP99Ms", millis(now.lateness().p99()))
                 .addKeyValue("latenessMaxMs", millis(now.lateness().max()))
-                .addKeyValue("config", file.revision())
-                .addKeyValue("configSince", file.since())
-                .addKeyValue("configReloads", file.reloads())
-                .addKeyValue("configRefusals", file.refusals())
-                .addKeyValue("configRefusedAt", refusal == null ? "never" : refusal.at())
                 .addKeyValue("openFiles", files.open())
                 .addKeyValue("openFilesLimit", files.limit())
                 .log("agent status");
@@ -107,25 +98,6 @@ public final class AgentReport implements AutoCloseable {
         lateness(registry, "0.5", status -> seconds(status.lateness().p50()));
         lateness(registry, "0.99", status -> seconds(status.lateness().p99()));
         lateness(registry, "1", status -> seconds(status.lateness().max()));
-        config(registry);
-    }
-
-    private void config(MeterRegistry registry) {
-        FunctionCounter.builder("evenkeel.agent.config.reloads", config, from -> from.get().reloads())
-                .description("Configuration files that were loaded without a restart")
-                .register(registry);
-        FunctionCounter.builder("evenkeel.agent.config.refusals", config, from -> from.get().refusals())
-                .description("Configuration files that were refused because of errors")
-                .register(registry);
-        Gauge.builder("evenkeel.agent.config.since", config, from -> from.get().since().toEpochMilli() / 1e3)
-                .description("When the current configuration was loaded, since the epoch")
-                .baseUnit("seconds")
-                .strongReference(true)
-                .register(registry);
-        Gauge.builder("evenkeel.agent.config.revision", config, from -> Long.parseLong(from.get().revision(), 16))
-                .description("Revision of the current configuration, its 12 hex digits as a number")
-                .strongReference(true)
-                .register(registry);
     }
 
     private void gauge(MeterRegistry registry, String name, String description, ToDoubleFunction<AgentStatus> value) {

@@ -78,7 +78,7 @@ public final class NodeHealthCommand implements Callable<Integer> {
         if (secret.isEmpty() && !user.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--user needs --login-file or --login-secret");
         }
-        return secret.<Login>map(found -> new ClusterLogin(found.source(), user, found)).orElse(Login.NONE);
+        return secret.<Login>map(found -> new ClusterLogin(user, found)).orElse(Login.NONE);
     }
 
     private @Nullable NodeHealthMetric metric() {

@@ -1,5 +1,5 @@
 /**
- * {@code evenkeel agent}, which starts the probes and reloads their configuration, and {@code evenkeel node-health}.
+ * {@code evenkeel agent}, which starts the probes, and {@code evenkeel node-health}.
  */
 @NullMarked
 package io.evenkeel.cli.agent;

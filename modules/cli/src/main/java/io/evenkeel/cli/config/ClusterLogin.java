@@ -8,29 +8,17 @@ import java.util.Base64;
 import java.util.Objects;
 
 /**
- * The login to a cluster. Two are equal if they come from the same place, so that a new secret does not restart
- * probing.
+ * The login to a cluster.
  *
- * @param place how the file names the secret
  * @param user empty for an API key
  */
-public record ClusterLogin(String place, String user, Secret secret) implements Login {
+public record ClusterLogin(String user, Secret secret) implements Login {
 
     @Override
     public String header() {
         return user.isEmpty()
                 ? "ApiKey " + secret.value()
                 : "Basic " + Base64.getEncoder().encodeToString((user + ":" + secret.value()).getBytes(UTF_8));
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof ClusterLogin login && login.place.equals(place) && login.user.equals(user);
-    }
-
-    @Override
-    public int hashCode() {
-        return Objects.hash(place, user);
     }
 
     /** Reads {@code apiKey}, or {@code user} and {@code password}. */
@@ -45,9 +33,8 @@ public record ClusterLogin(String place, String user, Secret secret) implements 
         if (apiKey.isPresent() && password.isPresent()) {
             section.complain("apiKey", "must not be set together with user and password");
         }
-        String key = apiKey.isPresent() ? "apiKey" : "password";
         return apiKey.or(() -> password)
-                .<Login>map(secret -> new ClusterLogin(section.written(key) + secret.source(), user.orElse(""), secret))
+                .<Login>map(secret -> new ClusterLogin(user.orElse(""), secret))
                 .orElse(Login.NONE);
     }
 }

@@ -57,7 +57,7 @@ public final class ConfigFile {
     /** @param environment has the value of each variable */
     public static EvenkeelConfig parse(String file, String source, Function<String, Optional<String>> environment) {
         return parse(file, source, environment, "docs/reference/configuration.md",
-                (complaints, root) -> new ConfigReader(complaints, source).read(root));
+                (complaints, root) -> new ConfigReader(complaints).read(root));
     }
 
     /** @param keys the page of the documentation that lists them */

@@ -57,11 +57,9 @@ final class ConfigReader {
     private static final int AGENT_METRICS_PORT = 9465;
 
     private final Complaints complaints;
-    private final String source;
 
-    ConfigReader(Complaints complaints, String source) {
+    ConfigReader(Complaints complaints) {
         this.complaints = complaints;
-        this.source = source;
     }
 
     EvenkeelConfig read(Section root) {
@@ -99,7 +97,7 @@ final class ConfigReader {
         root.checkKeys();
         complaints.throwIfAny();
         var policies = PolicyJson.revised(new PolicySet(HealthPolicy.defaults(""), health, decision));
-        return new EvenkeelConfig(source, kafka, registry, vantages, clusters, services, policies, actions, alerts,
+        return new EvenkeelConfig(kafka, registry, vantages, clusters, services, policies, actions, alerts,
                 agent, metrics, api, writes, drills);
     }
 

@@ -29,21 +29,15 @@ import java.util.stream.Stream;
 /**
  * The configuration file. docs/reference/configuration.md describes its keys.
  *
- * @param source the text of the file
  * @param policies the numbers of the rules, which are published to the topic {@code policies}
  */
-public record EvenkeelConfig(String source, Kafka kafka, Registry registry, List<Vantage> vantages,
+public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vantages,
         List<Cluster> clusters, List<Service> services, PolicySet policies, Actions actions, Alerts alerts, Agent agent,
         Metrics metrics, Api api, Writes writes, Drills drills) {
 
     /** The ids of all clusters, in the order of the file. */
     public List<ClusterId> clusterIds() {
         return clusters.stream().map(Cluster::id).toList();
-    }
-
-    /** Identifies this version of the file: 12 hex digits of a hash of its text. */
-    public String fingerprint() {
-        return PolicyJson.hash(source);
     }
 
     /**

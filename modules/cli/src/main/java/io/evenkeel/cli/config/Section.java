@@ -285,7 +285,7 @@ final class Section {
     }
 
     /** The value as it stands in the file, with references to the environment; empty for a mapping. */
-    String written(String key) {
+    private String written(String key) {
         return values.get(key) instanceof ScalarNode scalar ? scalar.getValue() : "";
     }
 

@@ -13,7 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the configuration into settings of an agent. Equal clusters in two files give equal settings. */
+/** Turns the configuration into settings of an agent. */
 public final class AgentSetup {
 
     private AgentSetup() {}

@@ -351,8 +351,6 @@ class ConfigFileTest {
     void aClusterTakesUserAndPassword() {
         var login = parse(SMALLEST + "    user: elastic\n    password: ${API_KEY}\n").clusters().getFirst().login();
         assertThat(login.header()).isEqualTo("Basic ZWxhc3RpYzprZXk=");
-        assertThat(login).isEqualTo(
-                parse(SMALLEST + "    user: elastic\n    password: ${API_KEY}\n").clusters().getFirst().login());
         assertThatThrownBy(() -> parse(SMALLEST + "    user: elastic\n"))
                 .hasMessageContaining("both user and password");
     }

@@ -3,7 +3,6 @@ package io.evenkeel.cli.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.cli.agent.AgentReport;
-import io.evenkeel.cli.agent.ConfigStatus;
 import io.evenkeel.cli.writer.WriterMeters;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
@@ -52,7 +51,7 @@ class MetricNamesTest {
         run.health().stranger("any");
         var status = new AgentStatus("a", "a/1", "boot", 0, 0, 0, 0, 0, 0, 0, 0,
                 new Lateness(Duration.ZERO, Duration.ZERO, Duration.ZERO), 0);
-        try (var agent = new AgentReport(() -> status, () -> ConfigStatus.first("1", Instant.EPOCH))) {
+        try (var agent = new AgentReport(() -> status)) {
             agent.measuredBy(registry);
             // Without the comments, which name a counter without its suffix.
             return names(

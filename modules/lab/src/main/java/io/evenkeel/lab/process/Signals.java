@@ -72,7 +72,7 @@ public final class Signals {
     }
 
     /**
-     * Sends a signal such as {@code HUP}. A negative pid means a process group. False if there is no such process, or
+     * Sends a signal such as {@code TERM}. A negative pid means a process group. False if there is no such process, or
      * it is not ours to signal.
      */
     public static boolean send(String signal, long pid) {

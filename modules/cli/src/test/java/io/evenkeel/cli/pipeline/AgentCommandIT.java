@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Changes the configuration file of a real {@code evenkeel agent}, with and without SIGHUP. */
-final class AgentReloadIT {
+/** Runs a real {@code evenkeel agent}. */
+final class AgentCommandIT {
 
     private static final Topics TOPICS = SharedKafka.topics();
     private static final Duration START = Duration.ofSeconds(60);
@@ -35,30 +35,17 @@ final class AgentReloadIT {
     private final int metricsPort = FreePorts.find();
 
     @Test
-    void aValidFileIsLoadedAnInvalidOneIsRefusedAndBothAreCounted() throws Exception {
+    void anAgentProbesTheConfiguredNodesAndServesItsMetrics() throws Exception {
         try (var nodes = new ProbedNodes(2);
                 var bench = new PipelineBench(folder.resolve("bench"), TOPICS, List.of("unused"))) {
             var file = folder.resolve("evenkeel.yaml");
-            Files.writeString(file, configuration(bench, nodes, List.of("n0")), UTF_8);
+            Files.writeString(file, configuration(bench, nodes, List.of("n0", "n1")), UTF_8);
             var agent = bench.evenkeel("agent", List.of("agent", "--config", file.toString(), "--vantage", "a"));
             try (var results =
                     new RecordedEvents<>(bench.kafka(), TOPICS.probeResults(), bench.serdes().deserializer())) {
-                await().atMost(START).untilAsserted(() -> assertThat(probed(results)).containsExactly("n0"));
-
-                Files.writeString(file, "clusters: [", UTF_8);
-                hangUp(agent);
-                await().atMost(START)
-                        .untilAsserted(() -> assertThat(agent.log()).content()
-                                .contains("configuration is refused")
-                                .contains(file + ":1:"));
-                assertThat(metrics()).contains("evenkeel_agent_config_refusals_total 1.0")
-                        .contains("evenkeel_agent_config_reloads_total 0.0");
-
-                // Without a signal: the agent checks the file itself.
-                Files.writeString(file, configuration(bench, nodes, List.of("n0", "n1")), UTF_8);
                 await().atMost(START)
                         .untilAsserted(() -> assertThat(probed(results)).containsExactlyInAnyOrder("n0", "n1"));
-                assertThat(metrics()).contains("evenkeel_agent_config_reloads_total 1.0")
+                assertThat(metrics())
                         .contains("evenkeel_agent_shares 12.0")
                         .contains("evenkeel_agent_targets 3.0")
                         .contains("evenkeel_agent_lateness_seconds{quantile=\"0.99\"}");
@@ -74,10 +61,6 @@ final class AgentReloadIT {
                 .filter(NodeProbed.class::isInstance)
                 .map(event -> ((NodeProbed) event).node().name())
                 .collect(Collectors.toSet());
-    }
-
-    private static void hangUp(ChildProcess agent) throws Exception {
-        assertThat(Signals.send("HUP", agent.pid())).isTrue();
     }
 
     private String metrics() throws Exception {
