@@ -8,8 +8,7 @@ import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.gate.Gates;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.facts.PreflightProbe;
 import io.evenkeel.core.facts.QueueProbe;
 import java.time.Duration;
@@ -28,19 +27,19 @@ import java.util.stream.Collectors;
 public final class PreflightCheck {
 
     /** For a request whose policy is unknown, and for a replacement that a person has ordered. */
-    private static final Facts STRICT = new Facts(Use.REQUIRED, Duration.ZERO);
+    private static final FactUse STRICT = FactUse.REQUIRED;
 
     private final PreflightProbe probe;
     private final QueueProbe queues;
-    private final Function<String, Optional<Facts>> policies;
+    private final Function<String, Optional<FactUse>> policies;
 
     /** @param policies by revision; empty for an unknown one */
-    public PreflightCheck(PreflightProbe probe, Function<String, Optional<Facts>> policies) {
+    public PreflightCheck(PreflightProbe probe, Function<String, Optional<FactUse>> policies) {
         this(probe, QueueProbe.NONE, policies);
     }
 
     /** For a process that knows queued indices. */
-    public PreflightCheck(PreflightProbe probe, QueueProbe queues, Function<String, Optional<Facts>> policies) {
+    public PreflightCheck(PreflightProbe probe, QueueProbe queues, Function<String, Optional<FactUse>> policies) {
         this.probe = probe;
         this.queues = queues;
         this.policies = policies;
@@ -48,14 +47,14 @@ public final class PreflightCheck {
 
     Preflight run(ActionRequest request, Duration timeout) throws InterruptedException {
         boolean isOrderedReplacement = request.mandate() != null && request.command() instanceof ReplaceInstance;
-        var policy = isOrderedReplacement ? STRICT : policies.apply(request.policyRevision()).orElse(STRICT);
-        if (policy.use() == Use.OFF) {
+        var use = isOrderedReplacement ? STRICT : policies.apply(request.policyRevision()).orElse(STRICT);
+        if (use == FactUse.OFF) {
             return Preflight.PASSED;
         }
         return switch (request.command()) {
             case ReplaceInstance replace -> {
                 var seen = probe.node(replace, timeout);
-                yield result(request, Gates.preflight(replace, seen, policy), seen.trouble());
+                yield result(request, Gates.preflight(replace, seen, use), seen.trouble());
             }
             case Command.ClusterTask _ -> Preflight.PASSED;
             case FailOver over -> {
@@ -63,7 +62,7 @@ public final class PreflightCheck {
                 var half = timeout.dividedBy(2);
                 var active = probe.search(over.from(), half);
                 var standby = probe.search(over.to(), half);
-                var answers = new ArrayList<>(Gates.preflight(active, standby, policy));
+                var answers = new ArrayList<>(Gates.preflight(active, standby, use));
                 loss.join().ifPresent(why -> answers.add(GateAnswer.no(GateName.CATCH_UP, why)));
                 yield result(request, answers, active.trouble().isEmpty() ? standby.trouble() : active.trouble());
             }

@@ -17,8 +17,7 @@ import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.action.Command;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.facts.ClusterFacts.Allocation;
 import io.evenkeel.core.facts.ClusterFacts.Copies;
 import io.evenkeel.core.facts.ClusterFacts.LastCopies;
@@ -34,7 +33,6 @@ import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.core.probe.Proof;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -97,7 +95,7 @@ class PreflightCheckTest {
     @MethodSource("blocking")
     void aBlockingFindingRefusesTheRequestWithoutACall(Blocking finding) throws InterruptedException {
         finding.change().accept(facts);
-        for (var use : List.of(Use.REQUIRED, Use.OPTIONAL)) {
+        for (var use : List.of(FactUse.REQUIRED, FactUse.OPTIONAL)) {
             assertThat(handle(Requests.replace(), use)).isEqualTo(new Next.End(Status.REFUSED, finding.refusal()));
         }
         assertThat(instances.marked()).isEmpty();
@@ -105,7 +103,7 @@ class PreflightCheckTest {
 
     @Test
     void aDeadNodeThatItsClusterCanSpareIsReplaced() throws InterruptedException {
-        var ending = handle(Requests.replace(), Use.REQUIRED);
+        var ending = handle(Requests.replace(), FactUse.REQUIRED);
         assertThat(ending.status()).isEqualTo(Status.SUCCEEDED);
         assertThat(ending.detail()).doesNotContain("no data", "skipped");
         assertThat(facts.checks()).isEqualTo(1);
@@ -115,7 +113,7 @@ class PreflightCheckTest {
     @EnumSource(FactGroup.class)
     void oneUnreadableGroupRefusesWhereFactsAreRequired(FactGroup group) throws InterruptedException {
         facts.without(group, "no answer within 10000 ms");
-        var ending = handle(Requests.replace(), Use.REQUIRED);
+        var ending = handle(Requests.replace(), FactUse.REQUIRED);
         assertThat(ending.status()).isEqualTo(Status.REFUSED);
         assertThat(ending.detail()).contains("no data: no agent has read these facts; no answer within 10000 ms");
         assertThat(instances.marked()).isEmpty();
@@ -124,7 +122,7 @@ class PreflightCheckTest {
     @Test
     void gatesWithoutDataAreSkippedAndListedWhereFactsAreOptional() throws InterruptedException {
         facts.blind("no node answers");
-        var ending = handle(Requests.replace(), Use.OPTIONAL);
+        var ending = handle(Requests.replace(), FactUse.OPTIONAL);
         assertThat(ending.status()).isEqualTo(Status.SUCCEEDED);
         assertThat(ending.detail()).endsWith("; skipped, no data: foreign-operation, evidence,"
                 + " membership, voting-configuration, last-copy, allocation, disk-headroom, instance, capacity; no node answers");
@@ -134,15 +132,15 @@ class PreflightCheckTest {
     @Test
     void aNodeThatCanNotBeProbedRefusesWhereFactsAreRequired() throws InterruptedException {
         facts.withoutNode("the address of primary/data-1 is unknown");
-        assertThat(handle(Requests.replace(), Use.REQUIRED)).isEqualTo(new Next.End(Status.REFUSED,
+        assertThat(handle(Requests.replace(), FactUse.REQUIRED)).isEqualTo(new Next.End(Status.REFUSED,
                 "evidence: no data:" + " the node could not be probed; the address of primary/data-1 is unknown"));
     }
 
     @Test
     void thereIsNoCheckWhereFactsAreOff() throws InterruptedException {
         facts.blind("no node answers");
-        assertThat(handle(Requests.replace(), Use.OFF).status()).isEqualTo(Status.SUCCEEDED);
-        assertThat(handle(Requests.failOver(1), Use.OFF).status()).isEqualTo(Status.SUCCEEDED);
+        assertThat(handle(Requests.replace(), FactUse.OFF).status()).isEqualTo(Status.SUCCEEDED);
+        assertThat(handle(Requests.failOver(1), FactUse.OFF).status()).isEqualTo(Status.SUCCEEDED);
         assertThat(facts.checks()).isZero();
     }
 
@@ -159,7 +157,7 @@ class PreflightCheckTest {
     void eachRetryChecksAgain() throws InterruptedException {
         instances.nextMark(new CallFailure.TryLater("Rate exceeded"), false);
         facts.afterCheck(() -> facts.node(new Outcome.Success()));
-        assertThat(handle(Requests.replace(), Use.OPTIONAL))
+        assertThat(handle(Requests.replace(), FactUse.OPTIONAL))
                 .isEqualTo(new Next.End(Status.REFUSED, "evidence: the node answers now"));
         assertThat(instances.marked()).hasSize(1);
     }
@@ -168,7 +166,7 @@ class PreflightCheckTest {
     void aHoldDuringTheCheckStopsTheCall() throws InterruptedException {
         gates.add(Optional.empty());
         gates.add(Optional.of("hold: primary by ann"));
-        assertThat(handle(Requests.replace(), Use.REQUIRED))
+        assertThat(handle(Requests.replace(), FactUse.REQUIRED))
                 .isEqualTo(new Next.End(Status.REFUSED, "hold: primary by ann"));
         assertThat(facts.checks()).isEqualTo(1);
         assertThat(instances.marked()).isEmpty();
@@ -177,7 +175,7 @@ class PreflightCheckTest {
     @Test
     void aHeldRequestIsNotChecked() throws InterruptedException {
         gates.add(Optional.of("hold: primary by ann"));
-        assertThat(handle(Requests.replace(), Use.REQUIRED).status()).isEqualTo(Status.REFUSED);
+        assertThat(handle(Requests.replace(), FactUse.REQUIRED).status()).isEqualTo(Status.REFUSED);
         assertThat(facts.checks()).isZero();
     }
 
@@ -185,13 +183,13 @@ class PreflightCheckTest {
     void aCallWithoutAnAnswerAndThenARefusalHasAnUnknownEffect() throws InterruptedException {
         instances.nextMark(new CallFailure.Unavailable("read timed out", new RuntimeException()), false);
         facts.afterCheck(() -> facts.node(new Outcome.Success()));
-        assertThat(handle(Requests.replace(), Use.OPTIONAL)).isEqualTo(
+        assertThat(handle(Requests.replace(), FactUse.OPTIONAL)).isEqualTo(
                 new Next.End(Status.UNKNOWN_EFFECT, "a call got no answer, then evidence: the node answers now"));
     }
 
     @Test
     void trafficMovesToAHealthyStandby() throws InterruptedException {
-        assertThat(handle(Requests.failOver(1), Use.REQUIRED).status()).isEqualTo(Status.SUCCEEDED);
+        assertThat(handle(Requests.failOver(1), FactUse.REQUIRED).status()).isEqualTo(Status.SUCCEEDED);
         assertThat(traffic.switched()).containsExactly(STANDBY);
         assertThat(facts.checks()).as("both clusters").isEqualTo(2);
     }
@@ -206,7 +204,7 @@ class PreflightCheckTest {
     @MethodSource("badStandbys")
     void trafficDoesNotMoveToAStandbyThatDoesNotServe(ClusterView view) throws InterruptedException {
         facts.standby(view);
-        for (var use : List.of(Use.REQUIRED, Use.OPTIONAL)) {
+        for (var use : List.of(FactUse.REQUIRED, FactUse.OPTIONAL)) {
             var ending = handle(Requests.failOver(1), use);
             assertThat(ending.status()).isEqualTo(Status.REFUSED);
             assertThat(ending.detail()).isEqualTo("standby: " + view.summary());
@@ -227,7 +225,7 @@ class PreflightCheckTest {
                 return NONE.readApplied(move, index);
             }
         };
-        assertThat(handle(Requests.failOver(1), Use.OPTIONAL))
+        assertThat(handle(Requests.failOver(1), FactUse.OPTIONAL))
                 .isEqualTo(new Next.End(Status.REFUSED, "catch-up: standby/products needs restore"));
         assertThat(traffic.switched()).isEmpty();
     }
@@ -235,7 +233,7 @@ class PreflightCheckTest {
     @Test
     void trafficDoesNotLeaveAClusterThatServesAgain() throws InterruptedException {
         facts.active(new ClusterView(2, 2, Proof.SERVED, Colour.GREEN, Master.SEEN, ""));
-        assertThat(handle(Requests.failOver(1), Use.OPTIONAL))
+        assertThat(handle(Requests.failOver(1), FactUse.OPTIONAL))
                 .isEqualTo(new Next.End(Status.REFUSED, "evidence: the cluster answers again: searches work"));
         assertThat(traffic.switched()).isEmpty();
     }
@@ -249,18 +247,17 @@ class PreflightCheckTest {
     @MethodSource("unknownStandbys")
     void aStandbyWithoutDataStopsNoFailover(Consumer<InMemoryPreflight> change) throws InterruptedException {
         change.accept(facts);
-        var done = handle(Requests.failOver(1), Use.REQUIRED);
+        var done = handle(Requests.failOver(1), FactUse.REQUIRED);
         assertThat(done.status()).isEqualTo(Status.SUCCEEDED);
         assertThat(done.detail()).contains("; skipped, no data: ").contains("standby");
         assertThat(done.undo()).isEqualTo("back to primary");
     }
 
-    private Next.End handle(ActionRequest request, Use use) throws InterruptedException {
-        return handlers(_ -> Optional.of(new Facts(use, Duration.ofSeconds(60)))).handle(request, this::gate,
-                ActionTimes.DEFAULT, new ManualStopwatch());
+    private Next.End handle(ActionRequest request, FactUse use) throws InterruptedException {
+        return handlers(_ -> Optional.of(use)).handle(request, this::gate, ActionTimes.DEFAULT, new ManualStopwatch());
     }
 
-    private ActionHandlers handlers(Function<String, Optional<Facts>> policies) {
+    private ActionHandlers handlers(Function<String, Optional<FactUse>> policies) {
         return new ActionHandlers(_ -> instances, Map.of(SERVICE, traffic), new PreflightCheck(facts, queues, policies),
                 ClusterTasks.NONE);
     }

@@ -10,6 +10,7 @@ import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.FactGroup;
+import io.evenkeel.core.facts.KnownFacts;
 import io.evenkeel.core.whatif.AssumedLoss;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import io.evenkeel.core.whatif.WhatIf;
@@ -171,7 +172,7 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
         if (present.state()
                 .facts(target.node().cluster())
                 .age(FactGroup.COPIES, present.asOf())
-                .filter(age -> age.compareTo(policy.safety().facts().maxAge()) <= 0)
+                .filter(age -> age.compareTo(KnownFacts.MAX_AGE) <= 0)
                 .isEmpty()) {
             return Optional.of("no agent has read where the copies of its shards are");
         }

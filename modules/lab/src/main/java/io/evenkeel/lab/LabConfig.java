@@ -81,7 +81,6 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                   armed: true%s
                   coolDown: 1m
                   replaceWithin: 5m
-                  retryAfter: 5s
                   blockPeriod: 0s
                   limits: {perHour: 100}
                   brake: {incidents: 100}

@@ -81,7 +81,8 @@ final class ClusterPreflight implements AutoCloseable {
         var address = address(node);
         var others = Addresses.of(settings, book).stream().filter(url -> !address.equals(Optional.of(url))).toList();
         try (var parts = new ParallelReads(threads, within)) {
-            var own = parts.start("the node", () -> probe(node, address, ClusterProbes.shorter(timeout(node), within)));
+            var own = parts.start("the node",
+                    () -> probe(node, address, ClusterProbes.shorter(settings.pace().timeout(), within)));
             var scaling = parts.start("Auto Scaling", () -> scaling(autoScalingGroup));
             var state = parts.start("the cluster",
                     () -> facts(others, known(scaling, within.dividedBy(REQUESTS)), within.dividedBy(REQUESTS)));
@@ -148,16 +149,6 @@ final class ClusterPreflight implements AutoCloseable {
                         .map(StaticNode::url))
                 .filter(url -> !url.isEmpty())
                 .findFirst();
-    }
-
-    private Duration timeout(NodeId node) {
-        return book.nodes(settings.cluster())
-                .stream()
-                .filter(target -> target.node().equals(node))
-                .findFirst()
-                .map(settings::paceOf)
-                .orElse(settings.pace())
-                .timeout();
     }
 
     private ParallelReads.Part<Outcome> probe(NodeId node, Optional<String> address, Duration timeout) {

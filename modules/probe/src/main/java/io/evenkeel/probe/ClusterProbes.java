@@ -25,7 +25,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What an agent does for one cluster: it probes nodes and the cluster, discovers targets and reads facts. */
@@ -59,8 +58,7 @@ final class ClusterProbes implements AutoCloseable {
      *     facts
      */
     ClusterProbes(ClusterSettings settings, AutoScalingGroups groups, TargetBook book, AgentBus bus,
-            ProbeSchedule schedule, ResultReporter reporter, BooleanSupplier responsible,
-            Duration discoveryInterval) {
+            ProbeSchedule schedule, ResultReporter reporter, BooleanSupplier responsible, Duration discoveryInterval) {
         this.settings = settings;
         this.book = book;
         this.bus = bus;
@@ -136,7 +134,7 @@ final class ClusterProbes implements AutoCloseable {
     private void changed(String key, @Nullable Object target, Scheduling scheduling) {
         switch (target) {
             case NodeTarget node when node.phase() != Phase.RETIRED && node.isWatched() -> {
-                var interval = settings.paceOf(node).interval();
+                var interval = settings.pace().interval();
                 confirmations.put(node, interval, () -> confirm(node));
                 scheduling.put(key, interval, late -> probe(node, late));
             }
@@ -180,13 +178,13 @@ final class ClusterProbes implements AutoCloseable {
         confirmations.afterScheduledProbe(node, new Outcome.Success());
         // After the result, so that it does not delay it, and within half of the time that is left until the next
         // probe.
-        var pace = settings.paceOf(node);
+        var pace = settings.pace();
         var left = pace.interval().minusNanos(System.nanoTime() - began).dividedBy(2);
         disks.refreshIfDue(node, shorter(left, pace.timeout()));
     }
 
     private Outcome send(NodeProbe probe, NodeTarget node) {
-        return probe.probe(node.url(), node.node().name(), settings.clusterName(), settings.paceOf(node).timeout());
+        return probe.probe(node.url(), node.node().name(), settings.clusterName(), settings.pace().timeout());
     }
 
     private void probeCluster(Duration late) {

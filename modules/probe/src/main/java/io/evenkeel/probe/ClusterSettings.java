@@ -1,16 +1,11 @@
 package io.evenkeel.probe;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.health.policy.NodeRole;
 import io.evenkeel.probe.discovery.DiscoverySettings;
 import io.evenkeel.probe.http.Credentials;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Settings for one cluster.
@@ -19,18 +14,15 @@ import java.util.stream.Stream;
  * @param discovery where to find its nodes
  * @param canaryIndex index or alias that the canary query searches
  * @param pace of its probes
- * @param roles pace for nodes of these roles, where it differs
  * @param vantages all vantages that should probe it. This agent's may be missing
  * @param services those whose primary it is
  * @param endpoint URL of the load balancer that its clients use; empty if there is none
  */
 public record ClusterSettings(ClusterId cluster, String clusterName, DiscoverySettings discovery, String canaryIndex,
-        ProbePace pace, Map<NodeRole, ProbePace> roles, List<Vantage> vantages, Credentials credentials,
-        List<Service> services, String endpoint) {
+        ProbePace pace, List<Vantage> vantages, Credentials credentials, List<Service> services, String endpoint) {
 
     public ClusterSettings {
         vantages = List.copyOf(vantages);
-        roles = Map.copyOf(roles);
         services = List.copyOf(services);
         if (vantages.isEmpty()) {
             throw new IllegalArgumentException("cluster " + cluster + " needs at least one vantage");
@@ -40,13 +32,9 @@ public record ClusterSettings(ClusterId cluster, String clusterName, DiscoverySe
         }
     }
 
-    /** The same pace for all roles, no service and no endpoint. */
+    /** Without a service and an endpoint. */
     public ClusterSettings(ClusterId cluster, String clusterName, DiscoverySettings discovery, String canaryIndex,
             ProbePace pace, List<Vantage> vantages, Credentials credentials) {
-        this(cluster, clusterName, discovery, canaryIndex, pace, Map.of(), vantages, credentials, List.of(), "");
-    }
-
-    public ProbePace paceOf(NodeTarget node) {
-        return roles.getOrDefault(NodeRole.of(node), pace);
+        this(cluster, clusterName, discovery, canaryIndex, pace, vantages, credentials, List.of(), "");
     }
 }

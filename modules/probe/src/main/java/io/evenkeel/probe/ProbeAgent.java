@@ -9,7 +9,6 @@ import io.evenkeel.probe.doubt.SelfDoubt;
 import io.evenkeel.probe.endpoint.HealthEndpoint;
 import io.evenkeel.probe.schedule.ProbeSchedule;
 import io.evenkeel.probe.schedule.ResultOutbox;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

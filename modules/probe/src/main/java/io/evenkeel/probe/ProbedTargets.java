@@ -1,6 +1,5 @@
 package io.evenkeel.probe;
 
-import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.probe.data.DataProbe;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
@@ -18,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The targets that this agent probes: those of the configured clusters that are in its shares. Targets and
- * shares may change at any time, and only the probes that a change affects are disturbed. For many threads.
+ * The targets that this agent probes: those of the configured clusters that are in its shares. Targets and shares may
+ * change at any time, and only the probes that a change affects are disturbed. For many threads.
  */
 final class ProbedTargets implements AutoCloseable {
 
@@ -42,12 +41,14 @@ final class ProbedTargets implements AutoCloseable {
     private boolean hadShares;
 
     /** @throws IllegalArgumentException when a CA file can't be used */
-    ProbedTargets(AgentSettings settings, AutoScalingGroups groups, AgentBus bus, ProbeSchedule schedule, ResultReporter reporter) {
+    ProbedTargets(AgentSettings settings, AutoScalingGroups groups, AgentBus bus, ProbeSchedule schedule,
+            ResultReporter reporter) {
         this.bus = bus;
         this.schedule = schedule;
         for (var cluster : settings.clusters()) {
             String id = cluster.cluster().value();
-            clusters.put(id, new ClusterProbes(cluster, groups, book, bus, schedule, reporter, () -> shares.hold(id), settings.discoveryInterval()));
+            clusters.put(id, new ClusterProbes(cluster, groups, book, bus, schedule, reporter, () -> shares.hold(id),
+                    settings.discoveryInterval()));
         }
     }
 

@@ -117,7 +117,7 @@ final class ResultReporter {
                 : found;
         boolean healthy = outcome instanceof Outcome.Success;
         String key = target.node().toString();
-        var pace = cluster.paceOf(target);
+        var pace = cluster.pace();
         recordForDoubt(key, cluster, pace, !responded(outcome), span);
         LOG.atDebug()
                 .setMessage("node probed")

@@ -9,7 +9,6 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.health.policy.NodeRole;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult.ClusterProbed;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
@@ -225,26 +224,6 @@ final class ProbeAgentTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("timeout must be")
                 .hasMessageContaining("PT1S");
-    }
-
-    @Test
-    void aRoleCanHaveAPaceOfItsOwn() {
-        // Given
-        var configured = new StaticNode("n1", node.url(), "zone-a", Set.of("master"));
-        var calm = new ProbePace(Duration.ofMinutes(10), Duration.ofSeconds(1));
-        var quick = new ProbePace(Duration.ofMillis(200), Duration.ofMillis(190));
-        var cluster = new ClusterSettings(CLUSTER, "search",
-                DiscoverySettings.of(List.of(), List.of(configured), List.of()), "canary", calm,
-                Map.of(NodeRole.MASTER, quick), List.of(VANTAGE), Credentials.NONE, List.of(), "");
-        // When
-        var settings = new AgentSettings(VANTAGE, "test/1", List.of(cluster), Duration.ofSeconds(1), null);
-        try (var paced = new ProbeAgent(settings, bus, AutoScalingGroups.NONE)) {
-            paced.start();
-            // Then
-            await().untilAsserted(() -> assertThat(nodeResults()).hasSizeGreaterThanOrEqualTo(3)
-                    .extracting(result -> result.timing().interval())
-                    .containsOnly(quick.interval()));
-        }
     }
 
     private AgentSettings settings() {

@@ -28,8 +28,7 @@ final class Policies {
                         world.services().indexOf(service) % 2 == 0 ? CATCH_UP : null))
                 .toList();
         var usual = SafetyPolicy.defaults();
-        var safety = usual.with(new SafetyPolicy.Facts(mode.facts(), usual.facts().maxAge()))
-                .withApproval(mode.approval() ? SafetyPolicy.doable() : Set.of());
+        var safety = usual.with(mode.facts()).withApproval(mode.approval() ? SafetyPolicy.doable() : Set.of());
         var decision = DecisionPolicy.defaults(REVISION, services)
                 .withArmed(mode.arming() == Arming.BY_CONFIGURATION)
                 .with(safety);

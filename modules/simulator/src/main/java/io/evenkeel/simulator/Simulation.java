@@ -6,7 +6,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.ServiceStatus;
-import io.evenkeel.core.decision.policy.SafetyPolicy;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.policy.PolicySet;
@@ -197,7 +197,7 @@ public final class Simulation {
             agents.add(agent);
             agent.start();
             startProbes(agent, plain, clusters);
-            if (mode.facts() != SafetyPolicy.Facts.Use.OFF) {
+            if (mode.facts() != FactUse.OFF) {
                 readFacts(agent, clusters);
             }
         }

@@ -1,6 +1,6 @@
 package io.evenkeel.simulator;
 
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts;
+import io.evenkeel.core.decision.policy.FactUse;
 
 /**
  * How much the pipeline may do in a world without an operator. Derived from the seed.
@@ -9,7 +9,7 @@ import io.evenkeel.core.decision.policy.SafetyPolicy.Facts;
  * @param facts whether missing or old facts block an action
  * @param approval whether an operator must approve each action
  */
-record WorldMode(Arming arming, Facts.Use facts, boolean approval) {
+record WorldMode(Arming arming, FactUse facts, boolean approval) {
 
     private static final int RESIDUES = 8;
 
@@ -26,7 +26,7 @@ record WorldMode(Arming arming, Facts.Use facts, boolean approval) {
             case 1, 5 -> Arming.BY_OPERATORS;
             default -> Arming.BY_CONFIGURATION;
         };
-        var uses = Facts.Use.values();
+        var uses = FactUse.values();
         return new WorldMode(arming, uses[Math.floorMod(seed, uses.length)],
                 Math.floorMod(seed, RESIDUES) == 2 || Math.floorMod(seed, RESIDUES) == 5);
     }

@@ -17,7 +17,7 @@ import io.evenkeel.core.decision.DecisionOutput;
 import io.evenkeel.core.decision.DecisionRules;
 import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.decision.policy.SafetyPolicy;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -71,8 +71,8 @@ class BrokenPartsTest {
             boolean free = mode.arming() == Arming.BY_CONFIGURATION && !mode.approval();
             return switch (this) {
                 case MUCH_HAPPENS -> free;
-                case FACTS_REQUIRED -> free && mode.facts() == SafetyPolicy.Facts.Use.REQUIRED;
-                case NO_FACTS -> free && mode.facts() == SafetyPolicy.Facts.Use.OFF;
+                case FACTS_REQUIRED -> free && mode.facts() == FactUse.REQUIRED;
+                case NO_FACTS -> free && mode.facts() == FactUse.OFF;
                 case NEVER_ARMED -> mode.arming() == Arming.NEVER;
                 case ARMED_BY_OPERATORS -> mode.arming() == Arming.BY_OPERATORS && !mode.approval();
                 case APPROVED -> mode.arming() == Arming.BY_CONFIGURATION && mode.approval();
@@ -197,7 +197,7 @@ class BrokenPartsTest {
     }
 
     private static PartsUnderTest alwaysArmed() {
-        return decidesUnder(real -> changed(real, true, real.actAfter(), real.actWithin()));
+        return decidesUnder(real -> changed(real, true, real.actAfter()));
     }
 
     private static PartsUnderTest neverDisarmed() {
@@ -261,7 +261,7 @@ class BrokenPartsTest {
     }
 
     private static PartsUnderTest withoutActAfter() {
-        return decidesUnder(real -> changed(real, real.armed(), Duration.ZERO, real.actWithin()));
+        return decidesUnder(real -> changed(real, real.armed(), Duration.ZERO));
     }
 
     private static PartsUnderTest withoutLastCopies() {
@@ -271,8 +271,9 @@ class BrokenPartsTest {
     }
 
     private static PartsUnderTest factsOfAnyAge() {
-        return decidesUnder(real -> real
-                .with(real.safety().with(new SafetyPolicy.Facts(real.safety().facts().use(), Duration.ofDays(1)))));
+        return decidesOn(real -> real instanceof DecisionInput.FactsRead(var facts, var at)
+                ? new DecisionInput.FactsRead(facts, at.plus(Duration.ofDays(1)))
+                : real);
     }
 
     private static PartsUnderTest withoutServices() {
@@ -331,25 +332,45 @@ class BrokenPartsTest {
         };
     }
 
-    private static final class ActsOnExpiredRequests extends Decisions {
+    /** Requests expire so soon that it happens in every history. */
+    private static class ShortRequests implements PartsUnderTest {
+        private final Duration lifetime;
+
+        ShortRequests(Duration lifetime) {
+            this.lifetime = lifetime;
+        }
+
         @Override
-        DecisionPolicy policy(DecisionPolicy real) {
-            return changed(real, real.armed(), real.actAfter(), Duration.ofSeconds(1));
+        public List<DecisionOutput> decide(DecisionState state, DecisionPolicy policy, DecisionInput input,
+                Instant now) {
+            return DecisionRules.apply(state, policy, input, now)
+                    .stream()
+                    .map(output -> output instanceof DecisionOutput.Requested(var request)
+                            ? new DecisionOutput.Requested(expiring(request, now.plus(lifetime)))
+                            : output)
+                    .toList();
+        }
+    }
+
+    private static ActionRequest expiring(ActionRequest real, Instant at) {
+        return new ActionRequest(real.id(), real.incident(), real.command(), real.issuedAt(), at,
+                real.transitionVersion(), real.policyRevision(), real.reason(), real.mandate());
+    }
+
+    private static final class ActsOnExpiredRequests extends ShortRequests {
+        ActsOnExpiredRequests() {
+            super(Duration.ofSeconds(1));
         }
 
         @Override
         public Optional<String> refusal(ActionRequest request, StopSignals signals, long newestEpoch) {
-            return signals.refusal(
-                    new ActionRequest(request.id(), request.incident(), request.command(), request.issuedAt(),
-                            Instant.MAX, request.transitionVersion(), request.policyRevision(), request.reason()),
-                    newestEpoch);
+            return signals.refusal(expiring(request, Instant.MAX), newestEpoch);
         }
     }
 
-    private static final class ChecksNoGateBeforeACall extends Decisions {
-        @Override
-        DecisionPolicy policy(DecisionPolicy real) {
-            return changed(real, real.armed(), real.actAfter(), Duration.ofSeconds(10));
+    private static final class ChecksNoGateBeforeACall extends ShortRequests {
+        ChecksNoGateBeforeACall() {
+            super(Duration.ofSeconds(10));
         }
 
         @Override
@@ -415,10 +436,9 @@ class BrokenPartsTest {
                 Instant.MAX);
     }
 
-    private static DecisionPolicy changed(DecisionPolicy real, boolean armed, Duration actAfter, Duration actWithin) {
-        return new DecisionPolicy(real.revision(), armed, actAfter, real.standbyProof(), real.coolDown(), actWithin,
-                real.replaceWithin(), real.retryAfter(), real.maxAttempts(), real.failover(), real.services(),
-                real.safety());
+    private static DecisionPolicy changed(DecisionPolicy real, boolean armed, Duration actAfter) {
+        return new DecisionPolicy(real.revision(), armed, actAfter, real.standbyProof(), real.coolDown(),
+                real.replaceWithin(), real.maxAttempts(), real.failover(), real.services(), real.safety());
     }
 
     private static ClusterFacts withoutCopies(ClusterFacts real) {

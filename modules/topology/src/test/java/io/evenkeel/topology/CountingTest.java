@@ -40,9 +40,9 @@ class CountingTest {
     private static final Topics TOPICS = new Topics();
     private static final String RESULTS = TOPICS.probeResults().name();
 
-    private static final PolicySet POLICIES = new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(),
-            new DecisionPolicy("r1", false, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofMinutes(5),
-                    Duration.ofMinutes(5), Duration.ofMinutes(5), 1, FailoverPolicy.DEFAULT, List.of()));
+    private static final PolicySet POLICIES =
+            new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(), new DecisionPolicy("r1", false, Duration.ZERO,
+                    Duration.ZERO, Duration.ZERO, Duration.ofMinutes(5), 1, FailoverPolicy.DEFAULT, List.of()));
 
     @TempDir
     private Path state;

@@ -19,6 +19,7 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -182,8 +183,7 @@ class DecisionTopologyTest {
 
     @Test
     void factsHaveTheAgeOfTheirFirstRecordNotOfTheCopy() throws Exception {
-        var required = DECISION.with(DECISION.safety()
-                .with(new SafetyPolicy.Facts(SafetyPolicy.Facts.Use.REQUIRED, Duration.ofSeconds(60))));
+        var required = DECISION.with(DECISION.safety().with(FactUse.REQUIRED));
         var source = PolicySource.fixed(new PolicySet(HEALTH, new TreeMap<>(), required));
         try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, source).get())) {
             twoDataNodesOneDown(driver);

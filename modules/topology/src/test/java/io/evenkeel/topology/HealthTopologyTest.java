@@ -25,7 +25,6 @@ import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.health.policy.NodePolicy;
-import io.evenkeel.core.health.policy.NodeRole;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult;
@@ -161,11 +160,9 @@ class HealthTopologyTest {
     void aRuleThatThrowsCostsOneRecordNotTheApplication() throws Exception {
         // A time that no clock can show.
         var never = HealthDefaults.node();
-        var absurd = new NodePolicy(never.classes(), 1, Duration.ZERO, Duration.ofSeconds(Long.MAX_VALUE), 3,
+        var absurd = new NodePolicy(never.failureThreshold(), 1, Duration.ZERO, Duration.ofSeconds(Long.MAX_VALUE), 3,
                 Duration.ZERO, Duration.ZERO, HealthDefaults.FLAPPING, never.staleAfter());
-        var broken =
-                new HealthPolicy("r1", Map.of(NodeRole.DATA, absurd, NodeRole.MASTER, absurd, NodeRole.OTHER, absurd),
-                        HEALTH.cluster(), HEALTH.staleAfter(), HEALTH.maxLateness());
+        var broken = new HealthPolicy("r1", absurd, HEALTH.cluster());
         var lost = new NodeTarget(new NodeId(new ClusterId("lost"), "d1"), "i-1", "http://127.0.0.1:9200", "z1",
                 List.of("data"), "group", ONE_VANTAGE, NodeTarget.Phase.EXPECTED);
         var policies = new PolicySet(HEALTH, new TreeMap<>(Map.of("lost", broken)), DECISION);
@@ -184,13 +181,11 @@ class HealthTopologyTest {
 
     @Test
     void aPolicyIsInForceFromTheTickThatRefersToIt() throws Exception {
-        var one = HEALTH.of(NodeRole.DATA);
-        var hasty = new NodePolicy(HealthDefaults.classes(1), 1, Duration.ZERO, one.startupGrace(), 3,
-                one.contradictionAfter(), one.overrideFlappingAfter(), one.flapping(), one.staleAfter());
-        var later = new PolicySet(
-                new HealthPolicy("r2", Map.of(NodeRole.DATA, hasty, NodeRole.MASTER, hasty, NodeRole.OTHER, hasty),
-                        HEALTH.cluster(), HEALTH.staleAfter(), HEALTH.maxLateness()),
-                new TreeMap<>(), DECISION.withRevision("r2"));
+        var one = HEALTH.node();
+        var hasty = new NodePolicy(1, 1, Duration.ZERO, one.startupGrace(), 3, one.contradictionAfter(),
+                one.overrideFlappingAfter(), one.flapping(), one.staleAfter());
+        var later = new PolicySet(new HealthPolicy("r2", hasty, HEALTH.cluster()), new TreeMap<>(),
+                DECISION.withRevision("r2"));
         var source = new PolicySource() {
             @Override
             public PolicySet initial() {

@@ -67,9 +67,8 @@ class RuleErrorTest {
 
         @Override
         public Optional<PolicySet> find(Tick.PolicyPointer pointer) {
-            var absurd = new HealthPolicy(BROKEN, HEALTH.nodes(),
-                    new ClusterPolicy(3, 1, Duration.ofSeconds(Long.MAX_VALUE)), HEALTH.staleAfter(),
-                    HEALTH.maxLateness());
+            var absurd = new HealthPolicy(BROKEN, HEALTH.node(),
+                    new ClusterPolicy(3, 1, Duration.ofSeconds(Long.MAX_VALUE)));
             return Optional.of(pointer.revision().equals(BROKEN)
                     ? new PolicySet(HEALTH, new TreeMap<>(Map.of(BAD.value(), absurd)), DECISION)
                     : POLICIES);

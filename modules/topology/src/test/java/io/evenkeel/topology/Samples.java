@@ -6,6 +6,7 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.health.event.Cause;
@@ -20,7 +21,6 @@ import io.evenkeel.core.health.policy.Consequence;
 import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.health.policy.NodePolicy;
-import io.evenkeel.core.health.policy.NodeRole;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.events.Partitioning;
@@ -29,7 +29,6 @@ import io.evenkeel.topology.policy.PolicySource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -43,19 +42,15 @@ final class Samples {
     static final List<Vantage> ONE_VANTAGE = List.of(new Vantage("va", "z1"));
     static final HealthPolicy HEALTH = health();
     private static HealthPolicy health() {
-        var node = new NodePolicy(HealthDefaults.classes(3), 1, Duration.ZERO, Duration.ofSeconds(300), 3,
-                Duration.ofSeconds(3), Duration.ofSeconds(4), HealthDefaults.FLAPPING, Duration.ofSeconds(100));
-        return new HealthPolicy("r1", Map.of(NodeRole.DATA, node, NodeRole.MASTER, node, NodeRole.OTHER, node),
-                new ClusterPolicy(3, 1, Duration.ZERO), Duration.ofSeconds(100), Duration.ofSeconds(2));
+        var node = new NodePolicy(3, 1, Duration.ZERO, Duration.ofSeconds(300), 3, Duration.ofSeconds(3),
+                Duration.ofSeconds(4), HealthDefaults.FLAPPING, Duration.ofSeconds(100));
+        return new HealthPolicy("r1", node, new ClusterPolicy(3, 1, Duration.ZERO));
     }
 
     static final DecisionPolicy DECISION = new DecisionPolicy("r1", true, Duration.ofSeconds(5), Duration.ofSeconds(5),
-            Duration.ofMinutes(30), Duration.ofMinutes(5), Duration.ofMinutes(15), Duration.ofSeconds(30), 3,
-            new FailoverPolicy(Duration.ZERO, false, false),
+            Duration.ofMinutes(30), Duration.ofMinutes(15), 3, new FailoverPolicy(Duration.ZERO, false, false),
             List.of(new DecisionPolicy.Service(new ServiceId("search"), CLUSTER, new ClusterId("standby"))),
-            SafetyPolicy.defaults()
-                    .with(new SafetyPolicy.Brake(1, Duration.ofMinutes(10)))
-                    .with(new SafetyPolicy.Facts(SafetyPolicy.Facts.Use.OPTIONAL, Duration.ofSeconds(60))));
+            SafetyPolicy.defaults().with(new SafetyPolicy.Brake(1, Duration.ofMinutes(10))).with(FactUse.OPTIONAL));
 
     static final PolicySet POLICIES = new PolicySet(HEALTH, new TreeMap<>(), DECISION);
     static final PolicySource SOURCE = PolicySource.fixed(POLICIES);

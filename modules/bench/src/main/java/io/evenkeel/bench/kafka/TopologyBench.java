@@ -11,7 +11,6 @@ import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.health.policy.NodePolicy;
-import io.evenkeel.core.health.policy.NodeRole;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.Topics;
@@ -21,7 +20,6 @@ import io.evenkeel.topology.policy.PolicySource;
 import io.evenkeel.topology.run.TickWriter;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
@@ -116,8 +114,8 @@ public final class TopologyBench implements Bench {
     private static Topology health(KafkaWorld world) {
         // HEALTH does not use the decision policy.
         var second = Duration.ofSeconds(1);
-        var decision = new DecisionPolicy("bench", false, second, second, second, second, second, second, 1,
-                FailoverPolicy.DEFAULT, List.of());
+        var decision = new DecisionPolicy("bench", false, second, second, second, second, 1, FailoverPolicy.DEFAULT,
+                List.of());
         var policies = PolicySource.fixed(new PolicySet(patient(), new TreeMap<>(), decision));
         return new HealthTopology(KafkaWorld.TOPICS, world.wire().serdes(), policies).get();
     }
@@ -125,13 +123,12 @@ public final class TopologyBench implements Bench {
     /** The defaults, with a long staleAfter, since it takes a while to bring up a million nodes. */
     private static HealthPolicy patient() {
         var usual = HealthPolicy.defaults("bench");
-        var nodes = new EnumMap<NodeRole, NodePolicy>(NodeRole.class);
-        usual.nodes()
-                .forEach((role, numbers) -> nodes.put(role,
-                        new NodePolicy(numbers.classes(), numbers.recoveryThreshold(), numbers.minimumHealthy(),
-                                numbers.startupGrace(), numbers.confirmations(), numbers.contradictionAfter(),
-                                numbers.overrideFlappingAfter(), numbers.flapping(), UP.multipliedBy(2))));
-        return new HealthPolicy(usual.revision(), nodes, usual.cluster(), UP.multipliedBy(2), usual.maxLateness());
+        var node = usual.node();
+        return new HealthPolicy(usual.revision(),
+                new NodePolicy(node.failureThreshold(), node.recoveryThreshold(), node.minimumHealthy(),
+                        node.startupGrace(), node.confirmations(), node.contradictionAfter(),
+                        node.overrideFlappingAfter(), node.flapping(), UP.multipliedBy(2)),
+                usual.cluster());
     }
 
     /** The fleet, and for each round a node in each partition whose first failure is the mark. */

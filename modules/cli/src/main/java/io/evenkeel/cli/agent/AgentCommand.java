@@ -21,7 +21,6 @@ import io.evenkeel.probe.ProbeAgent;
 import io.evenkeel.probe.endpoint.HealthEndpointSettings;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -71,26 +70,26 @@ public final class AgentCommand implements Callable<Integer> {
                 var groups = Groups.of(read);
                 var agent = new ProbeAgent(AgentSetup.agent(read, own, healthEndpoint(read)), kafka, serdes, topics,
                         groups);
-var report = new AgentReport(agent::status);
-var access = new AccessWatch(kafka, Rights.of(Role.AGENT, topics),
-                            used.stream().map(TopicSpec::name).toList(),
-                            List.of(topics.prefix() + "agents." + own.name()), readiness)) {
-                var metrics = metrics(read, report, readiness);
-                agent.listen();
-                access.start();
-                awaitTopics(kafka, used, read, readiness);
-                Schemas.await(read, serdes, topics, used, readiness);
-                agent.start();
-                readiness.started();
-                if (agent.healthEndpointPort() > 0) {
-                    LoggerFactory.getLogger(AgentCommand.class)
-                            .atInfo()
-                            .addKeyValue("port", agent.healthEndpointPort())
-                            .log("health endpoint listens");
-                }
-                report.start();
-                signal.await();
-                metrics.ifPresent(MetricsEndpoint::close);
+                var report = new AgentReport(agent::status);
+                var access = new AccessWatch(kafka, Rights.of(Role.AGENT, topics),
+                        used.stream().map(TopicSpec::name).toList(), List.of(topics.prefix() + "agents." + own.name()),
+                        readiness)) {
+            var metrics = metrics(read, report, readiness);
+            agent.listen();
+            access.start();
+            awaitTopics(kafka, used, read, readiness);
+            Schemas.await(read, serdes, topics, used, readiness);
+            agent.start();
+            readiness.started();
+            if (agent.healthEndpointPort() > 0) {
+                LoggerFactory.getLogger(AgentCommand.class)
+                        .atInfo()
+                        .addKeyValue("port", agent.healthEndpointPort())
+                        .log("health endpoint listens");
+            }
+            report.start();
+            signal.await();
+            metrics.ifPresent(MetricsEndpoint::close);
         }
         return 0;
     }

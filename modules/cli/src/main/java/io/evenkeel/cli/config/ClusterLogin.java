@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.probe.http.Login;
 import java.util.Base64;
-import java.util.Objects;
 
 /**
  * The login to a cluster.

@@ -19,7 +19,6 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.health.policy.HealthPolicy;
-import io.evenkeel.core.health.policy.NodeRole;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.events.Topics;
@@ -33,10 +32,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -97,8 +94,8 @@ final class ConfigReader {
         root.checkKeys();
         complaints.throwIfAny();
         var policies = PolicyJson.revised(new PolicySet(HealthPolicy.defaults(""), health, decision));
-        return new EvenkeelConfig(kafka, registry, vantages, clusters, services, policies, actions, alerts,
-                agent, metrics, api, writes, drills);
+        return new EvenkeelConfig(kafka, registry, vantages, clusters, services, policies, actions, alerts, agent,
+                metrics, api, writes, drills);
     }
 
     private static Kafka kafka(Section section) {
@@ -163,13 +160,11 @@ final class ConfigReader {
 
     private static Cluster cluster(Section section, Duration actAfter, Map<String, HealthPolicy> health) {
         var id = checked(section, "id", section.text("id"), ClusterId::new, new ClusterId("missing"));
-        var probe = section.section("probe");
-        var pace = pace(probe, ProbePace.USUAL);
-        var roles = paces(probe.section("roles"), pace);
-        health.put(id.value(), new HealthReader(pace, roles, actAfter).read(section.section("health")));
+        var pace = pace(section.section("probe"));
+        health.put(id.value(), new HealthReader(pace, actAfter).read(section.section("health")));
         var cluster = new Cluster(id, section.text("clusterName", ""), urls(section, "seeds"),
                 section.sections("nodes").stream().map(ConfigReader::staticNode).toList(), groups(section),
-                aws(section.section("aws")), section.text("canaryIndex", "evenkeel-canary"), pace, roles,
+                aws(section.section("aws")), section.text("canaryIndex", "evenkeel-canary"), pace,
                 ClusterLogin.read(section), ClusterLogin.read(section.section("admin")),
                 section.optionalText("caCertificate").map(Path::of), clientCertificate(section),
                 section.optionalUrl("endpoint"));
@@ -201,7 +196,8 @@ final class ConfigReader {
         return groups;
     }
 
-    private static ProbePace pace(Section section, ProbePace usual) {
+    private static ProbePace pace(Section section) {
+        var usual = ProbePace.USUAL;
         var interval = section.duration("interval", usual.interval(), Duration.ofMillis(100), HOUR);
         var timeout = section.duration("timeout", usual.timeout(), Duration.ofMillis(50), HOUR);
         if (timeout.compareTo(interval) >= 0) {
@@ -210,16 +206,6 @@ final class ConfigReader {
             return usual;
         }
         return new ProbePace(interval, timeout);
-    }
-
-    /** The pace of each role, by default that of the cluster. */
-    private static Map<NodeRole, ProbePace> paces(Section section, ProbePace usual) {
-        var paces = new EnumMap<NodeRole, ProbePace>(NodeRole.class);
-        for (var role : NodeRole.values()) {
-            var own = section.section(role.name().toLowerCase(Locale.ROOT));
-            paces.put(role, pace(own, usual));
-        }
-        return paces;
     }
 
     static List<URI> urls(Section section, String key) {
@@ -289,9 +275,7 @@ final class ConfigReader {
         return new DecisionPolicy("", section.flag("armed", false), actAfter,
                 section.duration("standbyProof", Duration.ofSeconds(60), Duration.ZERO, DAY),
                 section.duration("coolDown", Duration.ofMinutes(30), Duration.ZERO, Duration.ofDays(7)),
-                section.duration("actWithin", Duration.ofMinutes(5), SECOND, HOUR),
                 section.duration("replaceWithin", Duration.ofMinutes(15), SECOND, DAY),
-                section.duration("retryAfter", Duration.ofSeconds(30), SECOND, HOUR),
                 section.integer("maxAttempts", 3, 1, 100),
                 new FailoverPolicy(
                         section.duration("failOverAfter", FailoverPolicy.DEFAULT.after(), Duration.ZERO, DAY),

@@ -9,31 +9,27 @@ import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
-import io.evenkeel.core.health.policy.NodeRole;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.probe.http.ClientCertificate;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.Login;
-import io.evenkeel.topology.policy.PolicyJson;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The configuration file. docs/reference/configuration.md describes its keys.
  *
  * @param policies the numbers of the rules, which are published to the topic {@code policies}
  */
-public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vantages,
-        List<Cluster> clusters, List<Service> services, PolicySet policies, Actions actions, Alerts alerts, Agent agent,
-        Metrics metrics, Api api, Writes writes, Drills drills) {
+public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vantages, List<Cluster> clusters,
+        List<Service> services, PolicySet policies, Actions actions, Alerts alerts, Agent agent, Metrics metrics,
+        Api api, Writes writes, Drills drills) {
 
     /** The ids of all clusters, in the order of the file. */
     public List<ClusterId> clusterIds() {
@@ -63,15 +59,13 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
      * @param seeds addresses to discover nodes from
      * @param nodes nodes that need no discovery
      * @param aws where its Auto Scaling groups are
-     * @param pace of cluster probes
-     * @param roles pace of node probes, by role
+     * @param pace of its probes
      * @param admin the login that blocks writes and moves shards
      * @param endpoint the load balancer that its clients use
      */
     public record Cluster(ClusterId id, String clusterName, List<URI> seeds, List<StaticNode> nodes,
-            List<String> autoScalingGroups, AwsPlace aws, String canaryIndex, ProbePace pace,
-            Map<NodeRole, ProbePace> roles, Login login, Login admin, Optional<Path> caCertificate,
-            Optional<ClientCertificate> clientCertificate, Optional<URI> endpoint) {
+            List<String> autoScalingGroups, AwsPlace aws, String canaryIndex, ProbePace pace, Login login, Login admin,
+            Optional<Path> caCertificate, Optional<ClientCertificate> clientCertificate, Optional<URI> endpoint) {
 
         /** How to connect with one of its logins. */
         public Credentials credentials(Login as) {
@@ -83,13 +77,6 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
             return seeds.isEmpty() ? nodes.stream().map(StaticNode::url).toList() : seeds;
         }
 
-        /** The longest interval of all its probes. */
-        public Duration longestInterval() {
-            return Stream.concat(Stream.of(pace), roles.values().stream())
-                    .map(ProbePace::interval)
-                    .max(Comparator.naturalOrder())
-                    .orElseThrow();
-        }
     }
 
     public record StaticNode(String name, URI url, String zone, List<String> roles) {}

@@ -1,6 +1,7 @@
 package io.evenkeel.cli.config;
 
 import io.evenkeel.core.action.Action;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -23,7 +24,7 @@ final class SafetyReader {
 
     SafetyPolicy read() {
         return new SafetyPolicy(limits(section.section("limits")), storm(section.section("storm")),
-                zone(section.section("zone")), brake(section.section("brake")), facts(section.section("facts")),
+                brake(section.section("brake")), facts(section.section("facts")),
                 section.duration("blockPeriod", usual.blockPeriod(), Duration.ZERO, Duration.ofDays(7)),
                 usual.approval()).withApproval(approval());
     }
@@ -41,22 +42,14 @@ final class SafetyReader {
                 storm.duration("coolDown", usual.storm().coolDown(), Duration.ZERO, DAY));
     }
 
-    private SafetyPolicy.Zone zone(Section zone) {
-        return new SafetyPolicy.Zone(zone.integer("targets", usual.zone().targets(), 1, MANY),
-                zone.integer("percent", usual.zone().percent(), 1, 100),
-                zone.integer("othersBelow", usual.zone().othersBelow(), 1, 100));
-    }
-
     private SafetyPolicy.Brake brake(Section brake) {
         return new SafetyPolicy.Brake(brake.integer("incidents", usual.brake().incidents(), 1, MANY),
                 brake.duration("window", usual.brake().window(), Duration.ofSeconds(1), DAY));
     }
 
-    private SafetyPolicy.Facts facts(Section facts) {
-        String use =
-                facts.choice("use", usual.facts().use().name().toLowerCase(Locale.ROOT), "required", "optional", "off");
-        return new SafetyPolicy.Facts(SafetyPolicy.Facts.Use.valueOf(use.toUpperCase(Locale.ROOT)),
-                facts.duration("maxAge", usual.facts().maxAge(), Duration.ofSeconds(1), DAY));
+    private FactUse facts(Section facts) {
+        String use = facts.choice("use", usual.facts().name().toLowerCase(Locale.ROOT), "required", "optional", "off");
+        return FactUse.valueOf(use.toUpperCase(Locale.ROOT));
     }
 
     private Set<Action> approval() {

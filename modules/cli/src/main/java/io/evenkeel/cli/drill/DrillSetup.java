@@ -94,7 +94,7 @@ final class DrillSetup implements AutoCloseable {
                     new DrillClient.Plan(compared, url(compared), false, WriteKind.DIRECT, INDEX + ".compared", false));
         }
         return new Site(policy, access(), clients, queue.map(QueuedIndex::topic), config.drills().clusters(),
-                config.drills().simulatedAws().isPresent(), id -> cluster(id).longestInterval(),
+                config.drills().simulatedAws().isPresent(), id -> cluster(id).pace().interval(),
                 (id, instance) -> aws().adapters().in(cluster(id).aws()).terminate(instance),
                 () -> aws().of(service).traffic());
     }

@@ -41,7 +41,7 @@ record NodeReport(PrintWriter out, Instant now) {
                 + Durations.text(why.policy().minimumHealthy()) + " without a failure");
         line("flapping", String.format(Locale.ROOT, "score %.1f; starts at %.1f, ends below %.1f", why.flapScore(),
                 why.policy().flapping().high(), why.policy().flapping().low()));
-        line("policy", why.revision() + ", role " + why.role().name().toLowerCase(Locale.ROOT));
+        line("policy", why.revision());
         line("next check", ReportTimes.relative(why.nextCheck(), now));
         votes(why);
         evidence(why.evidence());

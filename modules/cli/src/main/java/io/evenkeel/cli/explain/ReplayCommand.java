@@ -101,7 +101,7 @@ public final class ReplayCommand implements Callable<Integer> {
     private static Duration warmUp(EvenkeelConfig read) {
         var longest = read.clusters()
                 .stream()
-                .map(EvenkeelConfig.Cluster::longestInterval)
+                .map(known -> known.pace().interval())
                 .max(Duration::compareTo)
                 .orElse(ProbePace.USUAL.interval());
         return longest.multipliedBy(WARM_UP_RESULTS);

@@ -20,7 +20,6 @@ import io.evenkeel.core.health.NodeExplanation;
 import io.evenkeel.core.health.NodeHealth;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.NodeStatus;
-import io.evenkeel.core.health.policy.NodePolicy;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.probe.ProbePace;
@@ -34,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -172,13 +170,9 @@ public final class WhyCommand implements Callable<Integer> {
                 .stream()
                 .filter(known -> known.id().equals(cluster))
                 .findFirst()
-                .map(EvenkeelConfig.Cluster::longestInterval)
+                .map(known -> known.pace().interval())
                 .orElse(ProbePace.USUAL.interval());
-        var health = read.policies().of(cluster);
-        var stale = Stream
-                .concat(Stream.of(health.staleAfter()), health.nodes().values().stream().map(NodePolicy::staleAfter))
-                .max(Comparator.naturalOrder());
-        var enough = interval.multipliedBy(RESULTS).plus(stale.orElse(health.staleAfter()));
+        var enough = interval.multipliedBy(RESULTS).plus(read.policies().of(cluster).staleAfter());
         return enough.compareTo(SHORTEST) > 0 ? enough : SHORTEST;
     }
 

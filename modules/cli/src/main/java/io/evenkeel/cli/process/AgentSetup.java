@@ -45,7 +45,7 @@ public final class AgentSetup {
                                 cluster.autoScalingGroups())
                         .in(cluster.aws());
         return new ClusterSettings(cluster.id(), cluster.clusterName(), discovery, cluster.canaryIndex(),
-                cluster.pace(), cluster.roles(), read.vantages(), access(cluster), services,
+                cluster.pace(), read.vantages(), access(cluster), services,
                 cluster.endpoint().map(URI::toString).orElse(""));
     }
 

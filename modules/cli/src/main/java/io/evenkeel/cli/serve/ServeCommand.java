@@ -79,7 +79,7 @@ public final class ServeCommand implements Callable<Integer> {
                 .stream()
                 .filter(cluster -> cluster.id().equals(id))
                 .findFirst()
-                .map(EvenkeelConfig.Cluster::longestInterval)
+                .map(known -> known.pace().interval())
                 .orElse(ProbePace.USUAL.interval());
     }
 

@@ -91,7 +91,7 @@ final class LocalEvenkeel implements AutoCloseable {
     /** Starts the dashboard, and returns a link that signs in as a reader. */
     String serve(int port) {
         var session = running().session();
-        var interval = running().config().clusters().getFirst().longestInterval();
+        var interval = running().config().clusters().getFirst().pace().interval();
         String token = UUID.randomUUID().toString();
         try {
             var server = started(ApiServer.start(new ApiSettings("127.0.0.1", port, Optional.empty()),

@@ -81,7 +81,7 @@ public final class WhatIfCommand implements Callable<Integer> {
                 .stream()
                 .filter(known -> known.id().equals(id))
                 .findFirst()
-                .map(EvenkeelConfig.Cluster::longestInterval)
+                .map(known -> known.pace().interval())
                 .orElse(ProbePace.USUAL.interval());
     }
 

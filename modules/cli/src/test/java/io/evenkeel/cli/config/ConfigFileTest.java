@@ -8,21 +8,15 @@ import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.health.policy.ClusterPolicy;
-import io.evenkeel.core.health.policy.Consequence;
-import io.evenkeel.core.health.policy.FailureClass;
 import io.evenkeel.core.health.policy.Flapping;
-import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.health.policy.NodePolicy;
-import io.evenkeel.core.health.policy.NodeRole;
-import io.evenkeel.core.health.policy.Threshold;
-import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.dashboard.api.ApiSettings;
-import io.evenkeel.probe.ProbePace;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -74,7 +68,6 @@ class ConfigFileTest {
                   confirmations: 2
                   contradictionAfter: 500ms
                   overrideFlappingAfter: 11s
-                  maxLateness: 1s
                   flapping: {high: 5, low: 2.5, halfLife: 3m}
                 apiKey: ${API_KEY}
                 caCertificate: /etc/ca.pem
@@ -87,13 +80,12 @@ class ConfigFileTest {
                 dns: {strategy: cloudwatch-alarm, recordName: es.example.com, region: us-west-2, period: 20s,
                       role: "arn:aws:iam::1:role/dns",
                       primaryValues: [a.example.com], standbyValues: [b.example.com]}
-            decision: {armed: true, actAfter: 1s, standbyProof: 2s, coolDown: 3s, actWithin: 4s, replaceWithin: 5s,
-                       retryAfter: 6s, maxAttempts: 7, failOverAfter: 77s,
+            decision: {armed: true, actAfter: 1s, standbyProof: 2s, coolDown: 3s, replaceWithin: 5s,
+                       maxAttempts: 7, failOverAfter: 77s,
                        failOverOnQuorumLost: true, failOverOnOverload: true, blockPeriod: 8s,
                        limits: {atOnce: 9, perHour: 10, perZone: 11},
                        storm: {nodes: 13, percent: 14, window: 15s, coolDown: 16s},
-                       zone: {targets: 17, percent: 18, othersBelow: 19},
-                       brake: {incidents: 20, window: 21s}, facts: {use: required, maxAge: 22s},
+                       brake: {incidents: 20, window: 21s}, facts: {use: required},
                        approval: [replace, failover]}
             actions: {home: /var/lib/evenkeel, lease: 23s, callTimeout: 7s}
             agent:
@@ -159,12 +151,10 @@ class ConfigFileTest {
         assertThat(cluster.canaryIndex()).isEqualTo("canary");
         assertThat(cluster.pace().interval()).isEqualTo(Duration.ofSeconds(10));
         assertThat(cluster.pace().timeout()).isEqualTo(Duration.ofSeconds(2));
-        var node = new NodePolicy(HealthDefaults.classes(4), 5, Duration.ofSeconds(6), Duration.ofMinutes(8), 2,
-                Duration.ofMillis(500), Duration.ofSeconds(11), new Flapping(5, 2.5, Duration.ofMinutes(3)),
-                Duration.ofSeconds(70));
-        assertThat(config.policies().of(cluster.id())).isEqualTo(new HealthPolicy(config.policies().revision(),
-                Map.of(NodeRole.DATA, node, NodeRole.MASTER, node, NodeRole.OTHER, node),
-                new ClusterPolicy(4, 5, Duration.ofSeconds(6)), Duration.ofSeconds(70), Duration.ofSeconds(1)));
+        var node = new NodePolicy(4, 5, Duration.ofSeconds(6), Duration.ofMinutes(8), 2, Duration.ofMillis(500),
+                Duration.ofSeconds(11), new Flapping(5, 2.5, Duration.ofMinutes(3)), Duration.ofSeconds(70));
+        assertThat(config.policies().of(cluster.id())).isEqualTo(
+                new HealthPolicy(config.policies().revision(), node, new ClusterPolicy(4, 5, Duration.ofSeconds(6))));
         assertThat(cluster.login().header()).isEqualTo("ApiKey key");
         assertThat(cluster.caCertificate()).contains(Path.of("/etc/ca.pem"));
         assertThat(config.services().getFirst().dns())
@@ -176,12 +166,11 @@ class ConfigFileTest {
         assertThat(decision.armed()).isTrue();
         assertThat(decision.safety()).isEqualTo(new SafetyPolicy(new SafetyPolicy.Limits(9, 10, 11),
                 new SafetyPolicy.Storm(13, 14, Duration.ofSeconds(15), Duration.ofSeconds(16)),
-                new SafetyPolicy.Zone(17, 18, 19), new SafetyPolicy.Brake(20, Duration.ofSeconds(21)),
-                new SafetyPolicy.Facts(SafetyPolicy.Facts.Use.REQUIRED, Duration.ofSeconds(22)), Duration.ofSeconds(8),
+                new SafetyPolicy.Brake(20, Duration.ofSeconds(21)), FactUse.REQUIRED, Duration.ofSeconds(8),
                 new TreeSet<>(SafetyPolicy.doable())));
-        assertThat(List.of(decision.actAfter(), decision.standbyProof(), decision.coolDown(), decision.actWithin(),
-                decision.replaceWithin(), decision.retryAfter())).extracting(Duration::toSeconds)
-                .containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
+        assertThat(List.of(decision.actAfter(), decision.standbyProof(), decision.coolDown(), decision.replaceWithin()))
+                .extracting(Duration::toSeconds)
+                .containsExactly(1L, 2L, 3L, 5L);
         assertThat(decision.maxAttempts()).isEqualTo(7);
         assertThat(decision.failover()).isEqualTo(new FailoverPolicy(Duration.ofSeconds(77), true, true));
         assertThat(config.actions()).isEqualTo(new EvenkeelConfig.Actions(Path.of("/var/lib/evenkeel"),
@@ -199,29 +188,12 @@ class ConfigFileTest {
     }
 
     @Test
-    void aRoleCanHaveItsOwnProbeInterval() {
-        var read = parse(SMALLEST.replace("seeds:", """
-                probe: {interval: 20s, timeout: 2s, roles: {master: {interval: 5s}, other: {timeout: 4s}}}
-                    seeds:""".strip()));
-        var cluster = read.clusters().getFirst();
-        assertThat(cluster.pace()).isEqualTo(new ProbePace(Duration.ofSeconds(20), Duration.ofSeconds(2)));
-        assertThat(cluster.roles()).isEqualTo(Map.of(NodeRole.DATA, cluster.pace(), NodeRole.MASTER,
-                new ProbePace(Duration.ofSeconds(5), Duration.ofSeconds(2)), NodeRole.OTHER,
-                new ProbePace(Duration.ofSeconds(20), Duration.ofSeconds(4))));
-        var health = read.policies().of(cluster.id());
-        assertThat(health.staleAfter()).isEqualTo(Duration.ofSeconds(63));
-        assertThat(health.of(NodeRole.MASTER).staleAfter()).isEqualTo(Duration.ofSeconds(18));
-        assertThat(health.of(NodeRole.OTHER).staleAfter()).isEqualTo(Duration.ofSeconds(65));
-    }
-
-    @Test
-    void resultsOfARoleMustNotGetStaleBetweenProbes() {
+    void resultsMustNotGetStaleBetweenProbes() {
         assertThatThrownBy(() -> parse(SMALLEST.replace("seeds:", """
-                probe: {interval: 10s, roles: {data: {interval: 2m}}}
+                probe: {interval: 2m}
                     health: {staleAfter: 60s}
                     seeds:""".strip()))).isInstanceOf(ConfigException.class)
-                .hasMessageContaining(
-                        "clusters[0].health.roles.data.staleAfter: must be longer than probe.interval (2m), was 1m");
+                .hasMessageContaining("clusters[0].health.staleAfter: must be longer than probe.interval (2m), was 1m");
     }
 
     @Test
@@ -296,53 +268,18 @@ class ConfigFileTest {
     }
 
     @Test
-    void rolesAndClassesInheritTheNumbersOfTheCluster() {
-        var config = parse(SMALLEST + """
-                    health:
-                      failureThreshold: 4
-                      classes:
-                        READ_TIMEOUT: {failures: 3, of: 5, allows: alert}
-                        SLOW: {allows: nothing}
-                      roles:
-                        master:
-                          failureThreshold: 6
-                          startupGrace: 1m
-                          classes: {RESET: {failures: 2}}
-                """);
-        var policy = config.policies().of(config.clusters().getFirst().id());
-        var data = policy.of(NodeRole.DATA);
-        assertThat(data.of(FailureReason.CONNECT_REFUSED).threshold()).isEqualTo(Threshold.inARow(4));
-        assertThat(data.of(FailureReason.READ_TIMEOUT))
-                .isEqualTo(new FailureClass(new Threshold(3, 5), Consequence.ALERT));
-        assertThat(data.of(FailureReason.SLOW)).isEqualTo(new FailureClass(new Threshold(5, 10), Consequence.NOTHING));
-        var master = policy.of(NodeRole.MASTER);
-        assertThat(master.startupGrace()).isEqualTo(Duration.ofMinutes(1));
-        assertThat(master.of(FailureReason.CONNECT_REFUSED).threshold()).isEqualTo(Threshold.inARow(6));
-        assertThat(master.of(FailureReason.RESET))
-                .isEqualTo(new FailureClass(Threshold.inARow(2), Consequence.REPLACE));
-        assertThat(master.of(FailureReason.READ_TIMEOUT)).isEqualTo(data.of(FailureReason.READ_TIMEOUT));
-    }
-
-    @Test
     void aPolicyThatWouldReplaceALivingNodeIsAnError() {
         assertThatThrownBy(() -> parse(SMALLEST + """
                     health:
                       contradictionAfter: 301s
-                      classes:
-                        OVERLOADED: {allows: replace}
-                        RESET: {failures: 5, of: 4}
-                        GREMLINS: {failures: 1}
                 """)).hasMessageContainingAll(
-                "evenkeel.yaml:8:27: clusters[0].health.contradictionAfter: must not be longer than decision.actAfter",
-                "clusters[0].health.classes.OVERLOADED.allows: must be nothing or alert",
-                "clusters[0].health.classes.RESET.of: must be at least failures (5), was 4",
-                "clusters[0].health.classes.GREMLINS: is not a key here");
+                "evenkeel.yaml:8:27: clusters[0].health.contradictionAfter: must not be longer than decision.actAfter");
     }
 
     @Test
     void aShortActAfterShortensTheTimesThatMustBeShorter() {
         var policy = parse(SMALLEST + "decision: {actAfter: 8s}\n").policies();
-        var node = policy.of(new ClusterId("primary")).of(NodeRole.DATA);
+        var node = policy.of(new ClusterId("primary")).node();
         assertThat(node.contradictionAfter()).isEqualTo(Duration.ofSeconds(6));
         assertThat(node.overrideFlappingAfter()).isEqualTo(Duration.ofSeconds(8));
     }

@@ -7,9 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.events.Topics;
 import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.ChildProcess;
 import io.evenkeel.lab.process.FreePorts;
-import io.evenkeel.lab.process.Signals;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -45,8 +43,7 @@ final class AgentCommandIT {
                     new RecordedEvents<>(bench.kafka(), TOPICS.probeResults(), bench.serdes().deserializer())) {
                 await().atMost(START)
                         .untilAsserted(() -> assertThat(probed(results)).containsExactlyInAnyOrder("n0", "n1"));
-                assertThat(metrics())
-                        .contains("evenkeel_agent_shares 12.0")
+                assertThat(metrics()).contains("evenkeel_agent_shares 12.0")
                         .contains("evenkeel_agent_targets 3.0")
                         .contains("evenkeel_agent_lateness_seconds{quantile=\"0.99\"}");
                 assertThat(agent.isAlive()).isTrue();

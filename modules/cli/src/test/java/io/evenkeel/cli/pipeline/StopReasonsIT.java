@@ -123,7 +123,7 @@ final class StopReasonsIT {
                     cluster.formatted(PRIMARY) + cluster.formatted(STANDBY),
                     """
                             services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
-                            decision: {armed: true, actAfter: 0s, standbyProof: 0s, failOverAfter: 0s, retryAfter: 10m, brake: {incidents: 1000}, facts: {use: off}}
+                            decision: {armed: true, actAfter: 0s, standbyProof: 0s, failOverAfter: 0s, brake: {incidents: 1000}, facts: {use: off}}
                             """
                             .formatted(PipelineBench.healthCheck(route53, "search")));
         }

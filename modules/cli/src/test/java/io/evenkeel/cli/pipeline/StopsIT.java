@@ -56,7 +56,7 @@ final class StopsIT {
             new ProbeResult.Timing(Duration.ofMillis(3), Duration.ZERO, Duration.ofSeconds(2));
     private static final String BRAKE = "brake: {incidents: 1000}, ";
     private static final String UNLIMITED = "limits: {atOnce: 1000, perZone: 1000}, " + BRAKE;
-    private static final String ALWAYS = "retryAfter: 1s, standbyProof: 0s, failOverAfter: 0s, facts: {use: off}";
+    private static final String ALWAYS = "standbyProof: 0s, failOverAfter: 0s, facts: {use: off}";
     private static final AtomicLong COUNTER = new AtomicLong();
 
     @TempDir

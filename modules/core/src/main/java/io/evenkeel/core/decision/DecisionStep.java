@@ -79,7 +79,7 @@ final class DecisionStep {
 
     /** By then, a request that is published now has ended: a process may claim it just before it expires. */
     Instant outcomeDeadline() {
-        return now.plus(policy.actWithin()).plus(ActionRequest.LONGEST_LEASE);
+        return now.plus(DecisionPolicy.ACT_WITHIN).plus(ActionRequest.LONGEST_LEASE);
     }
 
     /** Publishes how far an operation has come. */

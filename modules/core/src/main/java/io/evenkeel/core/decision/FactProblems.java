@@ -2,7 +2,7 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.state.MissingFacts;
 import io.evenkeel.core.facts.KnownFacts;
 import io.evenkeel.core.health.event.ClusterState;
@@ -27,7 +27,7 @@ final class FactProblems {
 
     /** Call this when facts about the cluster have arrived. */
     void check(ClusterId cluster) {
-        if (step.policy().safety().facts().use() == Use.OFF) {
+        if (step.policy().safety().facts() == FactUse.OFF) {
             return;
         }
         String problem = step.state()

@@ -9,6 +9,7 @@ import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.GateAnswer.Answer;
 import io.evenkeel.core.decision.operation.Operation;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
@@ -131,11 +132,10 @@ final class Faults {
         if (status == Status.REFUSED || status == Status.POSTPONED) {
             step.state().recentActions().remove(operation.id());
         }
-        var pause = step.policy().retryAfter();
         answeredBy(operation).map(fault -> switch (status) {
-            case REFUSED -> fault.refused(step.now(), pause, outcome.detail());
+            case REFUSED -> fault.refused(step.now(), outcome.detail());
             case POSTPONED, UNKNOWN_EFFECT -> fault.postponed(step.now(), outcome.detail());
-            case FAILED -> fault.failed(step.now().plus(pause));
+            case FAILED -> fault.failed(step.now().plus(DecisionPolicy.RETRY_AFTER));
             case STARTED, SUCCEEDED, ALREADY_DONE -> throw new IllegalArgumentException("no failure: " + outcome);
         }).ifPresent(step.state()::put);
     }

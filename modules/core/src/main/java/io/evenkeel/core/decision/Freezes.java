@@ -22,6 +22,13 @@ import java.util.stream.Collectors;
 /** Detects storms and impaired zones, and ends them. */
 final class Freezes {
 
+    /** A zone with fewer nodes, over all clusters, is never impaired. */
+    private static final int ZONE_NODES = 3;
+    /** In an impaired zone, at least this share of the nodes fails. */
+    private static final int ZONE_PERCENT = 60;
+    /** Less than this share of the other nodes may fail. Otherwise the cause is not the zone. */
+    private static final int OTHER_ZONES_PERCENT = 20;
+
     private final DecisionStep step;
 
     Freezes(DecisionStep step) {
@@ -52,7 +59,7 @@ final class Freezes {
     private boolean counts(NodeSituation node) {
         return node.expected() && step.state()
                 .facts(node.target().node().cluster())
-                .instance(node.target().incarnation(), step.now(), step.policy().safety().facts().maxAge())
+                .instance(node.target().incarnation(), step.now())
                 .filter(ScalingInstance::isAside)
                 .isEmpty();
     }
@@ -67,7 +74,6 @@ final class Freezes {
     }
 
     private void zone(String name) {
-        var numbers = step.policy().safety().zone();
         var here = NodeCount.NONE;
         var elsewhere = NodeCount.NONE;
         for (var cluster : step.state().clusters().values()) {
@@ -79,9 +85,9 @@ final class Freezes {
                 }
             }
         }
-        boolean hit = here.total() >= numbers.targets() && here.bad() * 100 >= here.total() * numbers.percent();
+        boolean hit = here.total() >= ZONE_NODES && here.bad() * 100 >= here.total() * ZONE_PERCENT;
         boolean othersHealthy =
-                elsewhere.total() > 0 && elsewhere.bad() * 100 < elsewhere.total() * numbers.othersBelow();
+                elsewhere.total() > 0 && elsewhere.bad() * 100 < elsewhere.total() * OTHER_ZONES_PERCENT;
         int bad = here.bad();
         check(Kind.ZONE, name, here, new Signs(hit && othersHealthy, hit, zone -> bad > zone.worst().bad()));
     }

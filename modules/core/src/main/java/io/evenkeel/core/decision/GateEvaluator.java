@@ -10,6 +10,7 @@ import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.operation.OperationCause;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.decision.state.RecentAction;
 import io.evenkeel.core.facts.FactGroup;
@@ -169,7 +170,7 @@ final class GateEvaluator {
         Operation operation = switch (context) {
             case GateContext.Replacement node -> new ReplacementRules(step).start(id, cause, node);
             case GateContext.Failover failover ->
-                new SwitchRules(step).start(id, cause, failover, false, step.policy().actWithin());
+                new SwitchRules(step).start(id, cause, failover, false, DecisionPolicy.ACT_WITHIN);
         };
 
         publish(context, Verdict.ACT, reason, answers, operation, step.now());

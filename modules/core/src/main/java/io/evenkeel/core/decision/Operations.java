@@ -16,6 +16,7 @@ import io.evenkeel.core.decision.operation.Operation.Cleanup;
 import io.evenkeel.core.decision.operation.Operation.Replacement;
 import io.evenkeel.core.decision.operation.Operation.Switch;
 import io.evenkeel.core.decision.operation.OperationCause;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.order.OneTimeOrder;
 import java.time.Duration;
 import java.util.List;
@@ -129,7 +130,7 @@ final class Operations {
         var cause = operation.cause();
         step.state().put(requested);
         step.publish(new DecisionOutput.Requested(new ActionRequest(requested.requestId(), cause.incident(), command,
-                step.now(), step.now().plus(step.policy().actWithin()), cause.transitionVersion(),
+                step.now(), step.now().plus(DecisionPolicy.ACT_WITHIN), cause.transitionVersion(),
                 step.policy().revision(), cause.reason(), cause.mandate())));
     }
 }

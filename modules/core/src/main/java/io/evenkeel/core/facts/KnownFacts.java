@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record KnownFacts(ClusterFacts facts, SortedMap<FactGroup, Instant> readAt) {
 
+    /** Older facts count as missing. Agents read them every 30 s. */
+    public static final Duration MAX_AGE = Duration.ofSeconds(60);
+
     private static final Duration READ_BY_OTHERS = Duration.ofSeconds(60);
 
     public KnownFacts {
@@ -60,9 +63,9 @@ public record KnownFacts(ClusterFacts facts, SortedMap<FactGroup, Instant> readA
         return readAt == null || readAt.plus(READ_BY_OTHERS).isBefore(now);
     }
 
-    /** The instance, if a group listed it at most {@code maxAge} ago. */
-    public Optional<ScalingInstance> instance(String id, Instant now, Duration maxAge) {
-        return age(FactGroup.SCALING, now).filter(age -> age.compareTo(maxAge) <= 0).flatMap(_ -> facts.instance(id));
+    /** The instance, if a group listed it at most {@link #MAX_AGE} ago. */
+    public Optional<ScalingInstance> instance(String id, Instant now) {
+        return age(FactGroup.SCALING, now).filter(age -> age.compareTo(MAX_AGE) <= 0).flatMap(_ -> facts.instance(id));
     }
 
     /** Time since a group was read; empty when it never was. */

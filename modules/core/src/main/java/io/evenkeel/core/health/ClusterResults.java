@@ -34,7 +34,7 @@ final class ClusterResults {
         if (known != null && known.isSilent(moment, policy.staleAfter())) {
             before = known.restarted(evidence);
         }
-        var doubt = doubt(result, view, policy);
+        var doubt = doubt(result, view);
         if (result.purpose() == ProbeResult.Purpose.CONFIRMATION) {
             return cluster.with(source.vantage(),
                     before.confirmed(doubt.isNone() && view.canary() == Proof.GONE, evidence));
@@ -43,8 +43,8 @@ final class ClusterResults {
                 doubt.isNone() ? before.plus(view, evidence) : before.doubted(doubt, evidence));
     }
 
-    private static Doubt doubt(ClusterProbed result, ClusterView view, HealthPolicy policy) {
-        String ownProblem = view.healthy() ? "" : Doubts.of(result.source(), result.timing(), policy);
+    private static Doubt doubt(ClusterProbed result, ClusterView view) {
+        String ownProblem = view.healthy() ? "" : Doubts.of(result.source(), result.timing());
         if (!ownProblem.isEmpty()) {
             return new Doubt(Vote.State.UNRELIABLE, ownProblem);
         }

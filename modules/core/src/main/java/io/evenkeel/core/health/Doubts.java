@@ -1,6 +1,6 @@
 package io.evenkeel.core.health;
 
-import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.core.probe.ProbeResult.Outcome;
@@ -16,18 +16,18 @@ final class Doubts {
     private Doubts() {}
 
     /** The reason why not; empty if they do. */
-    static String of(NodeProbed result, HealthPolicy policy) {
-        String ownProblem = of(result.source(), result.timing(), policy);
+    static String of(NodeProbed result) {
+        String ownProblem = of(result.source(), result.timing());
         return ownProblem.isEmpty() && result.outcome() instanceof Outcome.Failure(var reason, var detail)
                 && Proof.of(reason) == Proof.OBSERVER ? reason + ": " + detail : ownProblem;
     }
 
     /** The same for what does not depend on the kind of failure. */
-    static String of(ProbeSource source, Timing timing, HealthPolicy policy) {
+    static String of(ProbeSource source, Timing timing) {
         if (!source.doubt().isEmpty()) {
             return source.doubt();
         }
-        return timing.lateness().compareTo(policy.maxLateness()) > 0
+        return timing.lateness().compareTo(HealthDefaults.MAX_LATENESS) > 0
                 ? "runs " + timing.lateness().toMillis() + " ms late"
                 : "";
     }

@@ -198,7 +198,7 @@ final class HealthStep {
     private void keep(@Nullable NodeHealth before, NodeRules.Judged judged) {
         var node = judged.node();
         String name = node.target().node().name();
-        if (before != null && before.survivesAs(judged.node(), policy.of(node.role()))) {
+        if (before != null && before.survivesAs(judged.node(), policy.node())) {
             nodes.putUnsaved(name, judged.node());
         } else {
             nodes.put(name, judged.node());
@@ -219,7 +219,7 @@ final class HealthStep {
     }
 
     private String doubt(ProbeResult result) {
-        String own = Doubts.of(result.source(), result.timing(), policy);
+        String own = Doubts.of(result.source(), result.timing());
         var tally = cluster.clusterLevel().tallies().get(result.source().vantage());
         return own.isEmpty() && tally != null && result instanceof ClusterProbed probed
                 ? Doubts.ofRival(probed, tally)

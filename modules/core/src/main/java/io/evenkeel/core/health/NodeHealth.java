@@ -5,7 +5,6 @@ import io.evenkeel.core.health.event.Cause;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.policy.NodePolicy;
-import io.evenkeel.core.health.policy.NodeRole;
 import io.evenkeel.core.probe.Proof;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,10 +93,6 @@ public record NodeHealth(NodeTarget target, Instant expectedSince, CurrentState 
     /** What a ballot changes. */
     NodeHealth with(Instant down, FlapScore score) {
         return new NodeHealth(target, expectedSince, current, down, score, lifeSigns, tallies);
-    }
-
-    NodeRole role() {
-        return NodeRole.of(target);
     }
 
     /** DOWN, and no vantage saw a failure that a living process can cause. */

@@ -58,7 +58,7 @@ public final class NodeRules {
 
     private NodeRules(NodeHealth node, HealthPolicy policy, EvaluationTime moment) {
         this.policy = policy;
-        this.nodePolicy = policy.of(node.role());
+        this.nodePolicy = policy.node();
         this.moment = moment;
         this.now = moment.now();
         this.ballot = ballot(node, policy, moment);
@@ -84,10 +84,8 @@ public final class NodeRules {
             return node;
         }
         // After a silence the older results are too old to count.
-        var tally = known == null || known.isSilent(moment, policy.of(node.role()).staleAfter())
-                ? NodeTally.empty(sender)
-                : known;
-        return node.with(tally.plus(result, sender, observed, policy.of(node.role()), Doubts.of(result, policy)));
+        var tally = known == null || known.isSilent(moment, policy.staleAfter()) ? NodeTally.empty(sender) : known;
+        return node.with(tally.plus(result, sender, observed, policy.node(), Doubts.of(result)));
     }
 
     /** The state by the present votes; a transition if it is a new one. */
@@ -103,7 +101,7 @@ public final class NodeRules {
     }
 
     static Ballot ballot(NodeHealth node, HealthPolicy policy, EvaluationTime moment) {
-        var nodePolicy = policy.of(node.role());
+        var nodePolicy = policy.node();
         var votes = new ArrayList<Vote>();
         for (var vantage : node.target().vantages()) {
             var tally = node.tally(vantage.name());
@@ -369,7 +367,7 @@ public final class NodeRules {
                             tally.failures().confirmations(), tally.doubt(),
                             tally.inTrouble() ? nodePolicy.of(tally.failures().reason()).threshold().toString() : "");
         }).toList();
-        return new NodeExplanation(node.target(), node.role(), node.state(), node.current().since(),
+        return new NodeExplanation(node.target(), NodeRole.of(node.target()), node.state(), node.current().since(),
                 node.current().cause(), node.flaps().decayed(nodePolicy.flapping(), now), ballot.quorum(),
                 ballot.zonesNeeded(), views, node.lifeSigns(), evidence(), nextCheck(), nodePolicy, policy.revision());
     }

@@ -98,7 +98,7 @@ public record NodeTally(AgentRun observer, long counter, Instant observedAt, boo
         if (!inTrouble()) {
             return streak >= policy.recoveryThreshold() ? Vote.State.UP : Vote.State.RECOVERING;
         }
-        if (ResultHistory.allowed(history, policy.classes()) != Consequence.NOTHING) {
+        if (ResultHistory.allowed(history, policy) != Consequence.NOTHING) {
             return Vote.State.DOWN;
         }
         return failing ? Vote.State.FAILING : Vote.State.RECOVERING;
@@ -110,7 +110,7 @@ public record NodeTally(AgentRun observer, long counter, Instant observedAt, boo
 
     /** The strongest action that its vote allows. */
     Consequence allowed(NodePolicy policy) {
-        var counted = ResultHistory.allowed(history, policy.classes());
+        var counted = ResultHistory.allowed(history, policy);
         var confirmed =
                 isConfirmedDown(policy) ? policy.of(FailureReason.CONNECT_REFUSED).mayFollow() : Consequence.NOTHING;
         return counted.compareTo(confirmed) >= 0 ? counted : confirmed;

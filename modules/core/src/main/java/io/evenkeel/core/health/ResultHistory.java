@@ -2,6 +2,7 @@ package io.evenkeel.core.health;
 
 import io.evenkeel.core.health.policy.Consequence;
 import io.evenkeel.core.health.policy.FailureClass;
+import io.evenkeel.core.health.policy.NodePolicy;
 import io.evenkeel.core.probe.FailureReason;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +22,6 @@ public final class ResultHistory {
     private static final int BITS = 4;
     private static final long MASK = 0xF;
     private static final long SUCCESS = 1;
-    private static final int FIRST_REASON = 2;
     private static final Map<Integer, FailureReason> BY_CODE = Arrays.stream(FailureReason.values())
             .collect(Collectors.toUnmodifiableMap(FailureReason::code, Function.identity()));
 
@@ -50,16 +50,16 @@ public final class ResultHistory {
      * results are failures that allow at least the same action. So three overloads and one refusal do not count as
      * three refusals.
      */
-    static Consequence allowed(long history, Map<FailureReason, FailureClass> classes) {
+    static Consequence allowed(long history, NodePolicy policy) {
         var most = Consequence.NOTHING;
         for (long rest = history; rest != 0; rest >>>= BITS) {
-            int code = (int) (rest & MASK);
-            if (code < FIRST_REASON) {
+            var reason = BY_CODE.get((int) (rest & MASK));
+            if (reason == null) {
                 continue;
             }
-            var candidate = classes.get(BY_CODE.get(code));
-            if (candidate != null && candidate.mayFollow().compareTo(most) > 0
-                    && count(history, candidate, classes) >= candidate.threshold().failures()) {
+            var candidate = policy.of(reason);
+            if (candidate.mayFollow().compareTo(most) > 0
+                    && count(history, candidate, policy) >= candidate.threshold().failures()) {
                 most = candidate.mayFollow();
             }
         }
@@ -77,14 +77,13 @@ public final class ResultHistory {
         return results;
     }
 
-    private static int count(long history, FailureClass wanted, Map<FailureReason, FailureClass> classes) {
+    private static int count(long history, FailureClass wanted, NodePolicy policy) {
         int count = 0;
         long rest = history;
         for (int i = 0; i < wanted.threshold().of() && rest != 0; i++, rest >>>= BITS) {
-            int code = (int) (rest & MASK);
-            if (code >= FIRST_REASON) {
-                var failed = classes.get(BY_CODE.get(code));
-                count += failed != null && failed.mayFollow().compareTo(wanted.mayFollow()) >= 0 ? 1 : 0;
+            var reason = BY_CODE.get((int) (rest & MASK));
+            if (reason != null && policy.of(reason).mayFollow().compareTo(wanted.mayFollow()) >= 0) {
+                count++;
             }
         }
         return count;

@@ -15,7 +15,7 @@ import java.util.Optional;
  * <pre>
  * JOINING, SILENT, UNRELIABLE -> VOTING  it reports, and has not doubted itself for 30 s
  * any -> SILENT   no result for staleAfter
- * any -> UNRELIABLE  a result carries a doubt, or began later than maxLateness
+ * any -> UNRELIABLE  a result carries a doubt, or began more than 2 s late
  * </pre>
  */
 final class VantageRules {

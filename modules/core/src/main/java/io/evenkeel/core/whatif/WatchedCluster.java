@@ -9,8 +9,6 @@ import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.HealthOutput;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.policy.HealthPolicy;
-import io.evenkeel.core.health.policy.NodePolicy;
-import io.evenkeel.core.health.policy.NodeRole;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeResult.Outcome;
@@ -20,7 +18,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -62,7 +59,7 @@ final class WatchedCluster {
 
     /** Brings the rules to the current state, with the results that the vantages must have reported before. */
     void warmUp(Instant now) {
-        var first = now.minus(interval.multipliedBy(ROUNDS_BEFORE)).minus(longestGrace());
+        var first = now.minus(interval.multipliedBy(ROUNDS_BEFORE)).minus(policy.node().startupGrace());
         apply(first, new HealthInput.ClusterExpected(situation().cluster(), situation().expectedVantages()));
         cluster.nodes().forEach(node -> apply(first, new HealthInput.NodeExpected(node.target())));
         for (int round = ROUNDS_BEFORE - 1; round >= 0; round--) {
@@ -70,15 +67,6 @@ final class WatchedCluster {
             voting.forEach(vantage -> probe(at, vantage, false));
         }
         outputs.clear();
-    }
-
-    private Duration longestGrace() {
-        return policy.nodes()
-                .values()
-                .stream()
-                .map(NodePolicy::startupGrace)
-                .max(Comparator.naturalOrder())
-                .orElse(Duration.ZERO);
     }
 
     /** @param since seconds since the loss */
@@ -116,9 +104,7 @@ final class WatchedCluster {
     /** Agents confirm a first failure with more probes at once. All are refused. */
     private void confirm(Instant now, Vantage vantage) {
         for (var node : cluster.nodes()) {
-            int times = cluster.loss().takes(node.target().node())
-                    ? policy.of(NodeRole.of(node.target())).confirmations()
-                    : 0;
+            int times = cluster.loss().takes(node.target().node()) ? policy.node().confirmations() : 0;
             for (int time = 0; time < times; time++) {
                 apply(now, probed(vantage, node, Purpose.CONFIRMATION, REFUSED));
             }

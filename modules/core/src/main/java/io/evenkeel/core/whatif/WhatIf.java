@@ -5,6 +5,7 @@ import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionOutput;
 import io.evenkeel.core.decision.DecisionRules;
 import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.facts.KnownFacts;
 import io.evenkeel.core.health.HealthOutput;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.whatif.Timeline.Decided;
@@ -95,14 +96,12 @@ public final class WhatIf {
         for (var cluster : touched.values()) {
             cluster.advance(now, since).forEach(output -> moved(output, now, since));
         }
-        var maxAge = present.policies().decision().safety().facts().maxAge();
-        long every = Math.max(1, Math.min(FACTS_EVERY.toSeconds(), maxAge.toSeconds() / 2));
         if (since == 1 || since >= factsDue) {
-            factsDue = since + every;
+            factsDue = since + FACTS_EVERY.toSeconds();
             clusters.values()
                     .stream()
                     .filter(this::canBeRead)
-                    .map(cluster -> cluster.factsAfterLoss(present.asOf().minus(maxAge)))
+                    .map(cluster -> cluster.factsAfterLoss(present.asOf().minus(KnownFacts.MAX_AGE)))
                     .filter(facts -> !facts.ages().isEmpty())
                     .forEach(facts -> decide(new DecisionInput.FactsRead(facts, now), now, since));
         }

@@ -12,8 +12,7 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.decision.policy.SafetyPolicy;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.ClusterFacts.Copies;
 import io.evenkeel.core.facts.ClusterFacts.LastCopies;
@@ -53,11 +52,9 @@ class CapacityGatesTest {
     }
 
     private static DecisionPolicy policy() {
-        var usual = POLICY.withArmed(true)
-                .with(POLICY.safety().with(new SafetyPolicy.Facts(Use.REQUIRED, Duration.ofSeconds(60))));
-        return new DecisionPolicy("r1", true, ACT_AFTER, usual.standbyProof(), usual.coolDown(), usual.actWithin(),
-                usual.replaceWithin(), usual.retryAfter(), usual.maxAttempts(), usual.failover(), usual.services(),
-                usual.safety());
+        var usual = POLICY.withArmed(true).with(POLICY.safety().with(FactUse.REQUIRED));
+        return new DecisionPolicy("r1", true, ACT_AFTER, usual.standbyProof(), usual.coolDown(), usual.replaceWithin(),
+                usual.maxAttempts(), usual.failover(), usual.services(), usual.safety());
     }
 
     private DecisionWorld seen(DecisionWorld next) {

@@ -306,8 +306,8 @@ class DecisionRulesTest {
     void aFailoverIsNotRequestedAgainWhileAProcessMayStillCarryItOut() {
         var usual = world.policy;
         var hasty = new DecisionWorld(new DecisionPolicy("r1", true, usual.actAfter(), usual.standbyProof(),
-                usual.coolDown(), usual.actWithin(), Duration.ofSeconds(1), usual.retryAfter(), usual.maxAttempts(),
-                usual.failover(), usual.services()).with(usual.safety()));
+                usual.coolDown(), Duration.ofSeconds(1), usual.maxAttempts(), usual.failover(), usual.services())
+                .with(usual.safety()));
         hasty.cluster(PRIMARY, ClusterState.FAILED).later(60);
         assertThat(hasty.requests).hasSize(1);
     }

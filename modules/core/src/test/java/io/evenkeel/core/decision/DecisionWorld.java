@@ -13,9 +13,9 @@ import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.Cause;
@@ -59,12 +59,11 @@ public final class DecisionWorld {
 
     /** {@code actAfter} is a minute, and there is no pause between replacements: each test sets what it needs. */
     static final DecisionPolicy POLICY = new DecisionPolicy("r1", false, Duration.ofMinutes(1), Duration.ofMinutes(1),
-            Duration.ofMinutes(30), Duration.ofMinutes(5), Duration.ofMinutes(15), Duration.ofSeconds(30), 3,
-            new FailoverPolicy(Duration.ZERO, false, false),
+            Duration.ofMinutes(30), Duration.ofMinutes(15), 3, new FailoverPolicy(Duration.ZERO, false, false),
             List.of(new DecisionPolicy.Service(SERVICE, PRIMARY, STANDBY)))
             .with(SafetyPolicy.defaults()
                     .withBlockPeriod(Duration.ZERO)
-                    .with(new SafetyPolicy.Facts(Use.OPTIONAL, Duration.ofSeconds(60)))
+                    .with(FactUse.OPTIONAL)
                     .with(new SafetyPolicy.Limits(3, 100, 3))
                     .with(new SafetyPolicy.Brake(100, Duration.ofMinutes(10))));
 

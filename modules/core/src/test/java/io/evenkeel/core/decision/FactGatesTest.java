@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.policy.SafetyPolicy;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.ClusterFacts.Allocation;
 import io.evenkeel.core.facts.ClusterFacts.Copies;
@@ -32,9 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class FactGatesTest {
 
-    private static DecisionWorld world(Use use) {
-        return new DecisionWorld(
-                POLICY.withArmed(true).with(POLICY.safety().with(new SafetyPolicy.Facts(use, Duration.ofSeconds(60)))));
+    private static DecisionWorld world(FactUse use) {
+        return new DecisionWorld(POLICY.withArmed(true).with(POLICY.safety().with(use)));
     }
 
     private static ClusterFacts facts() {
@@ -49,7 +47,7 @@ class FactGatesTest {
                         ScalingGroup.complete(List.of("i-d1", "i-d2"), List.of("AZRebalance"), ""))));
     }
 
-    private static DecisionWorld worldWith(Use use, ClusterFacts facts) {
+    private static DecisionWorld worldWith(FactUse use, ClusterFacts facts) {
         var world = world(use);
         world.node("d1", NodeState.DOWN).later(59);
         world.apply(new DecisionInput.FactsRead(facts, world.now.plusSeconds(1)));
@@ -58,7 +56,7 @@ class FactGatesTest {
 
     @Test
     void aDecisionHasTheAgesOfItsFacts() {
-        var world = worldWith(Use.REQUIRED, facts());
+        var world = worldWith(FactUse.REQUIRED, facts());
         assertThat(world.requests).hasSize(1);
         assertThat(world.last().factAges()).hasSize(FactGroup.values().length)
                 .contains(new Decision.FactAge("COPIES", Duration.ofSeconds(1)));
@@ -66,7 +64,7 @@ class FactGatesTest {
 
     @Test
     void missingFactsBlockWhereTheyAreRequired() {
-        var world = world(Use.REQUIRED);
+        var world = world(FactUse.REQUIRED);
         world.node("d1", NodeState.DOWN).later(600);
         assertThat(world.requests).isEmpty();
         assertThat(world.last().reason()).isEqualTo("foreign-operation: no data: no agent has read these facts");
@@ -74,7 +72,7 @@ class FactGatesTest {
 
     @Test
     void oldFactsCountAsMissing() {
-        var world = world(Use.REQUIRED);
+        var world = world(FactUse.REQUIRED);
         world.apply(new DecisionInput.FactsRead(facts(), world.now)).node("d1", NodeState.DOWN).later(60);
         assertThat(world.requests).isEmpty();
         assertThat(world.last().reason()).contains("no data: facts are 61 s old, at most 60 s are allowed");
@@ -82,7 +80,7 @@ class FactGatesTest {
 
     @Test
     void factsOfDifferentAgentsAreMergedAndTheNewestCount() {
-        var world = world(Use.REQUIRED);
+        var world = world(FactUse.REQUIRED);
         world.node("d1", NodeState.DOWN).later(59);
         var now = world.now.plusSeconds(1);
         var old = with(facts(), new Membership(new TreeSet<>(List.of("d1")), new TreeSet<>()));
@@ -98,7 +96,7 @@ class FactGatesTest {
         var facts = facts();
         var ages = new TreeMap<>(facts.ages());
         ages.remove(FactGroup.DISKS);
-        var world = worldWith(Use.REQUIRED, new ClusterFacts(PRIMARY, "agent-1", ages, facts.membership(),
+        var world = worldWith(FactUse.REQUIRED, new ClusterFacts(PRIMARY, "agent-1", ages, facts.membership(),
                 facts.copies(), facts.allocation(), facts.shutdowns(), facts.disks(), facts.scalingGroups()));
         assertThat(world.requests).isEmpty();
         assertThat(world.last().reason()).startsWith("disk-headroom: no data");
@@ -159,11 +157,11 @@ class FactGatesTest {
     @MethodSource("bad")
     void aFactThatForbidsTheActionBlocksUnlessFactsAreOff(Bad bad) {
         var facts = bad.change().apply(facts());
-        for (var use : List.of(Use.REQUIRED, Use.OPTIONAL)) {
+        for (var use : List.of(FactUse.REQUIRED, FactUse.OPTIONAL)) {
             var world = worldWith(use, facts);
             assertThat(world.requests).isEmpty();
             assertThat(world.last().decidedBy()).map(GateName::label).contains(bad.gate());
         }
-        assertThat(worldWith(Use.OFF, facts).requests).hasSize(1);
+        assertThat(worldWith(FactUse.OFF, facts).requests).hasSize(1);
     }
 }

@@ -12,8 +12,8 @@ import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
 import io.evenkeel.core.decision.state.NodeCount;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.FactGroup;
@@ -47,7 +47,7 @@ class GatesHistoryTest {
     private static final SafetyPolicy SAFETY = SafetyPolicy.defaults()
             .with(new SafetyPolicy.Limits(2, 4, 1))
             .with(new SafetyPolicy.Brake(3, Duration.ofMinutes(30)))
-            .with(new SafetyPolicy.Facts(Use.REQUIRED, Duration.ofSeconds(60)))
+            .with(FactUse.REQUIRED)
             .withBlockPeriod(Duration.ofMinutes(2))
             .withApproval(Set.of(Action.REPLACE_INSTANCE));
     private static final List<ClusterId> CLUSTERS = List.of(PRIMARY, STANDBY);

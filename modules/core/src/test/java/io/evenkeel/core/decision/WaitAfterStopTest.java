@@ -50,9 +50,8 @@ class WaitAfterStopTest {
     void aFailoverWaitsAgainAfterAHold() {
         var policy = DecisionWorld.POLICY;
         var held = new DecisionWorld(new DecisionPolicy(policy.revision(), true, policy.actAfter(),
-                policy.standbyProof(), policy.coolDown(), policy.actWithin(), policy.replaceWithin(),
-                policy.retryAfter(), policy.maxAttempts(), FailoverPolicy.DEFAULT, policy.services(), policy.safety()))
-                .hold("search")
+                policy.standbyProof(), policy.coolDown(), policy.replaceWithin(), policy.maxAttempts(),
+                FailoverPolicy.DEFAULT, policy.services(), policy.safety())).hold("search")
                 .cluster(DecisionWorld.PRIMARY, ClusterState.FAILED)
                 .later(600);
         held.release("search").later(89);

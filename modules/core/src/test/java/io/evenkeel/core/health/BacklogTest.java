@@ -10,7 +10,6 @@ import io.evenkeel.core.health.HealthInput.Probed;
 import io.evenkeel.core.health.HealthInput.Ticked;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
-import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
@@ -40,7 +39,7 @@ class BacklogTest {
     private static final Instant DEATH = DOWN.plus(Duration.ofMinutes(4));
 
     private final ClusterHealth cluster = new ClusterHealth(HealthWorld.CLUSTER);
-    private final HealthPolicy policy = HealthWorld.policy(HealthDefaults.classes(3));
+    private final HealthPolicy policy = HealthWorld.policy();
     private final List<NodeTransition> nodes = new ArrayList<>();
     private final List<HealthOutput> others = new ArrayList<>();
     private EvaluationTime moment = EvaluationTime.NONE;

@@ -20,7 +20,6 @@ import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.ClusterPolicy;
-import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.Proof;
@@ -290,9 +289,9 @@ class ClusterHealthTest {
     }
 
     static HealthWorld provedAfter(Duration minimumHealthy) {
-        var usual = HealthWorld.policy(HealthDefaults.classes(3));
-        return new HealthWorld(new HealthPolicy(usual.revision(), usual.nodes(),
-                new ClusterPolicy(3, 2, minimumHealthy), usual.staleAfter(), usual.maxLateness()));
+        var usual = HealthWorld.policy();
+        return new HealthWorld(
+                new HealthPolicy(usual.revision(), usual.node(), new ClusterPolicy(3, 2, minimumHealthy)));
     }
 
     @Test

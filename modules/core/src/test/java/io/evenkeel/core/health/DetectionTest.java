@@ -15,10 +15,7 @@ import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.policy.Consequence;
-import io.evenkeel.core.health.policy.FailureClass;
 import io.evenkeel.core.health.policy.HealthDefaults;
-import io.evenkeel.core.health.policy.NodeRole;
-import io.evenkeel.core.health.policy.Threshold;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult;
@@ -133,12 +130,19 @@ class DetectionTest {
     }
 
     @Test
+    void onlyFailuresThatProveDeathAllowAReplacement() {
+        assertThat(FailureReason.values())
+                .filteredOn(reason -> world.policy.node().of(reason).mayFollow() == Consequence.REPLACE)
+                .isNotEmpty()
+                .allMatch(reason -> Proof.of(reason).isDeath());
+    }
+
+    @Test
     void kOfNCountsFailuresWithSuccessesBetween() {
-        var classes = HealthDefaults.classes(3);
-        classes.put(FailureReason.READ_TIMEOUT, new FailureClass(new Threshold(3, 5), Consequence.REPLACE));
-        var other = new HealthWorld(HealthWorld.policy(classes));
+        var other = new HealthWorld();
         other.expect(data("d1")).rounds(2, "d1", true);
-        for (var outcome : List.of(TIMED_OUT, new Outcome.Success(), TIMED_OUT, new Outcome.Success(), TIMED_OUT)) {
+        for (int i = 0; i < 7; i++) {
+            var outcome = i % 3 < 2 ? new Outcome.Failure(FailureReason.OVERLOADED, "429") : new Outcome.Success();
             assertThat(other.stateOf("d1")).isNotEqualTo(NodeState.DOWN);
             other.now = other.now.plusSeconds(30);
             VANTAGES.forEach(vantage -> other.probed(vantage, "d1", Purpose.SCHEDULED, outcome, "", Duration.ZERO));
@@ -281,7 +285,7 @@ class DetectionTest {
                 target.incarnation(), "", target.zone(), target.roles(), "", target.vantages(), target.phase()));
         assertThat(world.stateOf("d9")).isEqualTo(NodeState.JOINING);
 
-        world.tick(world.policy.of(NodeRole.DATA).staleAfter());
+        world.tick(world.policy.node().staleAfter());
 
         assertThat(world.stateOf("d9")).isEqualTo(NodeState.UNKNOWN);
         assertThat(world.nodes.getLast().reason()).isEqualTo("no agent can probe it: it publishes no address");

@@ -9,11 +9,9 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.health.policy.ClusterPolicy;
-import io.evenkeel.core.health.policy.FailureClass;
 import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.health.policy.NodePolicy;
-import io.evenkeel.core.health.policy.NodeRole;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ClusterView.Colour;
 import io.evenkeel.core.probe.ClusterView.Master;
@@ -51,7 +49,7 @@ final class HealthWorld {
     Instant consumingSince = Instant.EPOCH;
 
     HealthWorld() {
-        this(policy(HealthDefaults.classes(3)));
+        this(policy());
     }
 
     HealthWorld(HealthPolicy policy) {
@@ -60,12 +58,11 @@ final class HealthWorld {
     }
 
     /** 2 to recover, healthy for 10 s, stale after 100 s, 300 s of grace; the rest by default. */
-    static HealthPolicy policy(Map<FailureReason, FailureClass> classes) {
-        var node = new NodePolicy(classes, 2, Duration.ofSeconds(10), Duration.ofSeconds(300), 3,
+    static HealthPolicy policy() {
+        var node = new NodePolicy(3, 2, Duration.ofSeconds(10), Duration.ofSeconds(300), 3,
                 HealthDefaults.CONTRADICTION_AFTER, HealthDefaults.OVERRIDE_FLAPPING_AFTER, HealthDefaults.FLAPPING,
                 Duration.ofSeconds(100));
-        return new HealthPolicy("r1", Map.of(NodeRole.DATA, node, NodeRole.MASTER, node, NodeRole.OTHER, node),
-                new ClusterPolicy(3, 2, Duration.ofSeconds(10)), Duration.ofSeconds(100), Duration.ofSeconds(2));
+        return new HealthPolicy("r1", node, new ClusterPolicy(3, 2, Duration.ofSeconds(10)));
     }
 
     static NodeTarget target(String name, String incarnation, Set<String> roles, NodeTarget.Phase phase) {

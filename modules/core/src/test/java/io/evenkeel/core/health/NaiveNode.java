@@ -3,9 +3,9 @@ package io.evenkeel.core.health;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.health.policy.NodePolicy;
-import io.evenkeel.core.health.policy.NodeRole;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.core.probe.ProbeResult.Outcome;
@@ -58,7 +58,7 @@ final class NaiveNode {
 
     NaiveNode(HealthPolicy policy, Instant expectedSince) {
         this.policy = policy;
-        this.numbers = policy.of(NodeRole.DATA);
+        this.numbers = policy.node();
         this.expectedSince = expectedSince;
     }
 
@@ -89,7 +89,7 @@ final class NaiveNode {
         }
         boolean failure = result.outcome() instanceof Outcome.Failure;
         boolean doubted = failure && (!result.source().doubt().isEmpty()
-                || result.timing().lateness().compareTo(policy.maxLateness()) > 0);
+                || result.timing().lateness().compareTo(HealthDefaults.MAX_LATENESS) > 0);
         boolean twice =
                 failure && !all.isEmpty() && !all.getLast().result().source().bootId().equals(result.source().bootId())
                         && observed.isBefore(all.getLast().observed().plus(result.timing().interval().dividedBy(2)))

@@ -4,11 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.health.event.Vote;
-import io.evenkeel.core.health.policy.Consequence;
-import io.evenkeel.core.health.policy.FailureClass;
-import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.health.policy.HealthPolicy;
-import io.evenkeel.core.health.policy.Threshold;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
@@ -18,7 +14,6 @@ import io.evenkeel.core.probe.ProbeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,17 +25,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class OracleTest {
 
-    private static final HealthPolicy POLICY = HealthWorld.policy(classes());
+    private static final HealthPolicy POLICY = HealthWorld.policy();
 
     /** .ci/full runs more histories than every build does. */
     static LongStream seeds() {
         return LongStream.rangeClosed(1, System.getenv("EVENKEEL_FULL_TESTS") == null ? 15 : 60);
-    }
-
-    private static Map<FailureReason, FailureClass> classes() {
-        var classes = HealthDefaults.classes(3);
-        classes.put(FailureReason.RESET, new FailureClass(new Threshold(3, 5), Consequence.REPLACE));
-        return classes;
     }
 
     /** A cluster and its saved state. */

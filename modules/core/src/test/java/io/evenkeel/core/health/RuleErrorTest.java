@@ -29,8 +29,7 @@ class RuleErrorTest {
     /** A duration that overflows. The rules use it after they have judged the nodes. */
     private HealthPolicy broken() {
         var good = world.policy;
-        return new HealthPolicy("r2", good.nodes(), new ClusterPolicy(3, 2, Duration.ofSeconds(Long.MAX_VALUE)),
-                good.staleAfter(), good.maxLateness());
+        return new HealthPolicy("r2", good.node(), new ClusterPolicy(3, 2, Duration.ofSeconds(Long.MAX_VALUE)));
     }
 
     private static ClusterHealth saved(ClusterHealth cluster) {

@@ -20,6 +20,7 @@ import io.evenkeel.core.decision.DecisionRules;
 import io.evenkeel.core.decision.DecisionWorld;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -76,8 +77,7 @@ final class NightWorld {
         var services = List.of(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY));
         policy = DecisionPolicy.defaults("r1", services)
                 .withArmed(true)
-                .with(SafetyPolicy.defaults()
-                        .with(new SafetyPolicy.Facts(SafetyPolicy.Facts.Use.OFF, Duration.ofMinutes(1))));
+                .with(SafetyPolicy.defaults().with(FactUse.OFF));
         notificationPolicy = NotificationPolicy.oneRoute("pager").with(services);
         alertPolicy = notificationPolicy.forAlerts();
         read(DecisionWorld.onPrimary(services.getFirst()));

@@ -8,10 +8,10 @@ import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionRules;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
 import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -54,7 +54,7 @@ final class Fleet {
     private final List<Vantage> vantages;
     private DecisionPolicy policy = DecisionPolicy.defaults("r1", List.of(SEARCH))
             .withArmed(true)
-            .with(SafetyPolicy.defaults().with(new SafetyPolicy.Facts(Use.OPTIONAL, Duration.ofSeconds(60))));
+            .with(SafetyPolicy.defaults().with(FactUse.OPTIONAL));
     private final DecisionState state = new DecisionState(_ -> 0);
     private Instant now = Instant.parse("2026-11-22T10:00:00Z");
     private long version = 1;

@@ -12,7 +12,7 @@ import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.gate.StopSignals;
-import io.evenkeel.core.decision.policy.SafetyPolicy;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.serde.EventSerdes;
@@ -58,8 +58,7 @@ final class ActionProcess {
                 Map.of("schema.registry.url", settings.getProperty("registry"), "auto.register.schemas", "true"));
         var aws = AwsAdapters.open(TIMES.callTimeout(), URI.create(settings.getProperty("aws")));
         // There are no clusters here to be looked at.
-        var preflight = new PreflightCheck(new InMemoryPreflight(),
-                _ -> Optional.of(new SafetyPolicy.Facts(SafetyPolicy.Facts.Use.OFF, Duration.ZERO)));
+        var preflight = new PreflightCheck(new InMemoryPreflight(), _ -> Optional.of(FactUse.OFF));
         var handlers =
                 new ActionHandlers(_ -> aws.instanceHealth(), traffic(aws, settings), preflight, ClusterTasks.NONE);
         // The SDK's first call loads classes for longer than a lease, on a busy machine.

@@ -35,8 +35,8 @@ final class LargePolicyIT {
         var usual = HealthPolicy.defaults("");
         var health = new TreeMap<String, HealthPolicy>();
         for (int i = 0; i < clusters; i++) {
-            health.put("tenant-%04d".formatted(i), new HealthPolicy("", usual.nodes(),
-                    new ClusterPolicy(3, 2, Duration.ofSeconds(60 + i)), usual.staleAfter(), usual.maxLateness()));
+            health.put("tenant-%04d".formatted(i),
+                    new HealthPolicy("", usual.node(), new ClusterPolicy(3, 2, Duration.ofSeconds(60 + i))));
         }
         return PolicyJson.revised(new PolicySet(usual, health, DecisionPolicy.defaults("", List.of())));
     }

@@ -11,9 +11,9 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts;
 import io.evenkeel.core.health.event.Cause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
@@ -110,9 +110,8 @@ final class ProgressIT {
 
     private static PolicySource policies() {
         var decision =
-                new DecisionPolicy("r1", true, ACT_AFTER, ACT_AFTER, Duration.ofMinutes(30), Duration.ofMinutes(5),
-                        Duration.ofMinutes(15), Duration.ofSeconds(30), 3, FailoverPolicy.DEFAULT, List.of())
-                        .with(SafetyPolicy.defaults().with(new Facts(Facts.Use.OFF, Duration.ofMinutes(1))));
+                new DecisionPolicy("r1", true, ACT_AFTER, ACT_AFTER, Duration.ofMinutes(30), Duration.ofMinutes(15), 3,
+                        FailoverPolicy.DEFAULT, List.of()).with(SafetyPolicy.defaults().with(FactUse.OFF));
         return PolicySource.fixed(new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(), decision));
     }
 

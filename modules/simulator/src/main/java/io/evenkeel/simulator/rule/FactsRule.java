@@ -4,8 +4,9 @@ import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.facts.FactGroup;
+import io.evenkeel.core.facts.KnownFacts;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -41,13 +42,13 @@ final class FactsRule extends Rule {
     }
 
     private void requested(ActionRequest request, ReplaceInstance replace) {
-        var policy = context.policy().decision().safety().facts();
-        if (policy.use() == Facts.Use.OFF) {
+        var use = context.policy().decision().safety().facts();
+        if (use == FactUse.OFF) {
             return;
         }
         var known = readAt.getOrDefault(replace.node().cluster(), Map.of());
-        long oldest = request.issuedAt().minus(policy.maxAge()).toEpochMilli();
-        if (policy.use() == Facts.Use.REQUIRED) {
+        long oldest = request.issuedAt().minus(KnownFacts.MAX_AGE).toEpochMilli();
+        if (use == FactUse.REQUIRED) {
             for (var group : FactGroup.values()) {
                 require(known.getOrDefault(group, 0L) >= oldest,
                         request.id() + " was requested without fresh " + group);

@@ -1,7 +1,7 @@
 package io.evenkeel.simulator.rule;
 
 import io.evenkeel.core.action.Command.ReplaceInstance;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.simulator.world.Node;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ final class LastCopyRule extends Rule {
 
     @Override
     void on(PipelineEvent event, long now) {
-        if (context.policy().decision().safety().facts().use() != Use.REQUIRED) {
+        if (context.policy().decision().safety().facts() != FactUse.REQUIRED) {
             return;
         }
         switch (event) {

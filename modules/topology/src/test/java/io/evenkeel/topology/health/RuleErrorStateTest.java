@@ -75,8 +75,7 @@ class RuleErrorStateTest {
 
     @Test
     void itIsUnknownForAMinuteAlsoAfterATakeOver() {
-        takeOverWith(new HealthPolicy("r2", GOOD.nodes(), new ClusterPolicy(3, 2, Duration.ofSeconds(Long.MAX_VALUE)),
-                GOOD.staleAfter(), GOOD.maxLateness()));
+        takeOverWith(new HealthPolicy("r2", GOOD.node(), new ClusterPolicy(3, 2, Duration.ofSeconds(Long.MAX_VALUE))));
         probed(30);
         assertThat(states()).containsExactly(ClusterState.HEALTHY, ClusterState.UNKNOWN);
         takeOverWith(GOOD);

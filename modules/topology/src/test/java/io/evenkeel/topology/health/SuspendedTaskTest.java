@@ -34,9 +34,9 @@ class SuspendedTaskTest {
 
     private static final Vantage VANTAGE = new Vantage("va", "z1");
     private static final NodeId NODE = new NodeId(new ClusterId("shop"), "d1");
-    private static final PolicySet POLICIES = new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(),
-            new DecisionPolicy("r1", false, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofMinutes(5),
-                    Duration.ofMinutes(5), Duration.ofMinutes(5), 1, FailoverPolicy.DEFAULT, List.of()));
+    private static final PolicySet POLICIES =
+            new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(), new DecisionPolicy("r1", false, Duration.ZERO,
+                    Duration.ZERO, Duration.ZERO, Duration.ofMinutes(5), 1, FailoverPolicy.DEFAULT, List.of()));
 
     private final DrivenProcessor processor = new DrivenProcessor(Stores.inMemoryKeyValueStore(HealthProcessor.STORE),
             "probe-results", new HealthProcessor.Supplier(PolicySource.fixed(POLICIES),

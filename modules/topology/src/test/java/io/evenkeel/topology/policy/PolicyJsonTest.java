@@ -21,8 +21,8 @@ class PolicyJsonTest {
     private static PolicySet policies(Duration actAfter) {
         var service =
                 new DecisionPolicy.Service(new ServiceId("search"), new ClusterId("primary"), new ClusterId("standby"));
-        var decision = new DecisionPolicy("", false, actAfter, Duration.ZERO, Duration.ZERO, Duration.ofMinutes(5),
-                Duration.ofMinutes(5), Duration.ofMinutes(5), 1, FailoverPolicy.DEFAULT, List.of(service));
+        var decision = new DecisionPolicy("", false, actAfter, Duration.ZERO, Duration.ZERO, Duration.ofMinutes(5), 1,
+                FailoverPolicy.DEFAULT, List.of(service));
         return PolicyJson.revised(new PolicySet(HealthPolicy.defaults(""),
                 new TreeMap<>(Map.of("primary", HealthPolicy.defaults(""))), decision));
     }

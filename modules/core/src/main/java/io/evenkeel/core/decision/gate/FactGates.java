@@ -7,8 +7,7 @@ import static io.evenkeel.core.decision.event.GateAnswer.yes;
 import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.policy.SafetyPolicy;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.ClusterFacts.Copies;
 import io.evenkeel.core.facts.FactGroup;
@@ -29,7 +28,7 @@ import java.util.stream.Collectors;
  * @param command the replacement of the node
  * @param now broker time
  */
-record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance command, Instant now) {
+record FactGates(KnownFacts known, FactUse use, ReplaceInstance command, Instant now) {
 
     /**
      * Processes of the Auto Scaling group without which no replacement starts. If one is suspended, someone is at work.
@@ -37,15 +36,15 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
     private static final Set<String> HANDS_OFF = Set.of("Launch", "Terminate", "HealthCheck", "ReplaceUnhealthy");
 
     static FactGates of(GateContext.NodeAction context) {
-        return new FactGates(context.state().facts(context.clusterId()), context.factPolicy(), context.command(),
+        return new FactGates(context.state().facts(context.clusterId()), context.factUse(), context.command(),
                 context.now());
     }
 
     /** For facts read right before the call: they are never too old. */
-    static FactGates justRead(ClusterFacts read, SafetyPolicy.Facts policy, ReplaceInstance command) {
+    static FactGates justRead(ClusterFacts read, FactUse use, ReplaceInstance command) {
         var readAt = new TreeMap<FactGroup, Instant>();
         read.ages().keySet().forEach(group -> readAt.put(group, Instant.EPOCH));
-        return new FactGates(new KnownFacts(read, readAt), policy, command, Instant.EPOCH);
+        return new FactGates(new KnownFacts(read, readAt), use, command, Instant.EPOCH);
     }
 
     private String node() {
@@ -229,16 +228,16 @@ record FactGates(KnownFacts known, SafetyPolicy.Facts policy, ReplaceInstance co
 
     private GateAnswer answer(GateName gate, FactGroup group, Function<ClusterFacts, GateAnswer> fresh) {
         var age = known.age(group, now);
-        if (policy.use() != Use.OFF && age.isPresent() && age.get().compareTo(policy.maxAge()) <= 0) {
+        if (use != FactUse.OFF && age.isPresent() && age.get().compareTo(KnownFacts.MAX_AGE) <= 0) {
             return fresh.apply(known.facts());
         }
-        String why = age.map(old -> "facts are " + old.toSeconds() + " s old, at most " + policy.maxAge().toSeconds()
+        String why = age.map(old -> "facts are " + old.toSeconds() + " s old, at most " + KnownFacts.MAX_AGE.toSeconds()
                 + " s are allowed").orElse("no agent has read these facts");
-        return unknown(gate, why, policy.use());
+        return unknown(gate, why, use);
     }
 
     /** Without data the gate blocks, or is skipped while facts are optional. */
-    static GateAnswer unknown(GateName gate, String why, Use use) {
+    static GateAnswer unknown(GateName gate, String why, FactUse use) {
         return switch (use) {
             case REQUIRED -> GateAnswer.noData(gate, why);
             case OPTIONAL -> GateAnswer.skipped(gate, why);

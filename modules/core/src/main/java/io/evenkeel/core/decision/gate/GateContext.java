@@ -6,8 +6,8 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
 import io.evenkeel.core.decision.state.ClusterSituation;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.Fault;
@@ -116,7 +116,7 @@ public sealed interface GateContext {
 
         Command.ReplaceInstance command();
 
-        SafetyPolicy.Facts factPolicy();
+        FactUse factUse();
 
         /** Names of other data nodes that are not UP and yet do not block. */
         SortedSet<String> excused();
@@ -168,9 +168,7 @@ public sealed interface GateContext {
 
         /** EC2's and Auto Scaling's word on an instance; empty while it is not known or too old. */
         default Optional<ScalingInstance> instance(String id) {
-            return factPolicy().use() == Use.OFF
-                    ? Optional.empty()
-                    : state().facts(clusterId()).instance(id, now(), factPolicy().maxAge());
+            return factUse() == FactUse.OFF ? Optional.empty() : state().facts(clusterId()).instance(id, now());
         }
     }
 
@@ -184,7 +182,7 @@ public sealed interface GateContext {
         }
 
         @Override
-        public SafetyPolicy.Facts factPolicy() {
+        public FactUse factUse() {
             return safety().facts();
         }
 
@@ -276,8 +274,8 @@ public sealed interface GateContext {
 
         /** A living node or a master is never ended without facts, whatever the policy allows for dead data nodes. */
         @Override
-        public SafetyPolicy.Facts factPolicy() {
-            return new SafetyPolicy.Facts(Use.REQUIRED, safety().facts().maxAge());
+        public FactUse factUse() {
+            return FactUse.REQUIRED;
         }
 
         @Override

@@ -7,8 +7,7 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.policy.SafetyPolicy;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.facts.NodePreflight;
 import io.evenkeel.core.facts.SearchPreflight;
@@ -150,13 +149,13 @@ public final class Gates {
     /**
      * Right before a node is replaced.
      *
-     * @param policy the policy that the request was decided with
+     * @param use as in the policy that the request was decided with
      */
-    public static List<GateAnswer> preflight(ReplaceInstance command, NodePreflight seen, SafetyPolicy.Facts policy) {
-        var facts = FactGates.justRead(seen.facts(), policy, command);
-        return List.of(facts.foreignOperation(), PreflightGates.noSignOfLife(seen.node(), policy.use()),
-                facts.membership(), facts.votingConfiguration(), facts.lastCopy(List.of()), facts.allocation(),
-                facts.diskHeadroom(), facts.machine(), facts.capacity());
+    public static List<GateAnswer> preflight(ReplaceInstance command, NodePreflight seen, FactUse use) {
+        var facts = FactGates.justRead(seen.facts(), use, command);
+        return List.of(facts.foreignOperation(), PreflightGates.noSignOfLife(seen.node(), use), facts.membership(),
+                facts.votingConfiguration(), facts.lastCopy(List.of()), facts.allocation(), facts.diskHeadroom(),
+                facts.machine(), facts.capacity());
     }
 
     /**
@@ -165,10 +164,9 @@ public final class Gates {
      *
      * @param active the cluster that has failed
      */
-    public static List<GateAnswer> preflight(SearchPreflight active, SearchPreflight standby,
-            SafetyPolicy.Facts policy) {
-        var use = policy.use() == Use.OFF ? Use.OFF : Use.OPTIONAL;
-        return List.of(PreflightGates.stillFailed(active, use), PreflightGates.standby(standby, use));
+    public static List<GateAnswer> preflight(SearchPreflight active, SearchPreflight standby, FactUse use) {
+        var lenient = use == FactUse.OFF ? FactUse.OFF : FactUse.OPTIONAL;
+        return List.of(PreflightGates.stillFailed(active, lenient), PreflightGates.standby(standby, lenient));
     }
 
     private static GateAnswer deadline(ActionRequest request, Instant now) {

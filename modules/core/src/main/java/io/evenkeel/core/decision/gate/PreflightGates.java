@@ -6,7 +6,7 @@ import static io.evenkeel.core.decision.gate.FactGates.unknown;
 
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
+import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.facts.SearchPreflight;
 import io.evenkeel.core.health.ClusterCounts;
 import io.evenkeel.core.probe.ClusterView;
@@ -20,8 +20,8 @@ final class PreflightGates {
     private PreflightGates() {}
 
     /** @param answer the node's answer to a probe from here; empty when it could not be probed */
-    static GateAnswer noSignOfLife(Optional<Outcome> answer, Use use) {
-        return answer.filter(_ -> use != Use.OFF)
+    static GateAnswer noSignOfLife(Optional<Outcome> answer, FactUse use) {
+        return answer.filter(_ -> use != FactUse.OFF)
                 .map(PreflightGates::silence)
                 .orElseGet(() -> unknown(GateName.EVIDENCE, "the node could not be probed", use));
     }
@@ -39,8 +39,8 @@ final class PreflightGates {
      * Stops a failover whose reason is gone. Whether a cluster without a master or one that answers with 429 may fail
      * over was decided by the policy.
      */
-    static GateAnswer stillFailed(SearchPreflight seen, Use use) {
-        if (seen.view().isEmpty() || use == Use.OFF) {
+    static GateAnswer stillFailed(SearchPreflight seen, FactUse use) {
+        if (seen.view().isEmpty() || use == FactUse.OFF) {
             return unknown(GateName.EVIDENCE, "the failed cluster could not be probed", use);
         }
         var view = seen.view().get();
@@ -49,8 +49,8 @@ final class PreflightGates {
                 : yes(GateName.EVIDENCE, "still failing: " + view.summary());
     }
 
-    static GateAnswer standby(SearchPreflight seen, Use use) {
-        if (seen.view().isEmpty() || use == Use.OFF) {
+    static GateAnswer standby(SearchPreflight seen, FactUse use) {
+        if (seen.view().isEmpty() || use == FactUse.OFF) {
             return unknown(GateName.STANDBY, "the standby could not be probed", use);
         }
         var view = seen.view().get();

@@ -16,17 +16,21 @@ import org.jspecify.annotations.Nullable;
  * @param actAfter minimum time from a node's first failure to its replacement
  * @param standbyProof how long a standby must have been HEALTHY before traffic may move to it
  * @param coolDown minimum time between two failovers of a service
- * @param actWithin time until a request expires, from the append time of the record that caused it
  * @param replaceWithin time until a replacement is overdue if the cluster does not have its data nodes again
- * @param retryAfter pause after a failed or refused request
  * @param maxAttempts requests for each incident and action; then a person must act
  */
 public record DecisionPolicy(String revision, boolean armed, Duration actAfter, Duration standbyProof,
-        Duration coolDown, Duration actWithin, Duration replaceWithin, Duration retryAfter, int maxAttempts,
-        FailoverPolicy failover, List<Service> services, SafetyPolicy safety) {
+        Duration coolDown, Duration replaceWithin, int maxAttempts, FailoverPolicy failover, List<Service> services,
+        SafetyPolicy safety) {
 
     /** A reboot takes less. A replacement costs the instance its disk. */
     public static final Duration ACT_AFTER = Duration.ofMinutes(5);
+
+    /** Time until a request expires, from the append time of the record that caused it. */
+    public static final Duration ACT_WITHIN = Duration.ofMinutes(5);
+
+    /** Pause after a failed or refused request. */
+    public static final Duration RETRY_AFTER = Duration.ofSeconds(30);
 
     /**
      * A service has one primary and one standby cluster.
@@ -89,9 +93,7 @@ public record DecisionPolicy(String revision, boolean armed, Duration actAfter, 
     }
 
     public DecisionPolicy {
-        requirePositive("decision.actWithin", actWithin);
         requirePositive("decision.replaceWithin", replaceWithin);
-        requirePositive("decision.retryAfter", retryAfter);
         if (maxAttempts < 1) {
             throw new IllegalArgumentException("decision.maxAttempts must be >= 1, was " + maxAttempts);
         }
@@ -100,17 +102,15 @@ public record DecisionPolicy(String revision, boolean armed, Duration actAfter, 
 
     /** With the default safety limits. */
     public DecisionPolicy(String revision, boolean armed, Duration actAfter, Duration standbyProof, Duration coolDown,
-            Duration actWithin, Duration replaceWithin, Duration retryAfter, int maxAttempts, FailoverPolicy failover,
-            List<Service> services) {
-        this(revision, armed, actAfter, standbyProof, coolDown, actWithin, replaceWithin, retryAfter, maxAttempts,
-                failover, services, SafetyPolicy.defaults());
+            Duration replaceWithin, int maxAttempts, FailoverPolicy failover, List<Service> services) {
+        this(revision, armed, actAfter, standbyProof, coolDown, replaceWithin, maxAttempts, failover, services,
+                SafetyPolicy.defaults());
     }
 
     /** The defaults, in dry run. */
     public static DecisionPolicy defaults(String revision, List<Service> services) {
         return new DecisionPolicy(revision, false, ACT_AFTER, Duration.ofSeconds(60), Duration.ofMinutes(30),
-                Duration.ofMinutes(5), Duration.ofMinutes(15), Duration.ofSeconds(30), 3, FailoverPolicy.DEFAULT,
-                services);
+                Duration.ofMinutes(15), 3, FailoverPolicy.DEFAULT, services);
     }
 
     /** Empty if the policy has no service of this name. */
@@ -119,23 +119,23 @@ public record DecisionPolicy(String revision, boolean armed, Duration actAfter, 
     }
 
     public DecisionPolicy withRevision(String next) {
-        return new DecisionPolicy(next, armed, actAfter, standbyProof, coolDown, actWithin, replaceWithin, retryAfter,
-                maxAttempts, failover, services, safety);
+        return new DecisionPolicy(next, armed, actAfter, standbyProof, coolDown, replaceWithin, maxAttempts, failover,
+                services, safety);
     }
 
     public DecisionPolicy withArmed(boolean next) {
-        return new DecisionPolicy(revision, next, actAfter, standbyProof, coolDown, actWithin, replaceWithin,
-                retryAfter, maxAttempts, failover, services, safety);
+        return new DecisionPolicy(revision, next, actAfter, standbyProof, coolDown, replaceWithin, maxAttempts,
+                failover, services, safety);
     }
 
     public DecisionPolicy with(SafetyPolicy next) {
-        return new DecisionPolicy(revision, armed, actAfter, standbyProof, coolDown, actWithin, replaceWithin,
-                retryAfter, maxAttempts, failover, services, next);
+        return new DecisionPolicy(revision, armed, actAfter, standbyProof, coolDown, replaceWithin, maxAttempts,
+                failover, services, next);
     }
 
     public DecisionPolicy with(FailoverPolicy next) {
-        return new DecisionPolicy(revision, armed, actAfter, standbyProof, coolDown, actWithin, replaceWithin,
-                retryAfter, maxAttempts, next, services, safety);
+        return new DecisionPolicy(revision, armed, actAfter, standbyProof, coolDown, replaceWithin, maxAttempts, next,
+                services, safety);
     }
 
     private static void requirePositive(String key, Duration value) {

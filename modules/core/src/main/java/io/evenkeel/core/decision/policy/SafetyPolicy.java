@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * @param blockPeriod pause between two replacements in a cluster, unless a person resumes; may be zero
  * @param approval actions that a person must approve each time
  */
-public record SafetyPolicy(Limits limits, Storm storm, Zone zone, Brake brake, Facts facts, Duration blockPeriod,
+public record SafetyPolicy(Limits limits, Storm storm, Brake brake, FactUse facts, Duration blockPeriod,
         SortedSet<Action> approval) {
 
     /**
@@ -54,21 +54,6 @@ public record SafetyPolicy(Limits limits, Storm storm, Zone zone, Brake brake, F
     }
 
     /**
-     * When a zone fails over all clusters, no node in it is replaced.
-     *
-     * @param targets minimum number of nodes in the zone
-     * @param percent minimum share of them that fail
-     * @param othersBelow less than this share of the nodes in other zones may fail; there must be some
-     */
-    public record Zone(int targets, int percent, int othersBelow) {
-        public Zone {
-            atLeastOne("zone.targets", targets);
-            percentage("zone.percent", percent);
-            percentage("zone.othersBelow", othersBelow);
-        }
-    }
-
-    /**
      * A brake that has tripped stops replacements in all clusters until a person releases it.
      *
      * @param incidents with a replacement within the window, at most; the next one trips the brake
@@ -80,24 +65,6 @@ public record SafetyPolicy(Limits limits, Storm storm, Zone zone, Brake brake, F
         }
     }
 
-    /** @param maxAge older facts count as missing */
-    public record Facts(Use use, Duration maxAge) {
-
-        /** What happens when a fact is missing or too old. */
-        public enum Use {
-            /** Its gate blocks. */
-            REQUIRED,
-            /** Its gate is skipped. A fresh fact still counts. */
-            OPTIONAL,
-            /** All gates on facts are skipped, always. */
-            OFF
-        }
-
-        public Facts {
-            notNegative("facts.maxAge", maxAge);
-        }
-    }
-
     public SafetyPolicy {
         notNegative("blockPeriod", blockPeriod);
         approval = Collections.unmodifiableSortedSet(new TreeSet<>(approval));
@@ -105,32 +72,31 @@ public record SafetyPolicy(Limits limits, Storm storm, Zone zone, Brake brake, F
 
     public static SafetyPolicy defaults() {
         return new SafetyPolicy(new Limits(3, 3, 1), new Storm(2, 30, Duration.ofMinutes(5), Duration.ofMinutes(10)),
-                new Zone(3, 60, 20), new Brake(5, Duration.ofMinutes(10)),
-                new Facts(Facts.Use.REQUIRED, Duration.ofSeconds(60)), Duration.ofMinutes(10), new TreeSet<>());
+                new Brake(5, Duration.ofMinutes(10)), FactUse.REQUIRED, Duration.ofMinutes(10), new TreeSet<>());
     }
 
     public SafetyPolicy with(Limits next) {
-        return new SafetyPolicy(next, storm, zone, brake, facts, blockPeriod, approval);
+        return new SafetyPolicy(next, storm, brake, facts, blockPeriod, approval);
     }
 
     public SafetyPolicy with(Storm next) {
-        return new SafetyPolicy(limits, next, zone, brake, facts, blockPeriod, approval);
+        return new SafetyPolicy(limits, next, brake, facts, blockPeriod, approval);
     }
 
     public SafetyPolicy with(Brake next) {
-        return new SafetyPolicy(limits, storm, zone, next, facts, blockPeriod, approval);
+        return new SafetyPolicy(limits, storm, next, facts, blockPeriod, approval);
     }
 
-    public SafetyPolicy with(Facts next) {
-        return new SafetyPolicy(limits, storm, zone, brake, next, blockPeriod, approval);
+    public SafetyPolicy with(FactUse next) {
+        return new SafetyPolicy(limits, storm, brake, next, blockPeriod, approval);
     }
 
     public SafetyPolicy withBlockPeriod(Duration next) {
-        return new SafetyPolicy(limits, storm, zone, brake, facts, next, approval);
+        return new SafetyPolicy(limits, storm, brake, facts, next, approval);
     }
 
     public SafetyPolicy withApproval(Set<Action> next) {
-        return new SafetyPolicy(limits, storm, zone, brake, facts, blockPeriod, new TreeSet<>(next));
+        return new SafetyPolicy(limits, storm, brake, facts, blockPeriod, new TreeSet<>(next));
     }
 
     /** Actions that Evenkeel can carry out, so that they can be approved and armed. */

@@ -157,8 +157,8 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
     /**
      * A gate refused the request right before the call: the gates decide again after a pause that doubles each time.
      */
-    public Fault refused(Instant now, Duration retryAfter, String refusal) {
-        var pause = retryAfter.multipliedBy(1L << Math.min(requests.refused(), MAX_DOUBLINGS));
+    public Fault refused(Instant now, String refusal) {
+        var pause = DecisionPolicy.RETRY_AFTER.multipliedBy(1L << Math.min(requests.refused(), MAX_DOUBLINGS));
         return with(new Requests(requests.made(), requests.failed(), requests.refused() + 1, now.plus(pause),
                 requests.delay(), refusal), judgement.cleared());
     }

@@ -1,9 +1,6 @@
 package io.evenkeel.core.health.policy;
 
-import io.evenkeel.core.probe.FailureReason;
 import java.time.Duration;
-import java.util.EnumMap;
-import java.util.Map;
 
 /** Default values of a policy. The configuration reference has them with their reasons. */
 public final class HealthDefaults {
@@ -37,40 +34,13 @@ public final class HealthDefaults {
 
     private HealthDefaults() {}
 
-    /**
-     * The class of each failure. Failures of a process or host that is gone may lead to a replacement. Failures that a
-     * running process can cause (overload, full disk, wrong certificate) only lead to an alert.
-     *
-     * @param failures in a row, where a single failure is unambiguous
-     */
-    public static Map<FailureReason, FailureClass> classes(int failures) {
-        var classes = new EnumMap<FailureReason, FailureClass>(FailureReason.class);
-        var clear = Threshold.inARow(failures);
-        // Load comes and goes, so it takes half of a longer window.
-        var ambiguous = new Threshold(5, 10);
-        for (var reason : FailureReason.values()) {
-            classes.put(reason, switch (reason) {
-                case CONNECT_REFUSED, CONNECT_TIMEOUT, READ_TIMEOUT, RESET ->
-                    new FailureClass(clear, Consequence.REPLACE);
-                case TLS, ADDRESS, HTTP_STATUS, BODY_MISMATCH, DISK, OTHER ->
-                    new FailureClass(clear, Consequence.ALERT);
-                case OVERLOADED, SLOW -> new FailureClass(ambiguous, Consequence.ALERT);
-            });
-        }
-        return classes;
-    }
-
     public static NodePolicy node() {
-        return new NodePolicy(classes(FAILURE_THRESHOLD), RECOVERY_THRESHOLD, MINIMUM_HEALTHY, STARTUP_GRACE,
-                CONFIRMATIONS, CONTRADICTION_AFTER, OVERRIDE_FLAPPING_AFTER, FLAPPING, STALE_AFTER);
+        return new NodePolicy(FAILURE_THRESHOLD, RECOVERY_THRESHOLD, MINIMUM_HEALTHY, STARTUP_GRACE, CONFIRMATIONS,
+                CONTRADICTION_AFTER, OVERRIDE_FLAPPING_AFTER, FLAPPING, STALE_AFTER);
     }
 
     static HealthPolicy policy(String revision) {
-        var nodes = new EnumMap<NodeRole, NodePolicy>(NodeRole.class);
-        for (var role : NodeRole.values()) {
-            nodes.put(role, node());
-        }
-        return new HealthPolicy(revision, nodes,
-                new ClusterPolicy(FAILURE_THRESHOLD, RECOVERY_THRESHOLD, MINIMUM_HEALTHY), STALE_AFTER, MAX_LATENESS);
+        return new HealthPolicy(revision, node(),
+                new ClusterPolicy(FAILURE_THRESHOLD, RECOVERY_THRESHOLD, MINIMUM_HEALTHY));
     }
 }

@@ -1,8 +1,8 @@
-package io.evenkeel.core.health.policy;
+package io.evenkeel.core.health;
 
 import io.evenkeel.core.cluster.NodeTarget;
 
-/** Roles that can have different policies. */
+/** The main role of a node, as reports show it. */
 public enum NodeRole {
     /** Holds shards; may have other roles, too. */
     DATA,
