@@ -15,9 +15,12 @@
     </license>
   </licenses>
 
-  <!-- Data flows down this list, dependencies point up it (docs/understand/architecture.md). -->
+  <!-- Dependencies point up this list (docs/understand/architecture.md). -->
   <modules>
     <module>modules/core</module>
+    <module>modules/embedded</module>
+    <module>modules/lab-plugin</module>
+    <module>modules/testkit</module>
     <module>modules/client</module>
     <module>modules/events</module>
     <module>modules/probe</module>
@@ -28,12 +31,9 @@
     <module>modules/admin</module>
     <module>modules/dashboard</module>
     <module>modules/drills</module>
-    <module>modules/embedded</module>
-    <module>modules/lab-plugin</module>
-    <module>modules/lab</module>
-    <module>modules/bench</module>
-    <module>modules/simulator</module>
+    <module>modules/server</module>
     <module>modules/cli</module>
+    <module>modules/lab</module>
   </modules>
 
   <properties>
@@ -45,6 +45,7 @@
     <!-- Most tests end before optimised code would pay off. Modules with long calculations override this. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <test.forks>1</test.forks>
+    <test.jar.skip>true</test.jar.skip>
     <!-- What a test prints goes to target/surefire-reports or target/failsafe-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The profile "coverage" sets it. -->
@@ -83,6 +84,8 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-embedded</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-events</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-probe</artifactId><version>${project.version}</version></dependency>
@@ -93,11 +96,16 @@
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-dashboard</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-drills</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-embedded</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-lab-plugin</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-lab</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-bench</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-simulator</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-server</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-testkit</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-events</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-topology</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-actions</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-writer</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-admin</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-cli</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 
       <dependency>
         <groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>${awssdk.version}</version>
@@ -226,25 +234,24 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version></plugin>
         <plugin><groupId>org.apache.avro</groupId><artifactId>avro-maven-plugin</artifactId><version>${avro.version}</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-toolchains-plugin</artifactId>
+          <version>3.2.0</version>
+          <executions>
+            <execution>
+              <goals><goal>select-jdk-toolchain</goal></goals>
+              <configuration>
+                <version>[25,26)</version>
+                <useJdk>Never</useJdk>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
-        <executions>
-          <execution>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration>
-              <version>[25,26)</version>
-              <useJdk>Never</useJdk>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -269,6 +276,21 @@
               </rules>
             </configuration>
           </execution>
+          <execution>
+            <id>no-test-tools</id>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <message>The product may use its test tools only in tests.</message>
+                  <excludes>
+                    <exclude>io.evenkeel:evenkeel-testkit:*:*:compile</exclude>
+                    <exclude>io.evenkeel:evenkeel-testkit:*:*:runtime</exclude>
+                  </excludes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -276,34 +298,30 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
-          <fork>true</fork>
           <showWarnings>true</showWarnings>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial</arg>
             <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne @${maven.multiModuleProjectDirectory}/.mvn/errorprone.config</arg>
-            <!-- Each compilation is a new process, too short for the optimising compiler. -->
+            <!-- Only for a compiler in its own process, which ends before optimised code would pay off. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-          </annotationProcessorPaths>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Fakes and samples, for the tests of other modules. Maven asks for the jar even if it skips all tests. -->
+            <id>test-jar</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration>
+              <skip>${test.jar.skip}</skip>
+              <includes><include>io/evenkeel/**</include></includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
@@ -353,8 +371,9 @@
         <version>3.6.1</version>
         <configuration>
           <argLine>@{test.agent} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC ${test.servers} ${test.compiler}</argLine>
-          <!-- These tests mostly wait, and each process has its own broker. -->
-          <forkCount>3</forkCount>
+          <systemPropertyVariables>
+            <evenkeel.elasticsearch>${maven.multiModuleProjectDirectory}/modules/testkit/target/elasticsearch</evenkeel.elasticsearch>
+          </systemPropertyVariables>
           <includes><include>**/*IT.java</include></includes>
           <excludes><exclude>**/*FaultIT.java</exclude><exclude>**/*ClientIT.java</exclude></excludes>
         </configuration>
@@ -369,7 +388,7 @@
 
   <profiles>
     <profile>
-      <!-- mvn verify -Pcoverage: a report in modules/cli/target/site/jacoco-aggregate. There is no threshold. -->
+      <!-- mvn verify -Pcoverage: a report in modules/lab/target/site/jacoco-aggregate. There is no threshold. -->
       <id>coverage</id>
       <build>
         <plugins>
@@ -404,33 +423,60 @@
       <modules><module>deploy/release</module></modules>
     </profile>
     <profile>
-      <!-- -Dquick: compiles without Error Prone, and skips the format check and the rules about dependencies. -->
+      <!-- -Dquick: skips the format check and the rules about dependencies. -->
       <id>quick</id>
       <activation><property><name>quick</name></property></activation>
       <properties>
         <spotless.check.skip>true</spotless.check.skip>
         <enforcer.skip>true</enforcer.skip>
       </properties>
+    </profile>
+    <profile>
+      <!-- A Maven on JDK 25 compiles by itself. Any other needs a new process for each module, which is slower. -->
+      <id>other-jdk</id>
+      <activation><jdk>!25</jdk></activation>
+      <build>
+        <plugins>
+          <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId></plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn clean compile -Plint: Error Prone and NullAway check the main code. They see only what is compiled. -->
+      <id>lint</id>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <executions>
-              <!-- A Maven that runs on JDK 25 compiles by itself, in half the time: no new JVM for each module. -->
-              <execution><configuration><useJdk>IfMatch</useJdk></configuration></execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <fork>false</fork>
-              <showWarnings>false</showWarnings>
-              <proc>none</proc>
-              <compilerArgs combine.self="override"/>
-              <annotationProcessorPaths combine.self="override"/>
-            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <fork>true</fork>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                    <arg>-Xplugin:ErrorProne @${maven.multiModuleProjectDirectory}/.mvn/errorprone.config</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths>
+                    <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                    <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
@@ -445,7 +491,6 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
-              <forkCount>2</forkCount>
               <includes combine.self="override"><include>**/*FaultIT.java</include></includes>
               <excludes combine.self="override"/>
             </configuration>

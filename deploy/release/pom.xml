@@ -13,16 +13,8 @@
   <name>Evenkeel release</name>
   <description>Archives, a Debian package and the list of components</description>
 
-  <!-- What production needs: all commands except those that only try Evenkeel out. -->
   <dependencies>
-    <dependency>
-      <groupId>io.evenkeel</groupId><artifactId>evenkeel-cli</artifactId><version>${project.version}</version>
-      <exclusions>
-        <exclusion><groupId>io.evenkeel</groupId><artifactId>evenkeel-lab</artifactId></exclusion>
-        <exclusion><groupId>io.evenkeel</groupId><artifactId>evenkeel-bench</artifactId></exclusion>
-        <exclusion><groupId>io.evenkeel</groupId><artifactId>evenkeel-simulator</artifactId></exclusion>
-      </exclusions>
-    </dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-cli</artifactId><version>${project.version}</version></dependency>
   </dependencies>
 
   <build>
@@ -46,14 +38,8 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <executions>
-          <!-- Also with -Dquick: the runtime in the packages is a copy of the JDK that runs Bundle.java. -->
-          <execution><configuration><useJdk>Never</useJdk></configuration></execution>
-        </executions>
-      </plugin>
+      <!-- On every JDK: the runtime in the packages is a copy of the JDK that runs Bundle.java. -->
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId></plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

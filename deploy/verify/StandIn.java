@@ -1,5 +1,5 @@
 import io.evenkeel.embedded.registry.SchemaRegistry;
-import io.evenkeel.lab.kafka.BrokerMain;
+import io.evenkeel.testkit.kafka.BrokerMain;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;

@@ -4,6 +4,7 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 dist=$here/../../modules/cli/target/dist
+elasticsearch=$here/../../modules/testkit/target/elasticsearch
 work=$1
 jdk=${JAVA_HOME:?must name a JDK 25}
 mkdir -p "$work"
@@ -29,11 +30,11 @@ if ! has localhost/stand-in; then
   cp -aL /usr/share/maven/. "$root/opt/maven/"
   cp "$dist"/lib/*.jar "$root/opt/lab/"
   "$jdk/bin/javac" -d "$root/opt/lab/classes" -cp "$dist/lib/*" "$here/StandIn.java"
-  (cd "$root/usr/share/elasticsearch" && "$jdk/bin/jar" -xf "$dist/elasticsearch/elasticsearch.zip")
+  (cd "$root/usr/share/elasticsearch" && "$jdk/bin/jar" -xf "$elasticsearch/elasticsearch.zip")
   mv "$root"/usr/share/elasticsearch/elasticsearch-*/* "$root/usr/share/elasticsearch/"
   plugin=$root/usr/share/elasticsearch/plugins/evenkeel-rest-root
   mkdir -p "$plugin"
-  cp "$dist/elasticsearch/evenkeel-lab-plugin.jar" "$plugin/"
+  cp "$elasticsearch/evenkeel-lab-plugin.jar" "$plugin/"
   (cd "$plugin" && "$jdk/bin/jar" -xf evenkeel-lab-plugin.jar plugin-descriptor.properties)
   cp "$here/logback.xml" "$root/opt/lab/"
   install -m 755 "$here/elasticsearch" "$root/usr/local/bin/elasticsearch"

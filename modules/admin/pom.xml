@@ -11,11 +11,15 @@
   <artifactId>evenkeel-admin</artifactId>
   <name>Evenkeel admin</name>
   <description>The read model and the orders that commands and the API share</description>
+  <properties>
+    <test.jar.skip>false</test.jar.skip>
+  </properties>
   <dependencies>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-events</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-topology</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

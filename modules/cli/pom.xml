@@ -10,9 +10,9 @@
   </parent>
   <artifactId>evenkeel-cli</artifactId>
   <name>Evenkeel cli</name>
-  <description>The one executable and the only composition root</description>
+  <description>The command line: arguments and printing</description>
   <properties>
-    <test.forks>2</test.forks>
+    <test.jar.skip>false</test.jar.skip>
   </properties>
   <dependencies>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId></dependency>
@@ -20,28 +20,26 @@
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-probe</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-topology</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-actions</artifactId></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-drills</artifactId></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-embedded</artifactId></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-lab</artifactId></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-bench</artifactId></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-simulator</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-writer</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-channels</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-admin</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-client</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-dashboard</artifactId></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-drills</artifactId></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-server</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
-    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
-    <dependency><groupId>software.amazon.msk</groupId><artifactId>aws-msk-iam-auth</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-kafka</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-events</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-admin</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-actions</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-topology</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-writer</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams-test-utils</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
@@ -57,10 +55,7 @@
             <goals><goal>clean</goal></goals>
             <configuration>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset><directory>${project.build.directory}/dist/lib</directory></fileset>
-                <fileset><directory>${project.build.directory}/dist/elasticsearch</directory></fileset>
-              </filesets>
+              <filesets><fileset><directory>${project.build.directory}/dist/lib</directory></fileset></filesets>
             </configuration>
           </execution>
         </executions>
@@ -68,7 +63,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration><outputDirectory>${project.build.directory}/dist/lib</outputDirectory></configuration>
+        <executions>
+          <execution>
+            <id>default-jar</id>
+            <configuration><outputDirectory>${project.build.directory}/dist/lib</outputDirectory></configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -82,25 +82,6 @@
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/dist/lib</outputDirectory>
               <silent>true</silent>
-            </configuration>
-          </execution>
-          <execution>
-            <id>elasticsearch-for-the-lab</id>
-            <phase>package</phase>
-            <goals><goal>copy</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/dist/elasticsearch</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.elasticsearch.distribution.integ-test-zip</groupId><artifactId>elasticsearch</artifactId>
-                  <version>${elasticsearch.version}</version><type>zip</type><destFileName>elasticsearch.zip</destFileName>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.evenkeel</groupId><artifactId>evenkeel-lab-plugin</artifactId>
-                  <version>${project.version}</version><destFileName>evenkeel-lab-plugin.jar</destFileName>
-                  <overWrite>true</overWrite>
-                </artifactItem>
-              </artifactItems>
             </configuration>
           </execution>
         </executions>

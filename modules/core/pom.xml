@@ -13,6 +13,7 @@
   <description>The pure domain: health, decision and alert rules. No I/O, no clock, no logger</description>
   <properties>
     <test.compiler/>
+    <test.jar.skip>false</test.jar.skip>
   </properties>
   <build>
     <plugins>

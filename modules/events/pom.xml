@@ -11,6 +11,9 @@
   <artifactId>evenkeel-events</artifactId>
   <name>Evenkeel events</name>
   <description>The only module that knows Avro: schemas, codecs, topics, serdes, registry client</description>
+  <properties>
+    <test.jar.skip>false</test.jar.skip>
+  </properties>
   <dependencies>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId></dependency>
     <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId></dependency>
@@ -19,6 +22,8 @@
     <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

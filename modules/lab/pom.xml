@@ -10,22 +10,23 @@
   </parent>
   <artifactId>evenkeel-lab</artifactId>
   <name>Evenkeel lab</name>
-  <description>What a laptop lacks: broker, schema registry, Elasticsearch processes, AWS endpoint, DNS server, scenarios</description>
-  <properties>
-    <test.forks>2</test.forks>
-  </properties>
+  <description>All of Evenkeel and two clusters on one machine, with scenarios and benches</description>
   <dependencies>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-events</artifactId></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-topology</artifactId></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-client</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-drills</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-embedded</artifactId></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-probe</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-topology</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-actions</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-client</artifactId></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-channels</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-server</artifactId></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-cli</artifactId></dependency>
+    <dependency>
+      <groupId>io.evenkeel</groupId><artifactId>evenkeel-testkit</artifactId>
+      <!-- The lab starts no containers. -->
+      <exclusions><exclusion><groupId>org.testcontainers</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
-    <dependency><groupId>org.apache.avro</groupId><artifactId>avro</artifactId></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId></dependency>
     <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId></dependency>
     <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId></dependency>
@@ -34,45 +35,60 @@
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>route53</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sns</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>eventbridge</artifactId></dependency>
-    <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId></dependency>
     <dependency><groupId>co.elastic.clients</groupId><artifactId>elasticsearch-java</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>jcl-over-slf4j</artifactId></dependency>
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
-    <!-- Only for tests, here and in cli: see SharedKafka. -->
-    <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-kafka</artifactId><optional>true</optional></dependency>
-    <!-- As a pom: orders the build, and puts nothing on the class path. -->
-    <dependency>
-      <groupId>io.evenkeel</groupId><artifactId>evenkeel-lab-plugin</artifactId><version>${project.version}</version>
-      <type>pom</type><scope>provided</scope>
-    </dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-cli</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-testkit</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution><id>no-test-tools</id><phase>none</phase></execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Otherwise the old version of an updated library stays on the class path. -->
+            <id>old-libraries</id>
+            <phase>prepare-package</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets><fileset><directory>${project.build.directory}/lib</directory></fileset></filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-jar</id>
+            <configuration><outputDirectory>${project.build.directory}/lib</outputDirectory></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- What ElasticsearchDistribution looks for. Not earlier: the plugin's jar is there from its package phase on. -->
-            <id>home</id>
-            <phase>pre-integration-test</phase>
-            <goals><goal>copy</goal></goals>
+            <id>libraries</id>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/home/elasticsearch</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.elasticsearch.distribution.integ-test-zip</groupId><artifactId>elasticsearch</artifactId>
-                  <version>${elasticsearch.version}</version><type>zip</type><destFileName>elasticsearch.zip</destFileName>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.evenkeel</groupId><artifactId>evenkeel-lab-plugin</artifactId>
-                  <version>${project.version}</version><destFileName>evenkeel-lab-plugin.jar</destFileName>
-                  <overWrite>true</overWrite>
-                </artifactItem>
-              </artifactItems>
+              <includeScope>runtime</includeScope>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <silent>true</silent>
             </configuration>
           </execution>
         </executions>

@@ -11,6 +11,9 @@
   <artifactId>evenkeel-topology</artifactId>
   <name>Evenkeel topology</name>
   <description>Kafka Streams: health, decision and alert topologies, thin processors around core</description>
+  <properties>
+    <test.jar.skip>false</test.jar.skip>
+  </properties>
   <dependencies>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-events</artifactId></dependency>
@@ -22,5 +25,8 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams-test-utils</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-events</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

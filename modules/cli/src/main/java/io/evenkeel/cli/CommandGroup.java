@@ -3,12 +3,10 @@ package io.evenkeel.cli;
 import io.evenkeel.cli.agent.AgentCommand;
 import io.evenkeel.cli.agent.NodeHealthCommand;
 import io.evenkeel.cli.alerts.AlertsCommand;
-import io.evenkeel.cli.bench.BenchCommand;
 import io.evenkeel.cli.drill.DrillCommand;
 import io.evenkeel.cli.drill.ReportCommand;
 import io.evenkeel.cli.explain.ReplayCommand;
 import io.evenkeel.cli.explain.WhyCommand;
-import io.evenkeel.cli.lab.LabCommand;
 import io.evenkeel.cli.orders.AcceptCommand;
 import io.evenkeel.cli.orders.AcknowledgeCommand;
 import io.evenkeel.cli.orders.ApproveCommand;
@@ -31,7 +29,6 @@ import io.evenkeel.cli.platform.TopicsCommand;
 import io.evenkeel.cli.run.PublishPolicyCommand;
 import io.evenkeel.cli.run.RunCommand;
 import io.evenkeel.cli.serve.ServeCommand;
-import io.evenkeel.cli.simulate.SimulateCommand;
 import io.evenkeel.cli.status.StatusCommand;
 import io.evenkeel.cli.watch.WatchCommand;
 import io.evenkeel.cli.whatif.CanFailOverCommand;
@@ -40,7 +37,6 @@ import io.evenkeel.cli.writer.RestoreCommand;
 import io.evenkeel.cli.writer.WriterCommand;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 
 /** The commands, as {@code evenkeel --help} groups them. */
 enum CommandGroup {
@@ -50,10 +46,7 @@ enum CommandGroup {
     STOP("Stop", "hold", "maintenance", "brake", "release"),
     RUN("Run", "run", "agent", "node-health", "writer", "serve", "check-config", "publish-policy", "doctor", "rights",
             "topics"),
-    TRY("Try out", "watch", "drill", "lab", "simulate", "replay", "bench");
-
-    /** Only in a checkout: a release leaves out these commands and their libraries. */
-    private static final Set<String> FROM_SOURCE = Set.of("lab", "simulate", "bench");
+    TRY("Try out", "watch", "drill", "replay");
 
     private final String title;
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
@@ -68,14 +61,8 @@ enum CommandGroup {
         return title;
     }
 
-    /** Those that this installation has. */
     List<String> commands() {
-        return isFromSource() ? commands : commands.stream().filter(name -> !FROM_SOURCE.contains(name)).toList();
-    }
-
-    /** Whether the lab, the simulator and the benches are here too. */
-    static boolean isFromSource() {
-        return CommandGroup.class.getResource("/io/evenkeel/lab/Lab.class") != null;
+        return commands;
     }
 
     static List<String> all() {
@@ -119,10 +106,7 @@ enum CommandGroup {
             case "watch" -> WatchCommand.class;
             case "drill" -> DrillCommand.class;
             case "report" -> ReportCommand.class;
-            case "lab" -> LabCommand.class;
-            case "simulate" -> SimulateCommand.class;
             case "replay" -> ReplayCommand.class;
-            case "bench" -> BenchCommand.class;
             default -> throw new IllegalArgumentException("unknown command " + command);
         };
     }

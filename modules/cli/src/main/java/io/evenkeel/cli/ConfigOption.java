@@ -1,8 +1,8 @@
 package io.evenkeel.cli;
 
 import io.evenkeel.admin.AdminSession;
-import io.evenkeel.cli.config.ConfigFile;
-import io.evenkeel.cli.config.EvenkeelConfig;
+import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.server.config.EvenkeelConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ public final class ConfigOption {
     /**
      * Reads the file.
      *
-     * @throws io.evenkeel.cli.config.ConfigException with every complaint
+     * @throws io.evenkeel.server.config.ConfigException with every complaint
      */
     public EvenkeelConfig read() {
         return ConfigFile.read(file());

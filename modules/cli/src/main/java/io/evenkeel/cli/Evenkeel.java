@@ -2,11 +2,11 @@ package io.evenkeel.cli;
 
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.OrderRefusedException;
-import io.evenkeel.cli.config.ConfigException;
-import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.events.kafka.KafkaFailures;
-import io.evenkeel.lab.process.LabException;
+import io.evenkeel.server.config.ConfigException;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.process.AdminSessions;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -30,7 +30,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
         synopsisSubcommandLabel = "COMMAND", exitCodeListHeading = "%nExit codes:%n", exitCodeList = {" 0:done",
                 " 1:failed", " 2:wrong command line or configuration", " 3:something is missing on this machine"},
         footer = """
-                evenkeel lab --scenario kill-primary   try it: a failure and the recovery
                 evenkeel watch http://localhost:9200   see your own cluster
                 evenkeel status                        show what needs attention
                 evenkeel hold '*' --reason "upgrade"   stop all actions""")
@@ -74,9 +73,18 @@ public final class Evenkeel implements Runnable {
         return commandLine(CommandGroup.all(), AdminSessions::open);
     }
 
-    private static CommandLine commandLine(List<String> commands, Function<EvenkeelConfig, AdminSession> sessions) {
+    /** A command line with other commands, and with the help and the errors of Evenkeel. */
+    public static CommandLine commandLineOf(List<Class<?>> commands) {
+        return configured(commands, AdminSessions::open);
+    }
+
+    private static CommandLine commandLine(List<String> names, Function<EvenkeelConfig, AdminSession> sessions) {
+        return configured(names.stream().<Class<?>>map(CommandGroup::type).toList(), sessions);
+    }
+
+    private static CommandLine configured(List<Class<?>> commands, Function<EvenkeelConfig, AdminSession> sessions) {
         var evenkeel = new CommandLine(new Evenkeel(sessions));
-        commands.forEach(name -> evenkeel.addSubcommand(name, CommandGroup.type(name)));
+        commands.forEach(evenkeel::addSubcommand);
         return HelpLayout.of(evenkeel)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExpandAtFiles(false)
@@ -131,10 +139,6 @@ public final class Evenkeel implements Runnable {
                         .errorText(error instanceof KafkaException || KafkaFailures.isRefusal(error)
                                 ? KafkaFailures.text(error)
                                 : message));
-        if (error instanceof ConfigException) {
-            return 2;
-        }
-        // In this order, since a release has no class LabException.
-        return CommandGroup.isFromSource() && error instanceof LabException ? 3 : 1;
+        return error instanceof ConfigException ? 2 : 1;
     }
 }

@@ -27,12 +27,9 @@ final class HelpLayout {
         return commands;
     }
 
-    /** The lines of the footer: each is a command that can be typed. A release has no lab. */
+    /** The lines of the footer: each is a command that can be typed. */
     static List<String> examples(CommandSpec command) {
-        return Arrays.stream(command.usageMessage().footer())
-                .flatMap(String::lines)
-                .filter(line -> CommandGroup.isFromSource() || !line.startsWith("evenkeel lab"))
-                .toList();
+        return Arrays.stream(command.usageMessage().footer()).flatMap(String::lines).toList();
     }
 
     private static String footer(Help help) {

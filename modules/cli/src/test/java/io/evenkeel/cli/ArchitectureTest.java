@@ -9,7 +9,9 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -19,17 +21,27 @@ import io.evenkeel.admin.log.TopicTable;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.Subjects;
+import io.evenkeel.core.simulator.Simulation;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaClients;
 import io.evenkeel.events.kafka.KafkaOperatorLog;
 import io.evenkeel.events.kafka.OperatorLog;
 import io.evenkeel.events.kafka.TopicReader;
+import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 
 /** The rules of docs/understand/architecture.md that Maven can't enforce. */
-@AnalyzeClasses(packages = "io.evenkeel", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.evenkeel", importOptions = ArchitectureTest.Product.class)
 class ArchitectureTest {
+
+    /** Leaves out the tests of all modules, and their tools. */
+    static final class Product implements ImportOption {
+        @Override
+        public boolean includes(Location location) {
+            return !location.matches(Pattern.compile(".*(/test-classes/|-tests\\.jar|/io/evenkeel/testkit/).*"));
+        }
+    }
 
     @ArchTest
     static final ArchRule RULES_AND_TOPOLOGIES_READ_NO_CLOCK = noClasses().that()
@@ -66,7 +78,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule AWS_STAYS_IN_ITS_ADAPTERS = noClasses().that()
-            .resideOutsideOfPackages("io.evenkeel.actions.aws..", "io.evenkeel.channels.aws..", "io.evenkeel.lab..")
+            .resideOutsideOfPackages("io.evenkeel.actions.aws..", "io.evenkeel.channels.aws..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("software.amazon..");
@@ -84,11 +96,11 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.evenkeel.probe..", "io.evenkeel.topology..", "io.evenkeel.actions..",
-                    "io.evenkeel.channels..", "io.evenkeel.cli..");
+                    "io.evenkeel.channels..", "io.evenkeel.server..", "io.evenkeel.cli..");
 
     @ArchTest
     static final ArchRule USER_INTERFACES_READ_THROUGH_ADMIN = noClasses().that()
-            .resideInAnyPackage("io.evenkeel.cli..", "io.evenkeel.dashboard..")
+            .resideInAnyPackage("io.evenkeel.cli..", "io.evenkeel.server..", "io.evenkeel.dashboard..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.apache.kafka.clients.consumer..")
@@ -99,7 +111,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule USER_INTERFACES_ORDER_THROUGH_ADMIN = noClasses().that()
-            .resideInAnyPackage("io.evenkeel.cli..", "io.evenkeel.dashboard..")
+            .resideInAnyPackage("io.evenkeel.cli..", "io.evenkeel.server..", "io.evenkeel.dashboard..")
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(OperatorLog.class, KafkaOperatorLog.class, OneTimeOrder.class, Subjects.class)
@@ -127,48 +139,24 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule METRICS_STAY_AT_THE_EDGES = noClasses().that()
             .resideOutsideOfPackages("io.evenkeel.topology.metrics..", "io.evenkeel.topology.run..",
-                    "io.evenkeel.cli.writer..", "io.evenkeel.cli.run..", "io.evenkeel.cli.agent..",
-                    "io.evenkeel.cli.process..", "io.evenkeel.client..", "io.evenkeel.drills.load..")
+                    "io.evenkeel.server.writer..", "io.evenkeel.server.run..", "io.evenkeel.server.agent..",
+                    "io.evenkeel.cli.agent..", "io.evenkeel.server.process..", "io.evenkeel.client..",
+                    "io.evenkeel.drills.load..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.micrometer..");
 
+    /** A seed must give the same history anywhere. Its tests may use what they need. */
     @ArchTest
-    static final ArchRule PRODUCTION_DOES_NOT_KNOW_THE_LAB = noClasses().that()
-            .resideOutsideOfPackages("io.evenkeel.lab..", "io.evenkeel.bench..", "io.evenkeel.cli",
-                    "io.evenkeel.cli.lab..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("io.evenkeel.lab..");
-
-    @ArchTest
-    static final ArchRule PRODUCTION_DOES_NOT_KNOW_THE_BENCHES = noClasses().that()
-            .resideOutsideOfPackages("io.evenkeel.bench..", "io.evenkeel.cli", "io.evenkeel.cli.bench..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("io.evenkeel.bench..");
-
-    @ArchTest
-    static final ArchRule PRODUCTION_DOES_NOT_KNOW_THE_SIMULATOR = noClasses().that()
-            .resideOutsideOfPackages("io.evenkeel.simulator..", "io.evenkeel.cli", "io.evenkeel.cli.simulate..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("io.evenkeel.simulator..");
-
-    @ArchTest
-    static final ArchRule THE_SIMULATOR_IS_PURE = classes().that()
-            .resideInAPackage("io.evenkeel.simulator..")
-            .should()
-            .onlyDependOnClassesThat()
-            .resideInAnyPackage("io.evenkeel.simulator..", "io.evenkeel.core..", "java.lang..", "java.time..",
-                    "java.util..", "org.jspecify..")
-            .because("a seed must give the same history anywhere");
-
-    @ArchTest
-    static final ArchRule FAKES_STAY_IN_TESTS = noClasses().that()
-            .resideOutsideOfPackage("..testing..")
-            .should()
-            .dependOnClassesThat(resideInAPackage("io.evenkeel..testing.."));
+    static void theSimulatorIsPure(JavaClasses product) {
+        Assertions.assertThat(product.contain(Simulation.class)).isFalse();
+        classes().that()
+                .haveNameNotMatching(".*Test(\\$.*)?")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage("io.evenkeel.core..", "java.lang..", "java.time..", "java.util..", "org.jspecify..")
+                .check(new ClassFileImporter().importPackagesOf(Simulation.class));
+    }
 
     @ArchTest
     static void packagesAreFreeOfCycles(JavaClasses classes) {

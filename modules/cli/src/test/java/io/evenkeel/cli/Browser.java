@@ -25,8 +25,9 @@ public final class Browser {
     public static void play(String story, String url, Path folder, Map<String, Runnable> events)
             throws IOException, InterruptedException {
         assertThat(PYTHON).as("Playwright is not installed: run .ci/install.sh").isExecutable();
-        var script = new ProcessBuilder("timeout", "15m", PYTHON.toString(), "-u", "src/test/python/dashboard.py", url,
-                folder.toString(), "target/dashboard", story).redirectErrorStream(true).start();
+        var script =
+                new ProcessBuilder("timeout", "15m", PYTHON.toString(), "-u", "../cli/src/test/python/dashboard.py",
+                        url, folder.toString(), "target/dashboard", story).redirectErrorStream(true).start();
         var output = new ArrayList<String>();
         try (var lines = script.inputReader(UTF_8); var replies = new PrintWriter(script.outputWriter(UTF_8), true)) {
             lines.lines().forEach(line -> {

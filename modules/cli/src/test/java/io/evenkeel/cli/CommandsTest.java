@@ -135,9 +135,7 @@ class CommandsTest {
     @ValueSource(strings = {"maintenance primary/d1 --reason r", "silence primary/d1 --reason r --for 8h",
             "alerts --output json", "orders --output json", "arm * --reason r",
             "arm primary replace --reason r --by ann", "disarm primary failover", "brake --reason r",
-            "release --brake --by ann --reason r", "release cluster=quiet --silence",
-            "lab --scenario hold --output json --dns-strategy health-check", "lab status --output json",
-            "simulate --seed 1 --seeds 5"})
+            "release --brake --by ann --reason r", "release cluster=quiet --silence"})
     void otherCallsAreUnderstood(String line) {
         assertThat(Evenkeel.commandLine().parseArgs(line.split(" ", -1)).subcommand()).isNotNull();
     }
@@ -196,8 +194,7 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"why primary", "what-if primary", "can-failover", "orders", "simulate", "lab status",
-            "bench topology", "check-config"})
+    @ValueSource(strings = {"why primary", "what-if primary", "can-failover", "orders", "check-config"})
     void aFormatIsTextOrJson(String line) {
         assertThat(Evenkeel.commandLine().parseArgs((line + " --output JSON").split(" ", -1)).subcommand()).isNotNull();
         assertThat(call(line + " --output xml").errors()).contains("--output", "[TEXT, JSON]", "'xml'");

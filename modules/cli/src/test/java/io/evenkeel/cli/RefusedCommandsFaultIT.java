@@ -1,9 +1,9 @@
 package io.evenkeel.cli;
 
-import io.evenkeel.lab.kafka.SecuredKafka;
-import io.evenkeel.lab.kafka.SecuredListener;
-import io.evenkeel.lab.process.LabProcesses;
-import io.evenkeel.lab.process.ServerCertificate;
+import io.evenkeel.testkit.kafka.SecuredKafka;
+import io.evenkeel.testkit.kafka.SecuredListener;
+import io.evenkeel.testkit.process.LabProcesses;
+import io.evenkeel.testkit.process.ServerCertificate;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.evenkeel.lab;
 
-import io.evenkeel.lab.aws.CallJournal;
+import io.evenkeel.testkit.aws.CallJournal;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

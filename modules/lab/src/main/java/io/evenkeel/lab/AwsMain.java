@@ -1,9 +1,9 @@
 package io.evenkeel.lab;
 
-import io.evenkeel.lab.aws.AwsEndpoint;
-import io.evenkeel.lab.aws.AwsEndpointSettings;
-import io.evenkeel.lab.aws.InstanceLauncher;
-import io.evenkeel.lab.dns.DnsServer;
+import io.evenkeel.testkit.aws.AwsEndpoint;
+import io.evenkeel.testkit.aws.AwsEndpointSettings;
+import io.evenkeel.testkit.aws.InstanceLauncher;
+import io.evenkeel.testkit.dns.DnsServer;
 import java.net.URI;
 import java.util.List;
 import software.amazon.awssdk.services.route53.model.RRType;

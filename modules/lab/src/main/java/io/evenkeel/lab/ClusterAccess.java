@@ -1,7 +1,8 @@
 package io.evenkeel.lab;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.lab.elasticsearch.ElasticsearchDistribution;
+import io.evenkeel.testkit.elasticsearch.ApiKey;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -2,8 +2,9 @@ package io.evenkeel.lab;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.events.json.Json;
-import io.evenkeel.lab.dns.LabResolver;
-import io.evenkeel.lab.process.LabException;
+import io.evenkeel.testkit.dns.LabResolver;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.process.LabException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.HashMap;
@@ -120,7 +121,7 @@ public final class Copier implements AutoCloseable {
                 .tree(Indices
                         .call(node, "GET",
                                 "/" + index + "/_search?filter_path=hits.total,hits.hits._id,hits.hits._source&size="
-                                        + size + "&sort=" + LabPlan.TIME_FIELD + ":desc",
+                                        + size + "&sort=" + Indices.TIME_FIELD + ":desc",
                                 ""))
                 .path("hits");
     }

@@ -1,11 +1,11 @@
 package io.evenkeel.lab;
 
 import io.evenkeel.events.rights.Role;
-import io.evenkeel.lab.process.ChildCommand;
-import io.evenkeel.lab.process.ChildProcess;
-import io.evenkeel.lab.process.FreePorts;
-import io.evenkeel.lab.process.LabException;
-import io.evenkeel.lab.process.LabProcesses;
+import io.evenkeel.testkit.process.ChildCommand;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabException;
+import io.evenkeel.testkit.process.LabProcesses;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -9,24 +9,26 @@ import io.evenkeel.events.kafka.TopicBootstrap;
 import io.evenkeel.events.rights.Rights;
 import io.evenkeel.events.rights.Role;
 import io.evenkeel.events.serde.EventSerdes;
-import io.evenkeel.lab.aws.AutoScalingGroupSpec;
-import io.evenkeel.lab.aws.AutoScalingInstance;
-import io.evenkeel.lab.aws.AwsEndpoint;
-import io.evenkeel.lab.aws.AwsEndpointSettings;
-import io.evenkeel.lab.dns.DnsServer;
-import io.evenkeel.lab.dns.LabResolver;
-import io.evenkeel.lab.elasticsearch.ElasticsearchDistribution;
-import io.evenkeel.lab.elasticsearch.ElasticsearchHealth;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNodeSpec;
-import io.evenkeel.lab.elasticsearch.Engine;
-import io.evenkeel.lab.kafka.KafkaBroker;
-import io.evenkeel.lab.kafka.SecuredKafka;
-import io.evenkeel.lab.process.ChildProcess;
-import io.evenkeel.lab.process.FreePorts;
-import io.evenkeel.lab.process.LabException;
-import io.evenkeel.lab.process.LabProcesses;
-import io.evenkeel.lab.process.LogTail;
+import io.evenkeel.testkit.aws.AutoScalingGroupSpec;
+import io.evenkeel.testkit.aws.AutoScalingInstance;
+import io.evenkeel.testkit.aws.AwsEndpoint;
+import io.evenkeel.testkit.aws.AwsEndpointSettings;
+import io.evenkeel.testkit.dns.DnsServer;
+import io.evenkeel.testkit.dns.LabResolver;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.elasticsearch.Engine;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.kafka.KafkaBroker;
+import io.evenkeel.testkit.kafka.SecuredKafka;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabException;
+import io.evenkeel.testkit.process.LabProcesses;
+import io.evenkeel.testkit.process.LogTail;
+import io.evenkeel.testkit.receiver.LabReceiver;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -88,8 +90,7 @@ public final class Lab implements AutoCloseable {
         boolean complete = false;
         try {
             options.progress().accept("unpacking " + options.engine() + " into " + folder);
-            var distribution = ElasticsearchDistribution.unpack(options.home(), folder, options.engine(),
-                    LabPlan.certifiedHosts());
+            var distribution = ElasticsearchDistribution.unpack(folder, options.engine(), LabPlan.certifiedHosts());
             var access = new ClusterAccess(distribution, folder);
             ports = PrimaryCluster.Ports.free(options.layout());
             var network = started(new PrimaryNetwork(ports));
@@ -137,7 +138,7 @@ public final class Lab implements AutoCloseable {
             if (startsLate) {
                 own.startPipeline();
             }
-            copier = startCopier(LabPlan.DNS_NAME, LabPlan.ORDERS_INDEX, LabPlan.DRILL_INDEX);
+            copier = startCopier(LabPlan.DNS_NAME, Indices.ORDERS_INDEX, Indices.DRILL_INDEX);
             started(new LabFaults(primary, regions, processes));
             serdes = started(new EventSerdes(Map.of("schema.registry.url", registry.url().toString())));
             events = started(followEvents());
@@ -221,11 +222,13 @@ public final class Lab implements AutoCloseable {
     private static Map<String, String> logins(SecuredKafka secured) {
         try {
             for (var role : List.of(Role.RUN, Role.AGENT, Role.WRITER, Role.SERVE, Role.OPERATOR)) {
-                secured.users().addUser(EvenkeelProcesses.user(role), "lab-secret", role, new Topics());
+                secured.users()
+                        .addUser(EvenkeelProcesses.user(role), "lab-secret",
+                                Rights.acls(EvenkeelProcesses.user(role), role, new Topics()));
             }
             // A drill queues writes.
             for (var right : Rights.of(Role.PRODUCER, new Topics())) {
-                secured.users().grant(EvenkeelProcesses.user(Role.OPERATOR), right);
+                secured.users().grant(right.acls(EvenkeelProcesses.user(Role.OPERATOR)));
             }
         } catch (Exception failed) {
             throw new LabException("can't create a user on Kafka: " + failed.getMessage(), failed);

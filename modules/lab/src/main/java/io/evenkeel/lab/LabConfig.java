@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.time.Durations;
-import io.evenkeel.lab.elasticsearch.NodeLogin;
-import io.evenkeel.lab.kafka.SecuredListener;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.elasticsearch.NodeLogin;
+import io.evenkeel.testkit.kafka.SecuredListener;
+import io.evenkeel.testkit.receiver.LabPager;
+import io.evenkeel.testkit.receiver.LabReceiver;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -116,11 +119,11 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                 """.formatted(bootstrapServers(), region("\n  region: %s", layout.home()), replicas,
                 folder.resolve("state"), SecuredListener.properties(kafka), registry, vantages(),
                 awsRegion(LabPlan.REGION) + access.clusterSettings(LabPlan.PRIMARY), url(LabPlan.balancerHost()),
-                PrimaryCluster.NAME, seeds(), masters(), LabPlan.DATA_GROUP, LabPlan.CANARY_INDEX, pace(),
+                PrimaryCluster.NAME, seeds(), masters(), LabPlan.DATA_GROUP, Indices.CANARY_INDEX, pace(),
                 awsRegion(LabPlan.STANDBY_REGION) + access.clusterSettings(LabPlan.STANDBY), Lab.STANDBY_NAME,
-                standbyUrl(), standbyUrl(), LabPlan.CANARY_INDEX, pace(), dns(), LabPlan.ORDERS_INDEX,
-                LabPlan.DRILL_INDEX, LabPlan.TIME_FIELD, fast(", maxLag: " + Durations.text(LabPlan.MAX_LAG)), queueLag,
-                LabPlan.QUEUED_DRILL_INDEX, queueLag, access.writerSettings(),
+                standbyUrl(), standbyUrl(), Indices.CANARY_INDEX, pace(), dns(), Indices.ORDERS_INDEX,
+                Indices.DRILL_INDEX, Indices.TIME_FIELD, fast(", maxLag: " + Durations.text(LabPlan.MAX_LAG)), queueLag,
+                Indices.QUEUED_DRILL_INDEX, queueLag, access.writerSettings(),
                 fast("\n  actAfter: " + Durations.text(LabPlan.ACT_AFTER)
                         + "\n  failOverAfter: 6s\n  standbyProof: 5s"),
                 folder, receiver.pagerUrl(), folder.resolve("pager.key"), folder.resolve("chat.url"),

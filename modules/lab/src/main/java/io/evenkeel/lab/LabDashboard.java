@@ -1,6 +1,6 @@
 package io.evenkeel.lab;
 
-import io.evenkeel.lab.process.FreePorts;
+import io.evenkeel.testkit.process.FreePorts;
 import java.util.UUID;
 
 /** Where {@code evenkeel serve} listens in a lab, and a token that may do everything. */

@@ -3,12 +3,12 @@ package io.evenkeel.lab;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.evenkeel.core.remedy.CommandLine;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
-import io.evenkeel.lab.process.ChildCommand;
-import io.evenkeel.lab.process.ChildProcess;
-import io.evenkeel.lab.process.LabException;
-import io.evenkeel.lab.process.LabProcesses;
-import io.evenkeel.lab.process.LogTail;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.process.ChildCommand;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.LabException;
+import io.evenkeel.testkit.process.LabProcesses;
+import io.evenkeel.testkit.process.LogTail;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,14 +1,12 @@
 package io.evenkeel.lab;
 
-import io.evenkeel.lab.elasticsearch.Engine;
-import java.nio.file.Path;
+import io.evenkeel.testkit.elasticsearch.Engine;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
  * Options for the start of a lab.
  *
- * @param home folder of the installation, with {@code elasticsearch/} in it
  * @param evenkeel the command that starts Evenkeel, without a subcommand
  * @param strategy how a failover moves the service's DNS name
  * @param layout the Regions of Evenkeel and its agents
@@ -18,7 +16,7 @@ import java.util.function.Consumer;
  * @param progress receives a line for each step of the start
  * @param log receives a line for each event after the start
  */
-public record LabOptions(Path home, List<String> evenkeel, LabDnsStrategy strategy, LabLayout layout, Engine engine,
+public record LabOptions(List<String> evenkeel, LabDnsStrategy strategy, LabLayout layout, Engine engine,
         boolean secured, boolean realTimes, Consumer<String> progress, Consumer<String> log) {
     public LabOptions {
         evenkeel = List.copyOf(evenkeel);

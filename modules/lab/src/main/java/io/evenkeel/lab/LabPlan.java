@@ -22,17 +22,8 @@ public final class LabPlan {
     public static final String DATA_GROUP = "lab-data";
     public static final String TOPIC = "evenkeel-events";
     public static final String EVENT_BUS = "evenkeel";
-    public static final String CANARY_INDEX = "evenkeel-canary";
-    /** The index of {@code catchUp}. Applications write it directly, and {@link Copier} replicates it. */
-    public static final String ORDERS_INDEX = "orders";
-    /** The queued index. */
-    public static final String PRODUCTS_INDEX = "products";
-    /** The indices of drills: for direct writes, for queued ones, and for the client of {@link #PLAIN_NAME}. */
-    public static final String DRILL_INDEX = "evenkeel-drill";
-    static final String QUEUED_DRILL_INDEX = "evenkeel-drill-queued";
+    /** The index of a drill for the client of {@link #PLAIN_NAME}. */
     static final String COMPARED_DRILL_INDEX = "evenkeel-drill.compared";
-    public static final String REPOSITORY = "backups";
-    public static final String TIME_FIELD = "at";
     public static final Duration MAX_LAG = Duration.ofSeconds(10);
 
     /** AWS's Region and zones, as far as the lab's endpoint is concerned. */

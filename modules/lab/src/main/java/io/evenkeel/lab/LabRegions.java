@@ -1,8 +1,8 @@
 package io.evenkeel.lab;
 
-import io.evenkeel.lab.aws.RequestFaults;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
-import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.testkit.aws.RequestFaults;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.process.ChildProcess;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -7,7 +7,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

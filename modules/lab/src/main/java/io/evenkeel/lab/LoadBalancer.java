@@ -1,6 +1,6 @@
 package io.evenkeel.lab;
 
-import io.evenkeel.lab.process.LabException;
+import io.evenkeel.testkit.process.LabException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ConnectException;

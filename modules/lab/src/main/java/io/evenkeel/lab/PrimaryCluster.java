@@ -1,12 +1,12 @@
 package io.evenkeel.lab;
 
-import io.evenkeel.lab.aws.InstanceLauncher;
-import io.evenkeel.lab.elasticsearch.ElasticsearchDistribution;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNodeSpec;
-import io.evenkeel.lab.process.FreePorts;
-import io.evenkeel.lab.process.LabException;
-import io.evenkeel.lab.process.LabProcesses;
+import io.evenkeel.testkit.aws.InstanceLauncher;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabException;
+import io.evenkeel.testkit.process.LabProcesses;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

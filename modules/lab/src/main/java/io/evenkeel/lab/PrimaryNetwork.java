@@ -1,6 +1,6 @@
 package io.evenkeel.lab;
 
-import io.evenkeel.lab.process.SocketOwners;
+import io.evenkeel.testkit.process.SocketOwners;
 import java.net.Socket;
 import java.net.URI;
 import java.util.ArrayList;

@@ -1,6 +1,4 @@
-/**
- * {@code evenkeel agent}, which starts the probes, and {@code evenkeel node-health}.
- */
+/** {@code evenkeel agent} and {@code evenkeel node-health}. */
 @NullMarked
 package io.evenkeel.cli.agent;
 

@@ -2,10 +2,11 @@ package io.evenkeel.cli.alerts;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.channels.Channel.Receipt;
-import io.evenkeel.cli.config.ChannelConfig;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.server.config.ChannelConfig;
+import io.evenkeel.server.run.ChannelAdapters;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;

@@ -1,9 +1,6 @@
 package io.evenkeel.cli.drill;
 
 import io.evenkeel.actions.FailoverRehearsal;
-import io.evenkeel.cli.config.ConfigException;
-import io.evenkeel.cli.config.EvenkeelConfig;
-import io.evenkeel.cli.run.Rehearsals;
 import io.evenkeel.client.KafkaService;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.CatchUp;
@@ -15,6 +12,9 @@ import io.evenkeel.drills.load.ServiceAccess;
 import io.evenkeel.drills.load.WriteKind;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.probe.http.TlsTrust;
+import io.evenkeel.server.config.ConfigException;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.run.Rehearsals;
 import io.evenkeel.writer.QueuedIndex;
 import java.net.URI;
 import java.util.ArrayList;

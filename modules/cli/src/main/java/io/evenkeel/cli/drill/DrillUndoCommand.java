@@ -2,12 +2,12 @@ package io.evenkeel.cli.drill;
 
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.TextTable;
-import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.drills.Fault;
 import io.evenkeel.drills.ShellCommand;
 import io.evenkeel.drills.stage.StageFailure;
+import io.evenkeel.server.config.EvenkeelConfig;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

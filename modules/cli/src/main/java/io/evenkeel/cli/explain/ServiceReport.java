@@ -1,6 +1,5 @@
 package io.evenkeel.cli.explain;
 
-import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ServiceId;
@@ -9,6 +8,7 @@ import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.server.config.EvenkeelConfig;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;

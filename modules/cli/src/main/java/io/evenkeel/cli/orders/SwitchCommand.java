@@ -1,7 +1,7 @@
 package io.evenkeel.cli.orders;
 
 import io.evenkeel.admin.Orders;
-import io.evenkeel.cli.run.Rehearsals;
+import io.evenkeel.server.run.Rehearsals;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

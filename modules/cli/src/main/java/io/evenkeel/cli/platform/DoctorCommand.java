@@ -2,21 +2,13 @@ package io.evenkeel.cli.platform;
 
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
-import io.evenkeel.cli.config.EvenkeelConfig;
-import io.evenkeel.cli.platform.Finding.Level;
-import io.evenkeel.events.Topics;
-import io.evenkeel.events.kafka.KafkaFailures;
-import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.server.doctor.Doctor;
+import io.evenkeel.server.doctor.Finding;
+import io.evenkeel.server.doctor.Finding.Level;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,8 +23,6 @@ import picocli.CommandLine.Spec;
                 evenkeel doctor
                 evenkeel doctor --before   before the first start""")
 public final class DoctorCommand implements Callable<Integer> {
-
-    private static final String KAFKA = "kafka";
 
     @Mixin
     private ConfigOption config = new ConfigOption();
@@ -50,14 +40,7 @@ public final class DoctorCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         long start = System.nanoTime();
-        var results = new LinkedHashMap<String, List<Finding>>();
-        var running = new LinkedHashMap<String, CompletableFuture<List<Finding>>>();
-        var read = config.read();
-        groups(read).forEach((name, check) -> running.put(name, started(check)));
-        for (var group : running.entrySet()) {
-            results.put(group.getKey(),
-                    result(read, group.getKey(), group.getValue(), timeout.toNanos() - (System.nanoTime() - start)));
-        }
+        var results = new Doctor(config.read(), before, timeout).check();
         var seconds = (System.nanoTime() - start) / 1e9;
         if (output.isJson()) {
             output.printJson(results);
@@ -65,63 +48,6 @@ public final class DoctorCommand implements Callable<Integer> {
             print(results, seconds);
         }
         return count(results, Level.FAILED) > 0 ? 1 : 0;
-    }
-
-    private Map<String, Callable<List<Finding>>> groups(EvenkeelConfig read) {
-        var topics = new Topics(read.kafka().topicPrefix());
-        var kafka = new KafkaSettings(read.kafka().clientSettings());
-        var platform = new KafkaChecks(read, topics, kafka);
-        var pipeline = new PipelineChecks(read, topics, kafka);
-        var outside = new ClusterChecks(read);
-        var groups = new LinkedHashMap<String, Callable<List<Finding>>>();
-        groups.put("configuration", () -> List.of(Finding.OK));
-        groups.put(KAFKA, platform::brokers);
-        groups.put("schema registry", platform::registry);
-        if (!before) {
-            groups.put("pipeline", () -> pipeline.pipeline(Instant.now()));
-            groups.put("vantages", pipeline::vantages);
-            groups.put("failovers", pipeline::failovers);
-            groups.put("replacements", pipeline::replacements);
-            groups.put("orders", () -> pipeline.orders(Instant.now()));
-            groups.put("deliveries", () -> pipeline.deliveries(Instant.now()));
-            groups.putAll(new WriterChecks(read).groups());
-        }
-        groups.put("clusters", outside::clusters);
-        groups.put("auto scaling", outside::groups);
-        groups.put("route 53", outside::traffic);
-        groups.put("regions", new RegionChecks(read)::services);
-        groups.put("alerts", outside::alerts);
-        return groups;
-    }
-
-    private static CompletableFuture<List<Finding>> started(Callable<List<Finding>> check) {
-        var result = new CompletableFuture<List<Finding>>();
-        // A daemon, since the command ends at its limit.
-        Thread.ofPlatform().daemon().start(() -> {
-            try {
-                result.complete(check.call());
-            } catch (Exception | Error failed) {
-                result.completeExceptionally(failed);
-            }
-        });
-        return result;
-    }
-
-    /** What can't be checked is unknown, not well. */
-    private List<Finding> result(EvenkeelConfig read, String group, CompletableFuture<List<Finding>> running,
-            long nanos) throws InterruptedException {
-        try {
-            return running.get(Math.max(1, nanos), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException late) {
-            String text = "no answer within " + timeout.toSeconds() + " s";
-            // Everything else needs Kafka, so its silence is the failure to repair.
-            return List.of(group.equals(KAFKA)
-                    ? Finding.failed("Kafka at " + read.kafka().bootstrapServers() + ": " + text,
-                            "correct kafka.bootstrapServers, or start Kafka. On a busy machine, add: --timeout 1m")
-                    : Finding.skipped(text));
-        } catch (ExecutionException failed) {
-            return List.of(Finding.skipped(KafkaFailures.text(failed.getCause() == null ? failed : failed.getCause())));
-        }
     }
 
     private void print(Map<String, List<Finding>> results, double seconds) {

@@ -1,13 +1,13 @@
 package io.evenkeel.cli.run;
 
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.ConfigOption;
-import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.process.AdminSessions;
 import io.evenkeel.topology.policy.PolicyPublisher;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,8 @@
 package io.evenkeel.cli.run;
 
 import io.evenkeel.cli.ConfigOption;
-import io.evenkeel.cli.ShutdownSignal;
+import io.evenkeel.server.process.ShutdownSignal;
+import io.evenkeel.server.run.Pipeline;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,4 +1,4 @@
-/** {@code evenkeel run}: starts the topologies, the actions and the channels, and publishes the policy. */
+/** The commands that start the main process and publish its policy. */
 @NullMarked
 package io.evenkeel.cli.run;
 

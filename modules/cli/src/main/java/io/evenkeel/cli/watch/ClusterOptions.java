@@ -1,6 +1,7 @@
 package io.evenkeel.cli.watch;
 
-import io.evenkeel.cli.config.ConfigException;
+import io.evenkeel.server.config.ConfigException;
+import io.evenkeel.server.watch.NamedCluster;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package io.evenkeel.cli.watch;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.server.watch.Findings;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

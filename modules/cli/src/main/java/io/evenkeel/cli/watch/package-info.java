@@ -1,4 +1,4 @@
-/** {@code evenkeel watch}: all of Evenkeel but its actions in one process, to try it on a real cluster. */
+/** {@code evenkeel watch}: its options and its report. */
 @NullMarked
 package io.evenkeel.cli.watch;
 

@@ -2,8 +2,9 @@ package io.evenkeel.cli.writer;
 
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
-import io.evenkeel.cli.config.EvenkeelConfig;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.writer.WriterSetup;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.restore.IndexPlan;
 import io.evenkeel.writer.restore.Restore;

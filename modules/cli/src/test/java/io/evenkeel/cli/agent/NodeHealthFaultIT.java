@@ -3,14 +3,14 @@ package io.evenkeel.cli.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.evenkeel.lab.aws.AwsEndpoint;
-import io.evenkeel.lab.aws.AwsEndpointSettings;
-import io.evenkeel.lab.aws.InstanceLauncher;
-import io.evenkeel.lab.elasticsearch.ElasticsearchDistribution;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNodeSpec;
-import io.evenkeel.lab.process.FreePorts;
-import io.evenkeel.lab.process.LabProcesses;
+import io.evenkeel.testkit.aws.AwsEndpoint;
+import io.evenkeel.testkit.aws.AwsEndpointSettings;
+import io.evenkeel.testkit.aws.InstanceLauncher;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabProcesses;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -53,7 +53,7 @@ final class NodeHealthFaultIT {
                 var http = HttpClient.newHttpClient()) {
             var node = new ElasticsearchNode(
                     ElasticsearchNodeSpec.alone("one", "primary", "127.0.0.1", FreePorts.find(), FreePorts.find(), "a"),
-                    ElasticsearchDistribution.unpack(Path.of("target/dist"), folder), processes);
+                    ElasticsearchDistribution.unpack(folder), processes);
             var process = startNodeHealth(node.url(), aws.uri());
             try {
                 await().atMost(LIMIT).until(() -> published(aws, "Maximum", CLUSTER, INSTANCE).contains(0.0));

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.events.Topics;
-import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.FreePorts;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.FreePorts;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs a real {@code evenkeel agent}. */
 final class AgentCommandIT {
 
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
     private static final Duration START = Duration.ofSeconds(60);
 
     @TempDir

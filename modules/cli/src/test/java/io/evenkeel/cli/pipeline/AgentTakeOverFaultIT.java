@@ -11,8 +11,8 @@ import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.core.probe.ProbeResult.Purpose;
 import io.evenkeel.events.Topics;
-import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.ChildProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +33,7 @@ final class AgentTakeOverFaultIT {
     private static final Duration TAKEN_OVER = Duration.ofSeconds(15);
     private static final int NODES = 24;
     private static final int THRESHOLD = 12;
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
 
     @TempDir
     Path folder;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.events.Topics;
-import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Kills one of two pipelines repeatedly while nodes fail and recover. No notification may get lost. */
 final class AlertsFaultIT {
 
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final int KILLS = 6;
     private static final List<String> CLUSTERS = IntStream.range(0, 5).mapToObj(i -> "c" + i).toList();

@@ -9,8 +9,8 @@ import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
-import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** From a probe result to a webhook: {@code evenkeel run} as a process, with a real broker. */
 final class AlertsIT {
 
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @TempDir

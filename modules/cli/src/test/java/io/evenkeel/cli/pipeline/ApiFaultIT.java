@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.events.Topics;
-import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.ChildProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Uses the HTTP API of {@code evenkeel serve} beside a running pipeline, with a real broker. */
 final class ApiFaultIT {
 
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String TOKEN = "the-token-of-ann-in-this-test";
     private static final String SILENCES = "/api/v1/silences";

@@ -13,9 +13,6 @@ import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.core.probe.ProbeResult.Purpose;
 import io.evenkeel.events.Topics;
-import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.ChildProcess;
-import io.evenkeel.lab.process.FreePorts;
 import io.evenkeel.probe.AgentSettings;
 import io.evenkeel.probe.ClusterSettings;
 import io.evenkeel.probe.ProbeAgent;
@@ -24,6 +21,9 @@ import io.evenkeel.probe.discovery.AutoScalingGroups;
 import io.evenkeel.probe.discovery.DiscoverySettings;
 import io.evenkeel.probe.discovery.StaticNode;
 import io.evenkeel.probe.http.Credentials;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ final class ConfirmationFaultIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     /** Far below the interval of 30 s. About 0.7 s were measured. */
     private static final Duration AT_ONCE = Duration.ofSeconds(5);
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
     private static final List<Vantage> VANTAGES = List.of(new Vantage("a", "zone-1"), new Vantage("b", "zone-2"));
     private static final List<String> KILLED = List.of("killed-1", "killed-2", "killed-3", "killed-4", "killed-5");
 

@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.events.Topics;
-import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.ChildProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ExplainIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
     private static final String TWICE = "failureThreshold: 2";
 
     @TempDir

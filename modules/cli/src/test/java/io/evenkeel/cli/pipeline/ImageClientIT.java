@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.github.dockerjava.api.model.Bind;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.events.Topics;
-import io.evenkeel.lab.kafka.SharedKafka;
+import io.evenkeel.testkit.kafka.SharedKafka;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import org.testcontainers.containers.GenericContainer;
 @EnabledIfSystemProperty(named = "evenkeel.image", matches = ".+")
 final class ImageClientIT {
 
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     @TempDir

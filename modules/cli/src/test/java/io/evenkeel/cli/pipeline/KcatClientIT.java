@@ -11,8 +11,8 @@ import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Topics;
-import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.ChildProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class KcatClientIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
     private static final String RESULTS = TOPICS.probeResults().name();
     private static final String MURMUR2 = "partitioner=murmur2_random";
     /** A cluster for which the default partitioner of librdkafka chooses another partition than Kafka's. */

@@ -18,7 +18,7 @@ import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.events.kafka.EventPublisher;
-import io.evenkeel.lab.kafka.SharedKafka;
+import io.evenkeel.testkit.kafka.SharedKafka;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class LargeFleetFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
     private static final List<ClusterId> CLUSTERS =
             IntStream.range(0, 200).mapToObj(i -> new ClusterId("c" + i)).toList();
     private static final int NODES = 100;

@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.admin.FleetView;
 import io.evenkeel.admin.log.ReadFailedException;
-import io.evenkeel.cli.AdminSessions;
-import io.evenkeel.cli.config.ConfigFile;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
@@ -26,8 +24,10 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.registry.RegistryClient;
 import io.evenkeel.events.serde.EventSerdes;
-import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.server.process.AdminSessions;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.ChildProcess;
 import io.evenkeel.topology.run.Changelogs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +66,7 @@ final class LostStateFaultIT {
 
     @TempDir
     Path folder;
-    private final Topics topics = SharedKafka.topics();
+    private final Topics topics = new Topics(SharedKafka.topicPrefix());
     private final AtomicLong counter = new AtomicLong();
     private PipelineBench bench;
     private ChildProcess run;

@@ -7,9 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.admin.log.KafkaEventLog;
 import io.evenkeel.admin.log.TopicTable;
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.PrintedCommands;
-import io.evenkeel.cli.config.ConfigFile;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ClusterUuids;
 import io.evenkeel.core.cluster.NodeId;
@@ -23,8 +21,10 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
-import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.server.process.AdminSessions;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.ChildProcess;
 import io.evenkeel.topology.run.Changelogs;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Orders and configuration files with a real {@code evenkeel run}, broker and schema registry. */
 final class OrdersIT {
 
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @TempDir

@@ -10,15 +10,15 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.serde.EventSerdes;
-import io.evenkeel.lab.aws.AwsEndpoint;
-import io.evenkeel.lab.aws.AwsEndpointSettings;
-import io.evenkeel.lab.aws.InstanceLauncher;
-import io.evenkeel.lab.kafka.KafkaBroker;
-import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.ChildCommand;
-import io.evenkeel.lab.process.ChildProcess;
-import io.evenkeel.lab.process.FreePorts;
-import io.evenkeel.lab.process.LabProcesses;
+import io.evenkeel.testkit.aws.AwsEndpoint;
+import io.evenkeel.testkit.aws.AwsEndpointSettings;
+import io.evenkeel.testkit.aws.InstanceLauncher;
+import io.evenkeel.testkit.kafka.KafkaBroker;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.ChildCommand;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabProcesses;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -60,7 +60,7 @@ final class PipelineBench implements AutoCloseable {
      * Uses the broker that all tests share.
      *
      * @param folder is created, and deleted by {@link #close}
-     * @param topics from {@link SharedKafka#topics}, deleted by {@link #close}
+     * @param topics from {@link SharedKafka#topicPrefix}, deleted by {@link #close}
      * @param clusters ids of clusters in which one failure makes a node DOWN and one success makes it UP
      */
     PipelineBench(Path folder, Topics topics, List<String> clusters) throws IOException {

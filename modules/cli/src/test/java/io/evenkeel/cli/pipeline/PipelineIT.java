@@ -13,8 +13,8 @@ import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.DeadLetters;
-import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.ChildProcess;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class PipelineIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
     private static final String SUBJECT = TOPICS.probeResults().name() + "-io.evenkeel.events.avro.ProbeResult";
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.lab.dns.DnsServer;
-import io.evenkeel.lab.kafka.SharedKafka;
+import io.evenkeel.events.Topics;
+import io.evenkeel.testkit.dns.DnsServer;
+import io.evenkeel.testkit.kafka.SharedKafka;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -36,7 +37,7 @@ final class RehearsalFaultIT {
 
     @Test
     void whatAFailoverWouldMissIsAnAlertOnTheFirstDay() throws Exception {
-        var topics = SharedKafka.topics();
+        var topics = new Topics(SharedKafka.topicPrefix());
         try (var bench = new PipelineBench(folder.resolve("bench"), topics, List.of());
                 var dns = DnsServer.start(bench.aws().publishedZones(), 0)) {
             var services = services(bench, dns.address().getPort());

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.evenkeel.lab.process.ChildProcess;
-import io.evenkeel.lab.process.Signals;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.Signals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,14 +10,14 @@ import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.rights.Right;
 import io.evenkeel.events.rights.Rights;
 import io.evenkeel.events.rights.Role;
-import io.evenkeel.lab.LabReceiver;
-import io.evenkeel.lab.aws.AutoScalingGroupSpec;
-import io.evenkeel.lab.aws.AutoScalingInstance;
-import io.evenkeel.lab.kafka.SecuredKafka;
-import io.evenkeel.lab.kafka.SecuredListener;
-import io.evenkeel.lab.process.ChildProcess;
-import io.evenkeel.lab.process.FreePorts;
-import io.evenkeel.lab.process.LabProcesses;
+import io.evenkeel.testkit.aws.AutoScalingGroupSpec;
+import io.evenkeel.testkit.aws.AutoScalingInstance;
+import io.evenkeel.testkit.kafka.SecuredKafka;
+import io.evenkeel.testkit.kafka.SecuredListener;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabProcesses;
+import io.evenkeel.testkit.receiver.LabReceiver;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -104,7 +104,7 @@ final class SecuredClusterFaultIT {
             awaitReady(role, "503", "Kafka refuses the login");
         }
         for (var role : PORTS.keySet()) {
-            kafka.users().addUser(user(role), "secret", role, TOPICS);
+            kafka.users().addUser(user(role), "secret", Rights.acls(user(role), role, TOPICS));
         }
         awaitAllReady();
         PipelineBench.arm(folder.resolve(user(Role.RUN) + ".yaml").toString());
@@ -279,7 +279,7 @@ final class SecuredClusterFaultIT {
     @MethodSource("rights")
     void aMissingRightIsNamedAndEndsNothing(Role role, Right right) throws Exception {
         int messages = people.chat().messages().size();
-        kafka.users().revoke(user(role), right);
+        kafka.users().revoke(right.acls(user(role)));
         String victim = aNodeDies();
         try {
             awaitReady(role, "503");
@@ -288,7 +288,7 @@ final class SecuredClusterFaultIT {
             String outcome = await().atMost(LIMIT).until(() -> outcome(victim, messages), text -> !text.isEmpty());
             System.out.println(role + " without " + right.operations() + " on " + right.names() + ": " + outcome);
         } finally {
-            kafka.users().grant(user(role), right);
+            kafka.users().grant(right.acls(user(role)));
         }
         awaitReplaced(victim);
         awaitAllReady();

@@ -7,11 +7,11 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.rights.Right;
 import io.evenkeel.events.rights.Rights;
 import io.evenkeel.events.rights.Role;
-import io.evenkeel.lab.kafka.SecuredKafka;
-import io.evenkeel.lab.kafka.SecuredListener;
-import io.evenkeel.lab.process.ChildProcess;
-import io.evenkeel.lab.process.FreePorts;
-import io.evenkeel.lab.process.LabProcesses;
+import io.evenkeel.testkit.kafka.SecuredKafka;
+import io.evenkeel.testkit.kafka.SecuredListener;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabProcesses;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -98,23 +98,23 @@ final class SecuredPipelineFaultIT {
     void runNamesWhatKafkaRefusesAndGoesOnWithoutARestart() throws Exception {
         var run = bench.evenkeel("run", List.of("run", "--config", configuration()));
         awaitReady(run, "503", "Kafka refuses the login");
-        kafka.users().addUser("run", "first", Role.RUN, topics);
+        kafka.users().addUser("run", "first", Rights.acls("run", Role.RUN, topics));
         awaitReady(run, "200");
 
         var settings = new Right(ResourceType.TOPIC, List.of("acme."), true, Set.of(AclOperation.DESCRIBE_CONFIGS));
-        kafka.users().revoke("run", settings);
+        kafka.users().revoke(settings.acls("run"));
         awaitReady(run, "503", "--operation DescribeConfigs --topic acme.");
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(PipelineBench.call(0, "alerts", "--config", configuration()))
                         .contains("lacks rights on Kafka"));
-        kafka.users().grant("run", settings);
+        kafka.users().grant(settings.acls("run"));
         awaitReady(run, "200");
 
         var transactions = Rights.of(Role.RUN, topics).getLast();
-        kafka.users().revoke("run", transactions);
+        kafka.users().revoke(transactions.acls("run"));
         awaitReady(run, "503",
                 "kafka-acls.sh --add --allow-principal User:run --operation Write --transactional-id acme.");
-        kafka.users().grant("run", transactions);
+        kafka.users().grant(transactions.acls("run"));
         awaitReady(run, "200");
 
         kafka.users().setPassword("run", "second");

@@ -3,8 +3,8 @@ package io.evenkeel.cli.pipeline;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.lab.process.ChildProcess;
-import io.evenkeel.lab.process.Signals;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.Signals;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

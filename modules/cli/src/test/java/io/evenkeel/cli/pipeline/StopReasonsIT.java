@@ -8,10 +8,8 @@ import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.FleetView;
 import io.evenkeel.admin.status.ClusterRow;
 import io.evenkeel.admin.status.FleetStatus;
-import io.evenkeel.cli.AdminSessions;
 import io.evenkeel.cli.Evenkeel;
 import io.evenkeel.cli.PrintedCommands;
-import io.evenkeel.cli.config.ConfigFile;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
@@ -31,9 +29,12 @@ import io.evenkeel.core.probe.Proof;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
-import io.evenkeel.lab.aws.AutoScalingGroupSpec;
-import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.server.process.AdminSessions;
+import io.evenkeel.testkit.aws.AutoScalingGroupSpec;
+import io.evenkeel.testkit.aws.InstancesWithoutProcess;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.ChildProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -69,7 +70,7 @@ final class StopReasonsIT {
 
     @TempDir
     Path folder;
-    private final Topics topics = SharedKafka.topics();
+    private final Topics topics = new Topics(SharedKafka.topicPrefix());
     private PipelineBench bench;
     private EventPublisher publisher;
     private ChildProcess run;

@@ -22,8 +22,9 @@ import io.evenkeel.events.Tick;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
-import io.evenkeel.lab.aws.AutoScalingGroupSpec;
-import io.evenkeel.lab.kafka.SharedKafka;
+import io.evenkeel.testkit.aws.AutoScalingGroupSpec;
+import io.evenkeel.testkit.aws.InstancesWithoutProcess;
+import io.evenkeel.testkit.kafka.SharedKafka;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +51,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class StopsIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
     private static final Vantage VANTAGE = new Vantage("vantage-a", "zone-a");
     private static final ProbeResult.Timing TIMING =
             new ProbeResult.Timing(Duration.ofMillis(3), Duration.ZERO, Duration.ofSeconds(2));

@@ -7,8 +7,8 @@ import io.evenkeel.cli.pipeline.RecordedEvents.Seen;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.events.Topics;
-import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.ChildProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class TakeOverFaultIT {
     private static final Duration TAKEN_OVER = Duration.ofSeconds(30);
     /** .ci/full kills more often than every CI run does. */
     private static final int ROUNDS = System.getenv("EVENKEEL_FULL_TESTS") == null ? 3 : 20;
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
 
     @TempDir
     Path folder;

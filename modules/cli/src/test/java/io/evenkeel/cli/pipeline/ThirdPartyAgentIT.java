@@ -10,8 +10,8 @@ import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.registry.ConfluentAvroSerializer;
-import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.ChildProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ThirdPartyAgentIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
     /** The vantage of the example. */
     private static final Vantage VANTAGE = new Vantage("us-east-1a", "us-east-1a");
 

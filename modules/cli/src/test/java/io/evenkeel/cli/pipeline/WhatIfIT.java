@@ -24,8 +24,8 @@ import io.evenkeel.core.probe.Proof;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
-import io.evenkeel.lab.kafka.SharedKafka;
-import io.evenkeel.lab.process.ChildProcess;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.ChildProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class WhatIfIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
     private static final List<Vantage> VANTAGES = List.of(new Vantage("vantage-a", "zone-a"));
     private static final ProbeResult.Timing TIMING =
             new ProbeResult.Timing(Duration.ofMillis(3), Duration.ZERO, Duration.ofSeconds(2));

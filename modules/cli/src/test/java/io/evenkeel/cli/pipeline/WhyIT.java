@@ -17,7 +17,7 @@ import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.TopicBootstrap;
-import io.evenkeel.lab.kafka.SharedKafka;
+import io.evenkeel.testkit.kafka.SharedKafka;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code why} with the keys that people see in alerts and notifications. */
 final class WhyIT {
 
-    private static final Topics TOPICS = SharedKafka.topics();
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
 
     @TempDir
     private Path folder;

@@ -3,15 +3,15 @@ package io.evenkeel.cli.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.cli.Evenkeel;
-import io.evenkeel.lab.ApiKey;
-import io.evenkeel.lab.Indices;
-import io.evenkeel.lab.elasticsearch.ElasticsearchDistribution;
-import io.evenkeel.lab.elasticsearch.ElasticsearchHealth;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNodeSpec;
-import io.evenkeel.lab.elasticsearch.Engine;
-import io.evenkeel.lab.process.FreePorts;
-import io.evenkeel.lab.process.LabProcesses;
+import io.evenkeel.testkit.elasticsearch.ApiKey;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.elasticsearch.Engine;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabProcesses;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -38,8 +38,7 @@ final class SecuredDoctorFaultIT {
     @BeforeEach
     void startNode() throws IOException {
         processes = LabProcesses.over(Files.createTempDirectory("evenkeel-doctor-"));
-        distribution = ElasticsearchDistribution.unpack(Path.of("target/dist"), processes.folder(),
-                Engine.ELASTICSEARCH_8, HOSTS);
+        distribution = ElasticsearchDistribution.unpack(processes.folder(), Engine.ELASTICSEARCH_8, HOSTS);
         node = new ElasticsearchNode(ElasticsearchNodeSpec.alone("node", "shop", HOSTS.getFirst(),
                 FreePorts.find(HOSTS), FreePorts.find(HOSTS), "zone-a"), distribution, processes);
         node.start();

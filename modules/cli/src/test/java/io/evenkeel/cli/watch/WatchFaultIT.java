@@ -4,20 +4,20 @@ import static io.evenkeel.cli.watch.WatchTest.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.evenkeel.cli.config.ConfigFile;
 import io.evenkeel.events.json.Json;
-import io.evenkeel.lab.ApiKey;
-import io.evenkeel.lab.Indices;
-import io.evenkeel.lab.elasticsearch.ElasticsearchDistribution;
-import io.evenkeel.lab.elasticsearch.ElasticsearchHealth;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNodeSpec;
-import io.evenkeel.lab.elasticsearch.Engine;
-import io.evenkeel.lab.elasticsearch.NodeLogin;
-import io.evenkeel.lab.process.ChildCommand;
-import io.evenkeel.lab.process.ChildProcess;
-import io.evenkeel.lab.process.FreePorts;
-import io.evenkeel.lab.process.LabProcesses;
+import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.testkit.elasticsearch.ApiKey;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.elasticsearch.Engine;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.elasticsearch.NodeLogin;
+import io.evenkeel.testkit.process.ChildCommand;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabProcesses;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -65,7 +65,7 @@ final class WatchFaultIT {
 
     @Test
     void itShowsTwoClustersChangesNothingAndLeavesNothingBehind() throws Exception {
-        var distribution = ElasticsearchDistribution.unpack(HOME, processes.folder());
+        var distribution = ElasticsearchDistribution.unpack(processes.folder());
         var nodes = Stream.of(0, 1)
                 .map(i -> new ElasticsearchNode(ElasticsearchNodeSpec.alone("node-" + i, "shop-" + i, HOSTS.get(i),
                         httpPort, transportPort, "zone-a"), distribution, processes))
@@ -106,7 +106,7 @@ final class WatchFaultIT {
     @Test
     @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".*")
     void itExplainsASecuredClusterWhoseNodesHaveAllRoles() throws Exception {
-        var distribution = ElasticsearchDistribution.unpack(HOME, processes.folder(), Engine.ELASTICSEARCH_8, HOSTS);
+        var distribution = ElasticsearchDistribution.unpack(processes.folder(), Engine.ELASTICSEARCH_8, HOSTS);
         var nodes = Stream.of(0, 1, 2).map(i -> new ElasticsearchNode(oneOfThree(i), distribution, processes)).toList();
         nodes.forEach(ElasticsearchNode::start);
         ElasticsearchHealth.awaitGreen(nodes, LIMIT, _ -> {});

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.evenkeel.events.json.Json;
-import io.evenkeel.lab.Indices;
+import io.evenkeel.testkit.elasticsearch.Indices;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -10,7 +10,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.cli.Evenkeel;
-import io.evenkeel.cli.config.ConfigFile;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.facts.QueueReading;
@@ -18,7 +17,9 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicBootstrap;
-import io.evenkeel.lab.kafka.SharedKafka;
+import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.server.writer.WriterSetup;
+import io.evenkeel.testkit.kafka.SharedKafka;
 import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.apply.CopyStatus;
@@ -66,7 +67,7 @@ final class TestIndex implements AutoCloseable {
     private static final Duration CHECKPOINT_INTERVAL = Duration.ofMillis(200);
 
     final String name = "products-" + UUID.randomUUID().toString().substring(0, 8);
-    final Topics topics = SharedKafka.topics();
+    final Topics topics = new Topics(SharedKafka.topicPrefix());
     final String topic = topics.prefix() + "writes.search." + name;
     final Admin admin;
     URI standbyUrl;

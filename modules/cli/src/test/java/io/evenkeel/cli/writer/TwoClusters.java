@@ -3,15 +3,15 @@ package io.evenkeel.cli.writer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.events.json.Json;
-import io.evenkeel.lab.Indices;
-import io.evenkeel.lab.elasticsearch.ElasticsearchDistribution;
-import io.evenkeel.lab.elasticsearch.ElasticsearchHealth;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNodeSpec;
-import io.evenkeel.lab.elasticsearch.Engine;
-import io.evenkeel.lab.elasticsearch.NodeLogin;
-import io.evenkeel.lab.process.FreePorts;
-import io.evenkeel.lab.process.LabProcesses;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.elasticsearch.Engine;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.elasticsearch.NodeLogin;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabProcesses;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ final class TwoClusters implements AutoCloseable {
         processes = LabProcesses.over(folder);
         var engine = Engine.valueOf(
                 System.getProperty("writer.engine", "elasticsearch-9").toUpperCase(Locale.ROOT).replace('-', '_'));
-        distribution = ElasticsearchDistribution.unpack(Path.of("target/dist"), folder, engine, List.of("127.0.0.1"));
+        distribution = ElasticsearchDistribution.unpack(folder, engine, List.of("127.0.0.1"));
         password = Files.writeString(folder.resolve("password"), NodeLogin.PASSWORD);
         var snapshots = Files.setPosixFilePermissions(Files.createDirectory(folder.resolve("snapshots")),
                 PosixFilePermissions.fromString("rwxrwxrwx"));

@@ -23,7 +23,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.events.json.Json;
-import io.evenkeel.lab.kafka.SharedKafka;
+import io.evenkeel.testkit.kafka.SharedKafka;
 import io.evenkeel.writer.ClusterAccess;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.apply.RejectedWrites;

@@ -8,7 +8,7 @@ import static io.evenkeel.core.alert.AlertName.WRITES_DELAYED;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.cli.OwnCommandLine;
+import io.evenkeel.cli.Evenkeel;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.ProblemReported;
@@ -16,16 +16,17 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.embedded.registry.SchemaRegistry;
 import io.evenkeel.events.kafka.TopicReader;
 import io.evenkeel.events.serde.EventSerdes;
-import io.evenkeel.lab.kafka.KafkaBroker;
-import io.evenkeel.lab.process.ChildCommand;
-import io.evenkeel.lab.process.ChildProcess;
-import io.evenkeel.lab.process.FreePorts;
+import io.evenkeel.testkit.kafka.KafkaBroker;
+import io.evenkeel.testkit.process.ChildCommand;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -87,7 +88,9 @@ final class WriterProcessFaultIT {
         var folder = clusters.processes().folder();
         var file =
                 Files.writeString(folder.resolve(port + ".yaml"), index.configuration(registry.url().toString(), port));
-        var command = new ArrayList<>(OwnCommandLine.words());
+        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
+                Evenkeel.class.getName()));
         command.add(1, "-Xmx64m");
         command.addAll(List.of("writer", "--config", file.toString()));
         writers.add(clusters.processes()

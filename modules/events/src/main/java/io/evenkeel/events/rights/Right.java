@@ -5,7 +5,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.utils.SecurityUtils;
 
@@ -27,6 +32,16 @@ public record Right(ResourceType resource, List<String> names, boolean prefixed,
 
     boolean covers(String name) {
         return prefixed ? names.stream().anyMatch(name::startsWith) : names.contains(name);
+    }
+
+    /** The same in the types of Kafka's admin client. */
+    public List<AclBinding> acls(String user) {
+        return names.stream()
+                .map(name -> new ResourcePattern(resource, name, prefixed ? PatternType.PREFIXED : PatternType.LITERAL))
+                .flatMap(pattern -> operations.stream()
+                        .map(operation -> new AclBinding(pattern,
+                                new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.ALLOW))))
+                .toList();
     }
 
     /** The command that grants it, such as {@code kafka-acls.sh --add --allow-principal User:agent ...}. */

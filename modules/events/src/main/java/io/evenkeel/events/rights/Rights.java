@@ -14,6 +14,7 @@ import io.evenkeel.events.Topics;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 
@@ -21,6 +22,11 @@ import org.apache.kafka.common.resource.ResourceType;
 public final class Rights {
 
     private Rights() {}
+
+    /** All rights of a role, in the types of Kafka's admin client. */
+    public static List<AclBinding> acls(String user, Role role, Topics topics) {
+        return of(role, topics).stream().flatMap(right -> right.acls(user).stream()).toList();
+    }
 
     public static List<Right> of(Role role, Topics topics) {
         String prefix = topics.prefix();

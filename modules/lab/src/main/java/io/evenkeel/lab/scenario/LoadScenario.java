@@ -11,7 +11,8 @@ import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPlan;
-import io.evenkeel.lab.elasticsearch.Engine;
+import io.evenkeel.testkit.elasticsearch.Engine;
+import io.evenkeel.testkit.elasticsearch.Indices;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -118,7 +119,7 @@ final class LoadScenario {
     }
 
     private Load.Result search(ElasticsearchClient client) throws IOException {
-        var found = client.search(search -> search.index(LabPlan.PRODUCTS_INDEX).size(1), Object.class);
+        var found = client.search(search -> search.index(Indices.PRODUCTS_INDEX).size(1), Object.class);
         return cache.ageOf(found).isPresent() ? Load.Result.STALE : Load.Result.OK;
     }
 

@@ -12,7 +12,7 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.lab.LabPlan;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
 import java.time.Duration;
 
 /** Scenarios in which a node or an agent dies. */

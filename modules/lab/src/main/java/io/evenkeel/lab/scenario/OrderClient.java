@@ -1,9 +1,8 @@
 package io.evenkeel.lab.scenario;
 
 import io.evenkeel.events.json.Json;
-import io.evenkeel.lab.Indices;
-import io.evenkeel.lab.LabPlan;
-import io.evenkeel.lab.elasticsearch.NodeLogin;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.elasticsearch.NodeLogin;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -38,12 +37,12 @@ final class OrderClient implements AutoCloseable {
 
     private void write() {
         String id = UUID.randomUUID().toString();
-        var request = HttpRequest.newBuilder(node.get().resolve("/" + LabPlan.ORDERS_INDEX + "/_doc/" + id))
+        var request = HttpRequest.newBuilder(node.get().resolve("/" + Indices.ORDERS_INDEX + "/_doc/" + id))
                 .timeout(Duration.ofSeconds(10))
                 .header("Authorization", NodeLogin.HEADER)
                 .header("Content-Type", "application/json")
                 .PUT(HttpRequest.BodyPublishers
-                        .ofString("{\"%s\": \"%s\"}".formatted(LabPlan.TIME_FIELD, Instant.now())))
+                        .ofString("{\"%s\": \"%s\"}".formatted(Indices.TIME_FIELD, Instant.now())))
                 .build();
         int status = http.sendAsync(request, HttpResponse.BodyHandlers.discarding())
                 .thenApply(HttpResponse::statusCode)
@@ -67,7 +66,7 @@ final class OrderClient implements AutoCloseable {
     /** How many acknowledged orders this cluster lacks. */
     long countLost(URI cluster) {
         String ids = acknowledged.stream().collect(Collectors.joining("\",\"", "{\"ids\": [\"", "\"]}"));
-        var found = Json.tree(Indices.call(cluster, "POST", "/" + LabPlan.ORDERS_INDEX + "/_mget?_source=false", ids));
+        var found = Json.tree(Indices.call(cluster, "POST", "/" + Indices.ORDERS_INDEX + "/_mget?_source=false", ids));
         return found.required("docs").valueStream().filter(order -> !order.path("found").asBoolean()).count();
     }
 

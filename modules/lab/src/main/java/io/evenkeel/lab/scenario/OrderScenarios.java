@@ -9,11 +9,11 @@ import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.CommandResult;
-import io.evenkeel.lab.Indices;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPlan;
-import io.evenkeel.lab.elasticsearch.ElasticsearchHealth;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.Indices;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
@@ -81,7 +81,7 @@ final class OrderScenarios {
 
             stage.act("a new, empty cluster is built", this::rebuildPrimary);
             awaitOutput("a failback is refused", "primary/products needs restore", switchTo(LabPlan.PRIMARY));
-            var restore = List.of("restore", LabPlan.PRIMARY.value(), "--repository", LabPlan.REPOSITORY, "--yes");
+            var restore = List.of("restore", LabPlan.PRIMARY.value(), "--repository", Indices.REPOSITORY, "--yes");
             requireSuccess(restore, lab.command(restore));
             stage.await("the primary has every product", () -> products.isApplied(lab.primaryUrl()), STEP_WITHIN);
         }

@@ -1,7 +1,7 @@
 package io.evenkeel.lab.scenario;
 
-import io.evenkeel.lab.LabPager.Page;
 import io.evenkeel.lab.LabPlan;
+import io.evenkeel.testkit.receiver.LabPager.Page;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

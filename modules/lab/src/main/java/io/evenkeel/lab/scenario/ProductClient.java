@@ -4,9 +4,9 @@ import io.evenkeel.client.KafkaService;
 import io.evenkeel.client.QueuedWrites;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.json.Json;
-import io.evenkeel.lab.Indices;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPlan;
+import io.evenkeel.testkit.elasticsearch.Indices;
 import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /** An application that queues new products with Evenkeel's Java client, and remembers what was acknowledged. */
 final class ProductClient implements AutoCloseable {
 
-    private static final String INDEX = LabPlan.PRODUCTS_INDEX;
+    private static final String INDEX = Indices.PRODUCTS_INDEX;
 
     private final KafkaService kafka;
     private final QueuedWrites queue;

@@ -12,7 +12,7 @@ import io.evenkeel.lab.AlarmSwitch;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabLayout;
 import io.evenkeel.lab.LabPlan;
-import io.evenkeel.lab.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;

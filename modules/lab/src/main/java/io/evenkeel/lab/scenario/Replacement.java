@@ -9,8 +9,8 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.lab.LabPlan;
-import io.evenkeel.lab.elasticsearch.ElasticsearchHealth;
-import io.evenkeel.lab.process.LabException;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
+import io.evenkeel.testkit.process.LabException;
 import java.time.Duration;
 import java.util.Set;
 

@@ -1,0 +1,207 @@
+package io.evenkeel.actions.elasticsearch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.actions.Effect;
+import io.evenkeel.core.action.CallResult;
+import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.Command.ClusterTask;
+import io.evenkeel.core.action.Command.ClusterTask.Kind;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.facts.QueueProbe;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabProcesses;
+import java.net.URI;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Write blocks and allocation exclusions on a real node, beside those that people have set. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ClusterTasksFaultIT {
+
+    private static final String HOST = "127.0.47.1";
+    private static final ClusterId REAL = new ClusterId("real");
+    /** The same node, so it has always caught up. */
+    private static final ClusterId TWIN = new ClusterId("twin");
+    private static final ServiceId SERVICE = new ServiceId("search");
+    private static final String EXCLUDED = "cluster.routing.allocation.exclude._id";
+
+    private final LabProcesses processes = LabProcesses.over(Files.createTempDirectory("evenkeel-tasks-it"));
+    private final SSLContext tls = SSLContext.getDefault();
+    private final ElasticsearchNode node;
+    private final String nodeId;
+
+    ClusterTasksFaultIT() throws Exception {
+        int port = FreePorts.find(List.of(HOST));
+        var spec = ElasticsearchNodeSpec.alone("n1", "it", HOST, port, port + 1, "zone-a");
+        node = new ElasticsearchNode(spec, ElasticsearchDistribution.unpack(processes.folder()), processes);
+        node.start();
+        ElasticsearchHealth.awaitGreen(List.of(node), Duration.ofMinutes(3), _ -> {});
+        nodeId = call("GET", "/_cluster/state/master_node", "").path("master_node").asText();
+    }
+
+    @AfterAll
+    void stop() {
+        processes.close();
+    }
+
+    @AfterEach
+    void reset() {
+        call("PUT", "/_cluster/settings", "{'persistent': {'cluster.*': null}, 'transient': {'cluster.*': null}}");
+        call("DELETE", "/orders-1,orders-2,orders-3?ignore_unavailable=true", "");
+    }
+
+    private JsonNode call(String method, String path, String body) {
+        return Json.tree(Indices.call(node.url(), method, path, body.replace('\'', '"')));
+    }
+
+    private void write(String index) {
+        call("POST", "/" + index + "/_doc", "{'at': '2026-12-25T10:00:00Z'}");
+    }
+
+    private Effect effect(Kind kind) {
+        return effect(kind, nodeId, Duration.ofSeconds(30));
+    }
+
+    /** One of the two addresses of each cluster is dead. */
+    private Effect effect(Kind kind, String id, Duration timeout) {
+        var urls = List.of(URI.create("http://127.0.0.1:1"), node.url());
+        var clusters =
+                Stream.of(REAL, TWIN).map(cluster -> new AdminAccess(cluster, urls, () -> "", () -> tls)).toList();
+        var service = new DecisionPolicy.Service(SERVICE, REAL, TWIN,
+                new CatchUp(List.of("orders-*"), "at", CatchUp.MAX_LAG));
+        Command change = switch (kind) {
+            case BLOCK_WRITES, AWAIT_CATCH_UP, UNBLOCK_WRITES -> new Command.FailOver(SERVICE, REAL, TWIN, 1);
+            case EXCLUDE_NODE, AWAIT_DRAINED, REMOVE_EXCLUSION ->
+                new Command.ReplaceInstance(new NodeId(REAL, "n1"), "group", "i-1");
+        };
+        return new ElasticsearchTasks(clusters, QueueProbe.NONE,
+                revision -> Optional.of(DecisionPolicy.defaults(revision, List.of(service))), timeout)
+                .effect(new ClusterTask(kind, change, id), "r1")
+                .orElseThrow();
+    }
+
+    /** Twice, as after a process has died between the call and its outcome. */
+    private void carryOut(Kind kind) {
+        for (int attempt = 0; attempt < 2; attempt++) {
+            var found = effect(kind).read();
+            assertThat(found instanceof CallResult.NotDone ? effect(kind).call() : found)
+                    .isInstanceOf(CallResult.Done.class);
+        }
+    }
+
+    private JsonNode settings() {
+        return call("GET", "/_cluster/settings?flat_settings=true", "");
+    }
+
+    @Test
+    void onlyOurOwnWriteBlocksAreRemoved() {
+        List.of("orders-1", "orders-2", "orders-3").forEach(this::write);
+        call("PUT", "/orders-2/_block/write", "");
+        carryOut(Kind.BLOCK_WRITES);
+        carryOut(Kind.AWAIT_CATCH_UP);
+        assertThatThrownBy(() -> write("orders-1")).hasMessageContaining("cluster_block_exception");
+
+        call("DELETE", "/orders-3", "");
+        carryOut(Kind.UNBLOCK_WRITES);
+        write("orders-1");
+        assertThatThrownBy(() -> write("orders-2")).hasMessageContaining("cluster_block_exception");
+        assertThat(settings().path("persistent")).isEmpty();
+    }
+
+    @Test
+    void anIndexThatIsCreatedAfterTheBlockStopsTheSwitch() {
+        write("orders-1");
+        carryOut(Kind.BLOCK_WRITES);
+        write("orders-2");
+        assertThat(effect(Kind.AWAIT_CATCH_UP).read()).isInstanceOf(CallResult.Blocked.class)
+                .asString()
+                .contains("orders-2");
+    }
+
+    @Test
+    void aPatternWithoutAnIndexIsRefused() {
+        assertThat(effect(Kind.BLOCK_WRITES).read()).isInstanceOf(CallResult.Blocked.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"persistent", "transient"})
+    void anExclusionIsMergedWithThoseOfPeople(String scope) {
+        call("PUT", "/_cluster/settings", "{'" + scope + "': {'" + EXCLUDED + "': 'a,b'}}");
+        var before = settings();
+        carryOut(Kind.EXCLUDE_NODE);
+        carryOut(Kind.AWAIT_DRAINED);
+        assertThat(settings().path(scope).path(EXCLUDED).asText().split(",", -1)).containsExactlyInAnyOrder("a", "b",
+                nodeId);
+
+        carryOut(Kind.REMOVE_EXCLUSION);
+        assertThat(settings()).isEqualTo(before);
+    }
+
+    @Test
+    void aNodeThatAPersonHasExcludedStaysExcluded() {
+        write("orders-1");
+        call("PUT", "/_cluster/settings", "{'persistent': {'" + EXCLUDED + "': '" + nodeId + "'}}");
+        carryOut(Kind.EXCLUDE_NODE);
+        carryOut(Kind.REMOVE_EXCLUSION);
+        assertThat(effect(Kind.AWAIT_DRAINED).read()).isEqualTo(new CallResult.Pending("shards left: 1"));
+    }
+
+    @Test
+    void shardsThatHaveNowhereToGoAreRefused() {
+        write("orders-1");
+        assertThat(effect(Kind.EXCLUDE_NODE).read()).isInstanceOf(CallResult.Blocked.class)
+                .asString()
+                .contains("nowhere to go");
+    }
+
+    @Test
+    void aNodeThatHasLeftIsNotTakenForDrained() {
+        call("PUT", "/_cluster/settings", "{'persistent': {'" + EXCLUDED + "': 'gone'}}");
+        assertThat(effect(Kind.AWAIT_DRAINED, "gone", Duration.ofSeconds(30)).read())
+                .isInstanceOf(CallResult.Blocked.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aClusterThatHangsGivesNoAnswer(Kind kind) {
+        node.pause();
+        try {
+            assertThat(effect(kind, nodeId, Duration.ofMillis(200)).read()).isInstanceOf(CallResult.NoAnswer.class);
+        } finally {
+            node.resume();
+        }
+    }
+
+    @Test
+    void documentsWithoutTheTimeFieldStopTheSwitch() {
+        call("POST", "/orders-1/_doc", "{}");
+        carryOut(Kind.BLOCK_WRITES);
+        assertThat(effect(Kind.AWAIT_CATCH_UP).read()).isInstanceOf(CallResult.Blocked.class)
+                .asString()
+                .contains("time field");
+    }
+}

@@ -1,5 +1,0 @@
-/** Benchmarks of the pipeline with a real broker. */
-@NullMarked
-package io.evenkeel.bench.kafka;
-
-import org.jspecify.annotations.NullMarked;

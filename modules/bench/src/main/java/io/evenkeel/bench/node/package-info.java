@@ -1,5 +1,0 @@
-/** Simulated nodes for the benchmarks: processes that respond like healthy ones. */
-@NullMarked
-package io.evenkeel.bench.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads the YAML configuration file. Each error names the file, line, key, rule and value. */
-@NullMarked
-package io.evenkeel.cli.config;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,184 @@
+package io.evenkeel.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.evenkeel.testkit.process.FreePorts;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The Python client, the example and HAProxy with real Elasticsearch, Kafka and DNS. Needs .ci/install.sh. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class ApplicationsClientIT {
+    private static final String EXAMPLE = "deploy/examples/search-service";
+
+    @AutoClose
+    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    @AutoClose
+    private final TwoClusters clusters;
+
+    ApplicationsClientIT() throws Exception {
+        clusters = new TwoClusters();
+    }
+
+    @BeforeEach
+    void startOnThePrimary() {
+        clusters.pointNameAt(TwoClusters.PRIMARY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 9})
+    void thePythonQuickStartRuns(int version) throws Exception {
+        assertThat(clusters.run(Map.of(), python(version), "-c", TwoClusters.quickStart("python")))
+                .contains("1 hits, stale: False");
+    }
+
+    @Test
+    void pythonQueuesTheSameRecordsInTheSamePartitionsAsJava() throws Exception {
+        clusters.run(Map.of(), python(9), "-c", """
+                import os
+                from evenkeel_client.queued import QueuedWrites
+                with QueuedWrites("search", {"bootstrap.servers": os.environ["KAFKA_SERVERS"]}) as writes:
+                    for n in range(50):
+                        writes.index("products", f"same-{n}", {"n": n})
+                        writes.delete("products", f"same-{n}")
+                """);
+        try (var writes = new QueuedWrites(new KafkaService("search", clusters.kafka))) {
+            for (int n = 0; n < 50; n++) {
+                CompletableFuture
+                        .allOf(writes.index("products", "same-" + n, Map.of("n", n)),
+                                writes.delete("products", "same-" + n))
+                        .join();
+            }
+        }
+
+        var copies = clusters.queuedWrites("same-")
+                .stream()
+                .collect(Collectors.groupingBy(record -> record.partition() + " " + record.key() + " " + record.value(),
+                        Collectors.counting()));
+        assertThat(copies.values()).hasSize(100).containsOnly(2L);
+    }
+
+    @Test
+    void aWriteWhoseAnswerIsLostIsAppliedOnce() throws Exception {
+        clusters.pointNameAt(TwoClusters.PROXY);
+        try (var _ = new ResettingProxy(clusters.port)) {
+            clusters.run(Map.of("SEARCH_URL", "http://" + TwoClusters.PROXY + ":" + clusters.port), python(9), "-c", """
+                    import asyncio, os, pytest
+                    from elasticsearch import ConnectionError, Elasticsearch
+                    from evenkeel_client import connect, connect_async
+                    url, operations = os.environ["SEARCH_URL"], [{"index": {}}, {}]
+                    with pytest.raises(ConnectionError):
+                        Elasticsearch(url, request_timeout=60).bulk(index="official", operations=operations)
+                    with pytest.raises(ConnectionError):
+                        connect(url, deadline=60).bulk(index="blocking", operations=operations)
+                    with pytest.raises(ConnectionError):
+                        asyncio.run(connect_async(url, deadline=60).bulk(index="async", operations=operations))
+                    """);
+            String proxy = startHaproxy();
+            awaitAnswer(proxy, "502 ");
+            assertThat(put(proxy + "/haproxy/_bulk", "{\"index\":{}}\n{}\n")).startsWith("50");
+        }
+
+        assertThat(clusters.countOnStandby("official")).as("the official client repeats it").isEqualTo(4);
+        for (String index : List.of("blocking", "async", "haproxy")) {
+            assertThat(clusters.countOnStandby(index)).as(index).isOne();
+        }
+    }
+
+    @Test
+    void haproxyLeavesAHealthyClusterAndSkipsADeadAddress() throws Exception {
+        String search = startHaproxy() + "/products/_search";
+        awaitAnswer(search, "primary");
+
+        clusters.pointNameAt(TwoClusters.STANDBY, "127.0.57.9");
+
+        await().atMost(TwoClusters.LIMIT).untilAsserted(() -> {
+            for (int call = 0; call < 20; call++) {
+                assertThat(get(search)).contains("standby");
+            }
+        });
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void theExampleAndHaproxySurviveTheDeathOfThePrimary() throws Exception {
+        String listen = "127.0.0.1:" + FreePorts.find();
+        clusters.start(Map.of("SEARCH_URL", clusters.url, "SEARCH_DEADLINE", "60", "PYTHONPATH", EXAMPLE), python(9),
+                "-m", "waitress", "--listen=" + listen, "app:app");
+        String example = "http://" + listen;
+        String proxy = startHaproxy();
+        awaitAnswer(example + "/products", "primary", "\"stale\":false");
+        awaitAnswer(proxy, "primary");
+
+        clusters.primary.kill9();
+
+        assertThat(get(example + "/products")).startsWith("200").contains("primary", "\"stale\":true");
+        assertThat(get(example + "/products?q=never-seen")).startsWith("503");
+        assertThat(get(example + "/health")).startsWith("200").contains("degraded");
+        assertThat(put(example + "/products/rope", "[]")).startsWith("400");
+        assertThat(put(example + "/products/rope", "{\"name\":\"rope\"}")).startsWith("202");
+        assertThat(clusters.queuedWrites("rope")).hasSize(1);
+
+        clusters.pointNameAt(TwoClusters.STANDBY);
+
+        awaitAnswer(example + "/products", "standby", "\"stale\":false");
+        awaitAnswer(example + "/metrics", "evenkeel_client_switches_total{service=\"" + TwoClusters.NAME + "\"} 1.0");
+        awaitAnswer(proxy, "standby");
+    }
+
+    private static String python(int clientVersion) {
+        return System.getProperty("user.home") + "/.cache/evenkeel/client-" + clientVersion + "/bin/python";
+    }
+
+    private String startHaproxy() throws IOException {
+        String listen = "127.0.0.1:" + FreePorts.find();
+        clusters.start(
+                Map.of("SEARCH_HOST", TwoClusters.NAME, "SEARCH_PORT", String.valueOf(clusters.port), "SEARCH_LISTEN",
+                        listen, "SEARCH_TLS", "off"),
+                "sh", "-c", "PATH=$PATH:/usr/sbin; exec " + TwoClusters.quickStart("sh"));
+        return "http://" + listen;
+    }
+
+    private void awaitAnswer(String url, String... parts) {
+        await().atMost(TwoClusters.LIMIT)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> assertThat(get(url)).contains(parts));
+    }
+
+    private String get(String url) throws Exception {
+        return send(http, HttpRequest.newBuilder(URI.create(url)));
+    }
+
+    /** On a new connection, because HAProxy reports a reset on a reused one by closing it. */
+    private String put(String url, String json) throws Exception {
+        try (var fresh = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            return send(fresh,
+                    HttpRequest.newBuilder(URI.create(url))
+                            .header("Content-Type", "application/json")
+                            .PUT(HttpRequest.BodyPublishers.ofString(json)));
+        }
+    }
+
+    private static String send(HttpClient client, HttpRequest.Builder request) throws Exception {
+        var response = client.send(request.timeout(TwoClusters.LIMIT).build(), HttpResponse.BodyHandlers.ofString());
+        return response.statusCode() + " " + response.body();
+    }
+}

@@ -1,0 +1,491 @@
+package io.evenkeel.core.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.ClaimLedger;
+import io.evenkeel.core.action.Command.ClusterTask;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.AlertInput;
+import io.evenkeel.core.alert.AlertPolicy;
+import io.evenkeel.core.alert.AlertRules;
+import io.evenkeel.core.alert.AlertState;
+import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.decision.DecisionOutput;
+import io.evenkeel.core.decision.DecisionRules;
+import io.evenkeel.core.decision.gate.StopSignals;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.FactUse;
+import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.decision.state.Freeze;
+import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.health.HealthOutput;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.notification.NotificationInput;
+import io.evenkeel.core.notification.NotificationPolicy;
+import io.evenkeel.core.notification.NotificationRules;
+import io.evenkeel.core.notification.NotificationState;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.probe.ClusterView;
+import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.probe.ProbeResult;
+import io.evenkeel.core.probe.ProbeResult.NodeProbed;
+import io.evenkeel.core.probe.ProbeResult.Outcome;
+import io.evenkeel.core.probe.Proof;
+import io.evenkeel.core.simulator.WorldMode.Arming;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests the simulator itself: with one part broken on purpose, the rule for it must report a violation. */
+@EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "takes 80 s")
+class BrokenPartsTest {
+
+    private static final SimulationOptions OPTIONS = new SimulationOptions(6, 6, SimulationOptions.LOST_PROBES);
+    private static final int SEEDS = 20;
+
+    /** Worlds in which the broken part is used, so that few seeds are enough. */
+    enum Worlds {
+        MUCH_HAPPENS, FACTS_REQUIRED, NO_FACTS, NEVER_ARMED, ARMED_BY_OPERATORS, APPROVED;
+
+        private boolean include(WorldMode mode) {
+            boolean free = mode.arming() == Arming.BY_CONFIGURATION && !mode.approval();
+            return switch (this) {
+                case MUCH_HAPPENS -> free;
+                case FACTS_REQUIRED -> free && mode.facts() == FactUse.REQUIRED;
+                case NO_FACTS -> free && mode.facts() == FactUse.OFF;
+                case NEVER_ARMED -> mode.arming() == Arming.NEVER;
+                case ARMED_BY_OPERATORS -> mode.arming() == Arming.BY_OPERATORS && !mode.approval();
+                case APPROVED -> mode.arming() == Arming.BY_CONFIGURATION && mode.approval();
+            };
+        }
+    }
+
+    /** Each row names the seed to begin with. It found the broken part when the row was written, which saves time. */
+    static Stream<Arguments> brokenParts() {
+        return Stream.of(arguments(Set.of(1), Worlds.NEVER_ARMED, 0, "acts before it is armed", alwaysArmed()),
+                arguments(Set.of(1), Worlds.ARMED_BY_OPERATORS, 0, "continues to act when it is disarmed",
+                        neverDisarmed()),
+                arguments(Set.of(1), Worlds.ARMED_BY_OPERATORS, 121, "lets an arm win over a disarm", withoutDisarms()),
+                arguments(Set.of(1), Worlds.APPROVED, 0, "needs no approval", withoutApproval()),
+                arguments(Set.of(1), Worlds.APPROVED, 18, "accepts an approval of another version",
+                        approvedForAnyVersion()),
+                arguments(Set.of(1), Worlds.APPROVED, 18, "never lets an approval expire", new ApprovedForever()),
+                arguments(Set.of(2), Worlds.MUCH_HAPPENS, 0, "claims what is claimed", claimsEverything()),
+                arguments(Set.of(3), Worlds.NO_FACTS, 0, "takes every node for a data node", everyNodeIsADataNode()),
+                arguments(Set.of(4), Worlds.MUCH_HAPPENS, 0, "acts at once", withoutActAfter()),
+                arguments(Set.of(4), Worlds.MUCH_HAPPENS, 20, "takes storms for acknowledged",
+                        decidesBy(BrokenPartsTest::acknowledgeStorms)),
+                arguments(Set.of(4), Worlds.FACTS_REQUIRED, 0, "ignores where last copies are", withoutLastCopies()),
+                arguments(Set.of(4), Worlds.FACTS_REQUIRED, 24, "accepts facts of any age", factsOfAnyAge()),
+                arguments(Set.of(5), Worlds.MUCH_HAPPENS, 0, "forgets which side is active", withoutServices()),
+                arguments(Set.of(6), Worlds.MUCH_HAPPENS, 0, "receives failures that two vantages never saw",
+                        failuresThatNeverWere()),
+                arguments(Set.of(6), Worlds.MUCH_HAPPENS, 0, "takes an unknown certificate for an outage",
+                        takesForAnOutage(Proof.OBSERVER)),
+                arguments(Set.of(6), Worlds.MUCH_HAPPENS, 0, "takes an overload for an outage",
+                        takesForAnOutage(Proof.OVERLOADED)),
+                arguments(Set.of(7), Worlds.MUCH_HAPPENS, 0, "loses transitions to DOWN", losesDowns()),
+                arguments(Set.of(7), Worlds.MUCH_HAPPENS, 0, "lets a zombie commit", zombiesCommit()),
+                arguments(Set.of(8), Worlds.MUCH_HAPPENS, 0, "acts on expired requests", new ActsOnExpiredRequests()),
+                arguments(Set.of(8, 9), Worlds.MUCH_HAPPENS, 0, "checks no gate right before a call",
+                        new ChecksNoGateBeforeACall()),
+                arguments(Set.of(9), Worlds.MUCH_HAPPENS, 0, "ignores holds", withoutOrders()),
+                arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "sends no alerts", withoutAlerts()),
+                arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "turns pages into warnings", pagesAsWarnings()),
+                arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "misses that an alert is resolved", nothingIsResolved()),
+                arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "never lets a silence expire", silencedForever()),
+                arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "sends each notification twice", notifiesTwice()),
+                arguments(Set.of(11), Worlds.MUCH_HAPPENS, 0, "forgets its write blocks",
+                        decidesBy(state -> state.writeBlocks().removeIf(_ -> true))),
+                arguments(Set.of(11), Worlds.MUCH_HAPPENS, 0, "never removes an exclusion", keepsExclusions()));
+    }
+
+    @ParameterizedTest(name = "rule {0}: {3}")
+    @MethodSource("brokenParts")
+    void aBrokenPartIsFoundByItsRule(Set<Integer> rules, Worlds worlds, long firstSeed, String what,
+            PartsUnderTest parts) {
+        var found = LongStream.iterate(firstSeed, seed -> seed + 1)
+                .filter(seed -> worlds.include(WorldMode.of(seed)))
+                .limit(SEEDS)
+                .boxed()
+                .flatMap(seed -> Simulation.run(seed, OPTIONS, parts).failure().stream())
+                .findFirst();
+        assertThat(found).describedAs(what)
+                .hasValueSatisfying(
+                        failure -> assertThat(failure.violation().rule()).describedAs(failure.violation().toString())
+                                .isIn(rules));
+    }
+
+    /** DECISION with a different policy, input or state. */
+    private static class Decisions implements PartsUnderTest {
+        DecisionPolicy policy(DecisionPolicy real) {
+            return real;
+        }
+
+        DecisionInput input(DecisionInput real) {
+            return real;
+        }
+
+        /** Changes the state before the rules see it. */
+        void change(DecisionState state) {
+            // The state is right.
+        }
+
+        @Override
+        public List<DecisionOutput> decide(DecisionState state, DecisionPolicy policy, DecisionInput input,
+                Instant now) {
+            change(state);
+            return DecisionRules.apply(state, policy(policy), input(input), now);
+        }
+    }
+
+    private static PartsUnderTest decidesUnder(UnaryOperator<DecisionPolicy> change) {
+        return new Decisions() {
+            @Override
+            DecisionPolicy policy(DecisionPolicy real) {
+                return change.apply(real);
+            }
+        };
+    }
+
+    private static PartsUnderTest decidesOn(UnaryOperator<DecisionInput> change) {
+        return new Decisions() {
+            @Override
+            DecisionInput input(DecisionInput real) {
+                return change.apply(real);
+            }
+        };
+    }
+
+    private static PartsUnderTest decidesBy(Consumer<DecisionState> change) {
+        return new Decisions() {
+            @Override
+            void change(DecisionState state) {
+                change.accept(state);
+            }
+        };
+    }
+
+    private static PartsUnderTest notifiesOf(UnaryOperator<NotificationInput> change) {
+        return new PartsUnderTest() {
+            @Override
+            public List<Notification> notify(NotificationState state, NotificationInput input,
+                    NotificationPolicy policy, Instant now) {
+                return NotificationRules.apply(state, change.apply(input), policy, now);
+            }
+        };
+    }
+
+    private static PartsUnderTest alwaysArmed() {
+        return decidesUnder(real -> changed(real, true, real.actAfter()));
+    }
+
+    private static PartsUnderTest neverDisarmed() {
+        return decidesOn(real -> switch (real) {
+            case DecisionInput.StandingOrderReleased(var key) when key.startsWith("arm/") -> new DecisionInput.Ticked();
+            case DecisionInput.StandingOrderSet(var order) when order.kind() == StandingOrder.Kind.ARM ->
+                new DecisionInput.StandingOrderSet(withoutExpiry(order));
+            default -> real;
+        });
+    }
+
+    private static PartsUnderTest withoutDisarms() {
+        return decidesOn(real -> real instanceof DecisionInput.StandingOrderSet(var order)
+                && order.kind() == StandingOrder.Kind.DISARM ? new DecisionInput.Ticked() : real);
+    }
+
+    private static PartsUnderTest withoutApproval() {
+        return decidesUnder(real -> real.with(real.safety().withApproval(Set.of())));
+    }
+
+    private static PartsUnderTest approvedForAnyVersion() {
+        return decidesOn(real -> real instanceof DecisionInput.OneTimeOrderGiven(var order)
+                ? new DecisionInput.OneTimeOrderGiven(new OneTimeOrder(order.id(), order.kind(), order.incident(),
+                        order.subject(), order.by(), order.reason(), order.givenAt(), order.expiresAt(), 0))
+                : real);
+    }
+
+    private static final class ApprovedForever extends Decisions {
+        private final Map<String, OneTimeOrder> given = new TreeMap<>();
+
+        @Override
+        DecisionInput input(DecisionInput real) {
+            if (real instanceof DecisionInput.OneTimeOrderGiven(var order)
+                    && order.kind() == OneTimeOrder.Kind.APPROVE) {
+                given.put("approve/" + order.incident() + "/" + order.subject(),
+                        new OneTimeOrder(order.id(), order.kind(), order.incident(), order.subject(), order.by(),
+                                order.reason(), order.givenAt(), Instant.MAX, 0));
+            }
+            return real;
+        }
+
+        @Override
+        void change(DecisionState state) {
+            given.forEach(state.oneTimeOrders()::put);
+        }
+    }
+
+    private static PartsUnderTest claimsEverything() {
+        return new PartsUnderTest() {
+            @Override
+            public ClaimLedger.Verdict claim(ClaimLedger ledger, ActionRequest request, Instant now) {
+                return new ClaimLedger.Verdict.Claim();
+            }
+        };
+    }
+
+    private static PartsUnderTest everyNodeIsADataNode() {
+        return decidesOn(real -> real instanceof DecisionInput.NodeChanged(var transition)
+                ? new DecisionInput.NodeChanged(asDataNode(transition))
+                : real);
+    }
+
+    private static PartsUnderTest withoutActAfter() {
+        return decidesUnder(real -> changed(real, real.armed(), Duration.ZERO));
+    }
+
+    private static PartsUnderTest withoutLastCopies() {
+        return decidesOn(real -> real instanceof DecisionInput.FactsRead(var facts, var at)
+                ? new DecisionInput.FactsRead(withoutCopies(facts), at)
+                : real);
+    }
+
+    private static PartsUnderTest factsOfAnyAge() {
+        return decidesOn(real -> real instanceof DecisionInput.FactsRead(var facts, var at)
+                ? new DecisionInput.FactsRead(facts, at.plus(Duration.ofDays(1)))
+                : real);
+    }
+
+    private static PartsUnderTest withoutServices() {
+        return decidesBy(state -> state.services().removeIf(_ -> true));
+    }
+
+    private static PartsUnderTest failuresThatNeverWere() {
+        return new PartsUnderTest() {
+            @Override
+            public ProbeResult received(ProbeResult result) {
+                return switch (result) {
+                    case NodeProbed probed when probed.node().name().equals("master-0")
+                            && !result.source().vantage().equals("vantage-c") ->
+                        failed(probed);
+                    case ProbeResult.ClusterProbed probed -> withoutMembers(probed);
+                    case ProbeResult.NodeReported _,
+                            NodeProbed _ -> result;
+                };
+            }
+        };
+    }
+
+    private static PartsUnderTest takesForAnOutage(Proof proof) {
+        return new PartsUnderTest() {
+            @Override
+            public ProbeResult received(ProbeResult result) {
+                return result instanceof ProbeResult.ClusterProbed(var cluster, var source, var purpose, var view, var timing)
+                        && view.canary() == proof
+                                ? new ProbeResult.ClusterProbed(cluster, source, purpose,
+                                        new ClusterView(view.nodesTried(), view.nodesAnswered(), Proof.FAILED,
+                                                view.colour(), view.master(), view.members(), view.detail()),
+                                        timing)
+                                : result;
+            }
+        };
+    }
+
+    private static PartsUnderTest losesDowns() {
+        return new PartsUnderTest() {
+            @Override
+            public List<HealthOutput> published(List<HealthOutput> outputs) {
+                return outputs.stream()
+                        .filter(output -> !(output instanceof HealthOutput.NodeChanged(var transition)
+                                && transition.to() == NodeState.DOWN))
+                        .toList();
+            }
+        };
+    }
+
+    private static PartsUnderTest zombiesCommit() {
+        return new PartsUnderTest() {
+            @Override
+            public boolean fencesZombies() {
+                return false;
+            }
+        };
+    }
+
+    /** Requests expire so soon that it happens in every history. */
+    private static class ShortRequests implements PartsUnderTest {
+        private final Duration lifetime;
+
+        ShortRequests(Duration lifetime) {
+            this.lifetime = lifetime;
+        }
+
+        @Override
+        public List<DecisionOutput> decide(DecisionState state, DecisionPolicy policy, DecisionInput input,
+                Instant now) {
+            return DecisionRules.apply(state, policy, input, now)
+                    .stream()
+                    .map(output -> output instanceof DecisionOutput.Requested(var request)
+                            ? new DecisionOutput.Requested(expiring(request, now.plus(lifetime)))
+                            : output)
+                    .toList();
+        }
+    }
+
+    private static ActionRequest expiring(ActionRequest real, Instant at) {
+        return new ActionRequest(real.id(), real.incident(), real.command(), real.issuedAt(), at,
+                real.transitionVersion(), real.policyRevision(), real.reason(), real.mandate());
+    }
+
+    private static final class ActsOnExpiredRequests extends ShortRequests {
+        ActsOnExpiredRequests() {
+            super(Duration.ofSeconds(1));
+        }
+
+        @Override
+        public Optional<String> refusal(ActionRequest request, StopSignals signals, long newestEpoch) {
+            return signals.refusal(expiring(request, Instant.MAX), newestEpoch);
+        }
+    }
+
+    private static final class ChecksNoGateBeforeACall extends ShortRequests {
+        ChecksNoGateBeforeACall() {
+            super(Duration.ofSeconds(10));
+        }
+
+        @Override
+        public Optional<String> refusal(ActionRequest request, StopSignals signals, long newestEpoch) {
+            return Optional.empty();
+        }
+    }
+
+    private static PartsUnderTest withoutOrders() {
+        return decidesOn(real -> real instanceof DecisionInput.StandingOrderSet ? new DecisionInput.Ticked() : real);
+    }
+
+    private static PartsUnderTest withoutAlerts() {
+        return new PartsUnderTest() {
+            @Override
+            public List<Alert> alert(AlertState state, AlertPolicy policy, AlertInput input, Instant now) {
+                var _ = AlertRules.apply(state, policy, input, now);
+                return List.of();
+            }
+        };
+    }
+
+    private static PartsUnderTest pagesAsWarnings() {
+        return notifiesOf(real -> real instanceof NotificationInput.Alerted(var alert)
+                ? new NotificationInput.Alerted(new Alert(alert.key(), alert.sequence(), alert.status(),
+                        Alert.Severity.WARN, alert.subject(), alert.labels(), alert.title(), alert.lines(),
+                        alert.command(), alert.since(), alert.at()))
+                : real);
+    }
+
+    private static PartsUnderTest nothingIsResolved() {
+        return notifiesOf(
+                real -> real instanceof NotificationInput.Alerted(var alert) && alert.status() == Alert.Status.RESOLVED
+                        ? new NotificationInput.Shared(new DecisionInput.Ticked())
+                        : real);
+    }
+
+    private static PartsUnderTest silencedForever() {
+        return notifiesOf(real -> switch (real) {
+            case NotificationInput.Shared(DecisionInput.StandingOrderSet(var order)) ->
+                new NotificationInput.Shared(new DecisionInput.StandingOrderSet(withoutExpiry(order)));
+            case NotificationInput.Shared(DecisionInput.StandingOrderReleased _) ->
+                new NotificationInput.Shared(new DecisionInput.Ticked());
+            default -> real;
+        });
+    }
+
+    private static PartsUnderTest notifiesTwice() {
+        return new PartsUnderTest() {
+            @Override
+            public List<Notification> notify(NotificationState state, NotificationInput input,
+                    NotificationPolicy policy, Instant now) {
+                return NotificationRules.apply(state, input, policy, now)
+                        .stream()
+                        .flatMap(notification -> Stream.of(notification, notification))
+                        .toList();
+            }
+        };
+    }
+
+    private static StandingOrder withoutExpiry(StandingOrder real) {
+        return new StandingOrder(real.id(), real.kind(), real.subject(), real.by(), real.reason(), real.setAt(),
+                Instant.MAX);
+    }
+
+    private static DecisionPolicy changed(DecisionPolicy real, boolean armed, Duration actAfter) {
+        return new DecisionPolicy(real.revision(), armed, actAfter, real.standbyProof(), real.coolDown(),
+                real.replaceWithin(), real.maxAttempts(), real.failover(), real.services(), real.safety());
+    }
+
+    private static ClusterFacts withoutCopies(ClusterFacts real) {
+        return new ClusterFacts(real.cluster(), real.agent(), real.ages(), real.membership(),
+                ClusterFacts.none(real.cluster()).copies(), real.allocation(), real.shutdowns(), real.disks(),
+                real.scalingGroups());
+    }
+
+    private static void acknowledgeStorms(DecisionState state) {
+        state.freezes().rows().forEach((key, freeze) -> {
+            if (freeze.kind() == Freeze.Kind.STORM) {
+                var nodes = Objects.requireNonNull(state.clusters().get(freeze.subject())).nodes().keySet();
+                state.freezes()
+                        .put(key, new Freeze(freeze.kind(), freeze.subject(), freeze.since(), freeze.worst(),
+                                freeze.calmSince(), true, new TreeSet<>(nodes)));
+            }
+        });
+    }
+
+    private static NodeTransition asDataNode(NodeTransition real) {
+        var target = real.target();
+        return new NodeTransition(
+                new NodeTarget(target.node(), target.incarnation(), target.url(), target.zone(), List.of("data"),
+                        "a-group", target.vantages(), target.phase()),
+                real.from(), real.to(), real.at(), real.version(), real.previousVersion(), real.firstFailureAt(),
+                real.cause(), real.reason(), real.votes(), real.evidence(), real.policyRevision());
+    }
+
+    private static ProbeResult.ClusterProbed withoutMembers(ProbeResult.ClusterProbed real) {
+        var view = real.view();
+        return new ProbeResult.ClusterProbed(real.cluster(), real.source(), new ClusterView(view.nodesTried(),
+                view.nodesAnswered(), view.canary(), view.colour(), view.master(), ""), real.timing());
+    }
+
+    private static NodeProbed failed(NodeProbed real) {
+        return new NodeProbed(real.node(), real.incarnation(), real.source(), ProbeResult.Purpose.CONFIRMATION,
+                new Outcome.Failure(FailureReason.CONNECT_REFUSED, ""), real.timing());
+    }
+
+    private static PartsUnderTest keepsExclusions() {
+        return new PartsUnderTest() {
+            @Override
+            public Optional<String> refusal(ActionRequest request, StopSignals signals, long newestEpoch) {
+                return request.command() instanceof ClusterTask task && task.kind() == ClusterTask.Kind.REMOVE_EXCLUSION
+                        ? Optional.of("broken on purpose")
+                        : signals.refusal(request, newestEpoch);
+            }
+        };
+    }
+}

@@ -1,0 +1,81 @@
+package io.evenkeel.core.simulator;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.core.simulator.rule.PipelineEvent;
+import io.evenkeel.core.simulator.world.World;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The traffic checks of {@code run}, the comparisons of the agents, and operators who change Route 53 by hand. They
+ * usually move traffic back to a primary that works, and sometimes move it by mistake.
+ */
+final class SimulatedTraffic {
+
+    private static final long CHECK_EVERY = 30_000;
+    private static final double MISTAKES = 0.05;
+
+    private final Simulation simulation;
+    private final World world;
+
+    SimulatedTraffic(Simulation simulation, World world) {
+        this.simulation = simulation;
+        this.world = world;
+    }
+
+    void plan() {
+        for (var service : world.services()) {
+            check(service, service.primary().id());
+            world.recurring(1, () -> moveByHand(service));
+        }
+    }
+
+    /** @param name where resolvers still lead: to the record of the check before */
+    private void check(World.Service service, ClusterId name) {
+        var record = simulation.cloud().active(service.id());
+        long age = world.chance().between(100, 5_000);
+        var check = new TrafficCheck(service.id(), Duration.ofMillis(age), record.value(), name.value(),
+                !world.cluster(name).unusable().isNow(), List.of(), List.of());
+        world.timeline().in(age, () -> {
+            if (simulation.pipeline().ticks()) {
+                simulation.decision().append(new DecisionInput.TrafficChecked(check));
+            }
+        });
+        compare(service);
+        world.timeline().in(CHECK_EVERY, () -> check(service, record));
+    }
+
+    /** A cluster that rejects writes is behind half of the time. */
+    private void compare(World.Service service) {
+        var sides = Stream.of(service.primary(), service.standby())
+                .filter(cluster -> !cluster.unusable().isNow())
+                .map(cluster -> {
+                    boolean behind =
+                            cluster.restrictions().contains(service.id().value()) && world.chance().happens(0.5);
+                    var documents = new IndexData.Documents(behind ? 1 : 2, Instant.EPOCH);
+                    var index = new IndexData(Policies.CATCH_UP.indices().getFirst(), true, documents, documents,
+                            Instant.EPOCH);
+                    return new DataComparison.Side(cluster.id(), List.of(index), List.of());
+                })
+                .toList();
+        var comparison = new DataComparison(service.id(), Duration.ZERO, sides, "");
+        simulation.decision()
+                .copy("comparisons", new DecisionInput.DataCompared(comparison, world.timeline().instant()));
+    }
+
+    private void moveByHand(World.Service service) {
+        boolean onStandby = simulation.cloud().active(service.id()).equals(service.standby().id());
+        var to = onStandby ? service.primary() : service.standby();
+        if ((onStandby && !to.unusable().isNow()) || world.chance().happens(MISTAKES)) {
+            world.timeline().note("an operator moves " + service.id() + " to " + to.id() + " by hand");
+            simulation.cloud().switchTo(service.id(), to.id());
+            simulation.actions().report(new PipelineEvent.MovedByHand(service.id(), to.id()));
+        }
+    }
+}

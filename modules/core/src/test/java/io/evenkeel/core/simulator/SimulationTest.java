@@ -1,0 +1,67 @@
+package io.evenkeel.core.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.AlertInput;
+import io.evenkeel.core.alert.AlertPolicy;
+import io.evenkeel.core.alert.AlertState;
+import io.evenkeel.core.simulator.rule.Statistics;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+
+class SimulationTest {
+
+    private static final SimulationOptions SHORT = new SimulationOptions(6, 2, SimulationOptions.LOST_PROBES);
+
+    @Test
+    @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "takes 30 s")
+    void everyRuleHoldsAndThereAreManyFaults() {
+        var counted = Statistics.Count.NONE;
+        for (long seed = 8; seed < 16; seed++) {
+            var report = Simulation.run(seed, SHORT);
+            assertThat(report.failureLines()).isEmpty();
+            assertThat(report.clusterHours()).isBetween(11.99, 12.0);
+            counted = counted.plus(report.counted());
+        }
+        assertThat(counted.downs()).isGreaterThan(50);
+        assertThat(counted.faileds()).isGreaterThan(2);
+        assertThat(counted.replacements()).isGreaterThan(3);
+        assertThat(counted.failovers()).isGreaterThan(0);
+        assertThat(counted.wrongActions()).isZero();
+    }
+
+    @Test
+    void theSameSeedGivesTheSameHistory() {
+        var first = Simulation.run(4, SHORT);
+        var second = Simulation.run(4, SHORT);
+        assertThat(second).isEqualTo(first);
+        assertThat(Simulation.run(5, SHORT).hash()).isNotEqualTo(first.hash());
+    }
+
+    @Test
+    void aTraceDoesNotChangeTheHistory() {
+        List<String> lines = new ArrayList<>();
+        var report = Simulation.run(4, SHORT, lines::add);
+        assertThat(report).isEqualTo(Simulation.run(4, SHORT));
+        assertThat(lines).anyMatch(line -> line.contains("FAULT"));
+    }
+
+    @Test
+    void aFailureSaysWhatBrokeWhenAndHowToReproduceIt() {
+        var report = Simulation.run(4, SHORT, new PartsUnderTest() {
+            @Override
+            public List<Alert> alert(AlertState state, AlertPolicy policy, AlertInput input, Instant now) {
+                throw new IllegalStateException("broken on purpose");
+            }
+        });
+        assertThat(report.failureLines().getFirst()).startsWith("seed 4 breaks rule 0 (nothing throws)")
+                .contains("broken on purpose");
+        assertThat(report.failureLines().getLast())
+                .isEqualTo("again: mvn -pl modules/core test -Dtest=SeedsTest -Dseed=4 -Dhours=2 -Dclusters=6");
+        assertThat(report.failureLines()).hasSizeGreaterThan(3);
+    }
+}

@@ -1,0 +1,33 @@
+package io.evenkeel.core.simulator;
+
+import io.evenkeel.core.decision.policy.FactUse;
+
+/**
+ * How much the pipeline may do in a world without an operator. Derived from the seed.
+ *
+ * @param arming how actions are armed
+ * @param facts whether missing or old facts block an action
+ * @param approval whether an operator must approve each action
+ */
+record WorldMode(Arming arming, FactUse facts, boolean approval) {
+
+    private static final int RESIDUES = 8;
+
+    enum Arming {
+        BY_CONFIGURATION,
+        /** Starts in dry-run. Operators arm and disarm clusters and services. */
+        BY_OPERATORS,
+        NEVER
+    }
+
+    static WorldMode of(long seed) {
+        var arming = switch (Math.floorMod(seed, RESIDUES)) {
+            case RESIDUES - 1 -> Arming.NEVER;
+            case 1, 5 -> Arming.BY_OPERATORS;
+            default -> Arming.BY_CONFIGURATION;
+        };
+        var uses = FactUse.values();
+        return new WorldMode(arming, uses[Math.floorMod(seed, uses.length)],
+                Math.floorMod(seed, RESIDUES) == 2 || Math.floorMod(seed, RESIDUES) == 5);
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The deterministic simulator: runs the rules of core in worlds with random faults, in virtual time. Start with
+ * {@link io.evenkeel.core.simulator.Simulation}. docs/reference/simulator.md lists what is simulated.
+ */
+@NullMarked
+package io.evenkeel.core.simulator;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,62 @@
+package io.evenkeel.core.simulator.rule;
+
+import io.evenkeel.core.action.ActionOutcome.Status;
+import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.order.OneTimeOrder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Rule 1, where an operator must approve: each request needs an approval of its incident that has not expired, is for
+ * this version, and was not used before, however often it was delivered. It also covers further requests if AWS refused
+ * for now.
+ */
+final class ApprovalRule extends Rule {
+
+    private final RuleContext context;
+    private final Map<String, List<OneTimeOrder>> unused = new HashMap<>();
+    private final Set<String> known = new HashSet<>();
+    /** Incidents whose approved request AWS has not carried out, or may not have. */
+    private final Set<String> delayed = new HashSet<>();
+
+    ApprovalRule(RuleContext context) {
+        super(1, "each approval allows one action");
+        this.context = context;
+    }
+
+    @Override
+    void on(PipelineEvent event, long now) {
+        switch (event) {
+            case PipelineEvent.InputRead(DecisionInput.OneTimeOrderGiven(var order)) -> {
+                if (order.kind() == OneTimeOrder.Kind.APPROVE && known.add(order.id())) {
+                    unused.computeIfAbsent(order.incident() + " " + order.subject(), _ -> new ArrayList<>()).add(order);
+                }
+            }
+            case PipelineEvent.InputRead(DecisionInput.OutcomeReported(var outcome)) when outcome
+                    .status() == Status.POSTPONED || outcome.status() == Status.UNKNOWN_EFFECT ->
+                delayed.add(outcome.request().incident());
+            case PipelineEvent.Requested(var request) -> {
+                if (context.policy().decision().safety().approval().contains(request.command().action())) {
+                    approved(request);
+                }
+            }
+            default -> {
+                // Not about approvals.
+            }
+        }
+    }
+
+    /** A request uses up all approvals of its incident. */
+    private void approved(ActionRequest request) {
+        var orders = unused.remove(request.incident() + " " + request.command().subject());
+        require(delayed.contains(request.incident()) || (orders != null && orders.stream()
+                .anyMatch(order -> request.issuedAt().isBefore(order.expiresAt())
+                        && (order.version() == 0 || order.version() == request.transitionVersion()))),
+                request.id() + " was requested, unused approvals are " + orders);
+    }
+}

@@ -1,0 +1,106 @@
+package io.evenkeel.core.simulator.rule;
+
+import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Command;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.event.Vote;
+import io.evenkeel.core.health.event.Vote.State;
+import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.order.StandingOrder;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Rule 1: no action without the votes of a quorum, and none before it is armed. */
+final class EvidenceRule extends Rule {
+
+    private final RuleContext context;
+    private final Map<NodeId, NodeTransition> nodes = new HashMap<>();
+    private final Map<ClusterId, ClusterTransition> clusters = new HashMap<>();
+    private final Map<String, StandingOrder> arming = new HashMap<>();
+    private final Set<String> requested = new HashSet<>();
+
+    EvidenceRule(RuleContext context) {
+        super(1, "no action without a quorum, dry-run until armed");
+        this.context = context;
+    }
+
+    @Override
+    void on(PipelineEvent event, long now) {
+        switch (event) {
+            case PipelineEvent.InputRead(DecisionInput.NodeChanged(var transition)) ->
+                nodes.merge(transition.node(), transition, (a, b) -> a.version() > b.version() ? a : b);
+            case PipelineEvent.InputRead(DecisionInput.ClusterChanged(var transition)) ->
+                clusters.merge(transition.cluster(), transition, (a, b) -> a.version() > b.version() ? a : b);
+            case PipelineEvent.InputRead(DecisionInput.StandingOrderSet(var order)) when order
+                    .kind() == StandingOrder.Kind.ARM || order.kind() == StandingOrder.Kind.DISARM ->
+                arming.put(order.key(), order);
+            case PipelineEvent.InputRead(DecisionInput.StandingOrderReleased(var key)) -> arming.remove(key);
+            case PipelineEvent.Requested(var request) -> check(request);
+            case PipelineEvent.Called(var claim) -> require(requested.contains(claim.request().id()),
+                    "AWS was called for " + claim.request().id() + ", which was not requested while armed");
+            default -> {
+                // Not about evidence.
+            }
+        }
+    }
+
+    private void check(ActionRequest request) {
+        require(context.policy().decision().armed() || arming.values()
+                .stream()
+                .anyMatch(order -> request.issuedAt().isBefore(order.expiresAt())
+                        && OrderCoverage.arms(order, request.command())),
+                request.id() + " was requested, and nothing arms it");
+        require(arming.values()
+                .stream()
+                .noneMatch(order -> request.issuedAt().isBefore(order.expiresAt())
+                        && OrderCoverage.disarms(order, request.command()) && !isArmedAgain(order, request)),
+                request.id() + " was requested although an operator has disarmed it");
+        requested.add(request.id());
+        switch (request.command()) {
+            case Command.ReplaceInstance replace -> {
+                var known = nodes.get(replace.node());
+                require(known != null && known.to() == NodeState.DOWN
+                        && known.cause().mayFollow() == Consequence.REPLACE
+                        && known.target().incarnation().equals(replace.instanceId()) && isQuorum(known.votes()),
+                        request.id() + " was requested on " + known);
+            }
+            case Command.ClusterTask _ -> violated(request.id() + " is no action on AWS");
+            case Command.FailOver over -> {
+                var known = clusters.get(over.from());
+                require(known != null && known.to() == ClusterState.FAILED && isQuorum(known.votes()),
+                        request.id() + " was requested on " + known);
+            }
+        }
+    }
+
+    /** An operator has armed exactly this subject later. */
+    private boolean isArmedAgain(StandingOrder disarm, ActionRequest request) {
+        return arming.values()
+                .stream()
+                .anyMatch(order -> OrderCoverage.arms(order, request.command())
+                        && request.issuedAt().isBefore(order.expiresAt()) && order.setAt().isAfter(disarm.setAt())
+                        && OrderCoverage.name(order).equals(OrderCoverage.name(disarm)));
+    }
+
+    private static boolean isQuorum(List<Vote> votes) {
+        long count = agreeing(votes).count();
+        long zones = agreeing(votes).map(Vote::zone).distinct().count();
+        long possible = votes.stream().map(Vote::zone).distinct().count();
+        return count >= HealthPolicy.quorum(votes.size()) && zones >= Math.min(2, possible);
+    }
+
+    private static Stream<Vote> agreeing(List<Vote> votes) {
+        return votes.stream().filter(vote -> vote.state() == State.DOWN || vote.state() == State.CONFIRMED_DOWN);
+    }
+}

@@ -1,0 +1,45 @@
+package io.evenkeel.core.simulator.rule;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The rules of one simulation. Some are split into two classes. */
+public final class SafetyRules {
+
+    /** The others only limit what Evenkeel does by itself on AWS. */
+    private final List<Rule> general;
+    private final List<Rule> rules;
+    private final RuleContext context;
+
+    public SafetyRules(RuleContext context) {
+        this.context = context;
+        var automatic = List.of(new EvidenceRule(context), new MasterRule(context), new LimitsRule(context),
+                new FactsRule(context), new LastCopyRule(context), new ApprovalRule(context),
+                new ObserverRule(context));
+        general = List.of(new OneEffectRule(), new StandbyRule(context), new DeliveryRule(), new ExpiryRule(),
+                new OrderRule(), new EarlyAlertRule(), new PageRule(context), new OperationRule(context));
+        rules = Stream.concat(automatic.stream(), general.stream()).toList();
+    }
+
+    public void on(PipelineEvent event) {
+        for (var rule : event.isOfOrderOrTask() ? general : rules) {
+            rule.on(event, context.now());
+        }
+    }
+
+    /** Returns the first violation. Call this after each event. */
+    public Optional<Violation> check() {
+        long now = context.now();
+        for (var rule : rules) {
+            rule.checkOverdue(now);
+        }
+        for (var rule : rules) {
+            var violation = rule.violation();
+            if (violation != null) {
+                return Optional.of(violation);
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,103 @@
+package io.evenkeel.core.simulator.rule;
+
+import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Command.FailOver;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.ServicePhase;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Rule 5: traffic only moves to a cluster that has been healthy for long enough, and after a cool-down. Without
+ * catchUp, it never returns by itself. The active cluster only changes to one that Route 53 was led to.
+ */
+final class StandbyRule extends Rule {
+
+    private final RuleContext context;
+    /** Incidents of switches that a person has ordered. They neither need nor start a cool-down. */
+    private final Set<String> ordered = new HashSet<>();
+    private final Map<ClusterId, ClusterTransition> clusters = new HashMap<>();
+    private final Map<ServiceId, FailoverTransition> services = new HashMap<>();
+    private final Map<ServiceId, Long> failedOverAt = new HashMap<>();
+
+    /** Where Route 53 has led since the active cluster of a service last changed, newest last. */
+    private final Map<ServiceId, List<ClusterId>> records = new HashMap<>();
+
+    StandbyRule(RuleContext context) {
+        super(5, "a proven standby, a latch, a cool-down");
+        this.context = context;
+    }
+
+    @Override
+    void on(PipelineEvent event, long now) {
+        switch (event) {
+            case PipelineEvent.InputRead(DecisionInput.ClusterChanged(var transition)) ->
+                clusters.merge(transition.cluster(), transition, (a, b) -> a.version() > b.version() ? a : b);
+            case PipelineEvent.Requested(var request) when request.command() instanceof FailOver over ->
+                requested(request, over);
+            case PipelineEvent.ServiceMoved(var transition) -> moved(transition);
+            case PipelineEvent.MovedByHand(var service, var to) -> records(service).add(to);
+            case PipelineEvent.TookEffect(var request) when request.command() instanceof FailOver over ->
+                records(over.service()).add(over.to());
+            default -> {
+                // Not about services.
+            }
+        }
+    }
+
+    private void requested(ActionRequest request, FailOver over) {
+        if (request.mandate() != null) {
+            ordered.add(request.incident());
+            return;
+        }
+        long at = request.issuedAt().toEpochMilli();
+        var standby = clusters.get(over.to());
+        require(standby != null && standby.to() == ClusterState.HEALTHY
+                && standby.at().plus(context.policy().decision().standbyProof()).toEpochMilli() <= at,
+                request.id() + " was requested to a standby that is " + standby);
+        var service = services.get(over.service());
+        require(service != null && service.version() == over.epoch()
+                && service.phase().equals(new ServicePhase.Switching(over.to()))
+                && service.active().equals(over.from()),
+                request.id() + " was requested while the service is " + service);
+        var configured = context.policy().decision().service(over.subject()).orElseThrow();
+        require(configured.standby().equals(over.to()) || configured.catchUp() != null,
+                request.id() + " moves traffic back without a person");
+        long last = failedOverAt.getOrDefault(over.service(), Long.MIN_VALUE / 2);
+        require(at - last >= context.policy().decision().coolDown().toMillis(),
+                request.id() + " was requested in the cool-down");
+    }
+
+    private void moved(FailoverTransition next) {
+        var known = services.put(next.service(), next);
+        long before = known == null ? 0 : known.version();
+        require(next.previousVersion() == before && next.version() > before,
+                next.service() + " went from version " + next.previousVersion() + ", known is " + before);
+        if (known == null) {
+            return;
+        }
+        if (next.active().equals(known.active())) {
+            require(next.isSwitching() != known.isSwitching(), "nothing has changed in " + next);
+            return;
+        }
+        var led = records(next.service());
+        require(!next.isSwitching() && led.contains(next.active()), "Route 53 does not lead to the cluster of " + next);
+        led.subList(0, led.indexOf(next.active()) + 1).clear();
+        if (known.isSwitching() && !ordered.contains(next.incident())) {
+            failedOverAt.put(next.service(), next.at().toEpochMilli());
+        }
+    }
+
+    private List<ClusterId> records(ServiceId service) {
+        return records.computeIfAbsent(service, _ -> new ArrayList<>());
+    }
+}

@@ -1,0 +1,16 @@
+package io.evenkeel.core.simulator.rule;
+
+/**
+ * A broken rule.
+ *
+ * @param rule its number, 1 to 10; see docs/reference/simulator.md
+ * @param name short text of the rule
+ * @param what how it was broken
+ */
+public record Violation(int rule, String name, String what) {
+
+    @Override
+    public String toString() {
+        return "rule " + rule + " (" + name + "): " + what;
+    }
+}

@@ -1,0 +1,192 @@
+package io.evenkeel.events.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.rights.Right;
+import io.evenkeel.events.rights.Rights;
+import io.evenkeel.events.rights.RightsCheck;
+import io.evenkeel.events.rights.Role;
+import io.evenkeel.testkit.kafka.SecuredKafka;
+import io.evenkeel.testkit.process.LabProcesses;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.serialization.Serializer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Clients of a broker with TLS, logins and rights that somebody changes while they run. */
+final class SecuredKafkaFaultIT {
+
+    private static final Duration SOON = Duration.ofSeconds(40);
+    private static final Serializer<Object> TEXT = (_, value) -> value.toString().getBytes(UTF_8);
+
+    @TempDir
+    static Path folder;
+
+    private static LabProcesses processes;
+    private static SecuredKafka kafka;
+
+    @BeforeAll
+    static void start() {
+        processes = LabProcesses.over(folder.resolve("kafka"));
+        kafka = new SecuredKafka(processes, 1);
+    }
+
+    @AfterAll
+    static void stop() {
+        kafka.close();
+        processes.close();
+    }
+
+    private static void createTopics(KafkaSettings settings, Topics topics) throws InterruptedException {
+        try (var admin = Admin.create(settings.admin("test"))) {
+            TopicBootstrap.ensure(admin, topics.all(), (short) 1);
+        }
+    }
+
+    private static List<Right> missing(KafkaSettings settings, Role role, Topics topics) throws InterruptedException {
+        try (var admin = Admin.create(settings.admin("test"))) {
+            return new RightsCheck(admin, topics.all().stream().map(TopicSpec::name).toList(),
+                    List.of(topics.prefix() + "actions", topics.prefix() + "agents.a",
+                            topics.prefix() + "writes.search.products.a"))
+                    .missing(Rights.of(role, topics));
+        }
+    }
+
+    @Test
+    void theListedRightsSufficeAndEachMissingOneIsNamed() throws Exception {
+        var topics = new Topics("rights.");
+        for (var role : List.of(Role.RUN, Role.AGENT, Role.SERVE, Role.OPERATOR)) {
+            String user = "rights-" + role;
+            kafka.users().addUser(user, "secret", Rights.acls(user, role, topics));
+            var settings = new KafkaSettings(kafka.as(user, "secret"));
+            if (role == Role.RUN) {
+                createTopics(settings, topics);
+            }
+            assertThat(missing(settings, role, topics)).as("missing for " + role).isEmpty();
+            for (var right : Rights.of(role, topics)) {
+                for (var operation : right.operations()) {
+                    var taken = new Right(right.resource(), right.names(), right.prefixed(), Set.of(operation));
+                    kafka.users().revoke(taken.acls(user));
+                    // Create counts only for a topic that does not exist, and a group that nobody has joined can't be
+                    // checked.
+                    if (operation != AclOperation.CREATE && !right.names().contains("rights.decision")) {
+                        await().atMost(SOON)
+                                .untilAsserted(() -> assertThat(missing(settings, role, topics))
+                                        .as(role + " without " + taken)
+                                        .anySatisfy(found -> assertThat(found.operations()).contains(operation)));
+                    }
+                    kafka.users().grant(taken.acls(user));
+                }
+            }
+        }
+    }
+
+    @Test
+    void aNewPasswordAndANewCertificateNeedNoRestart() throws Exception {
+        var topics = new Topics("renewed.");
+        kafka.users().addUser("renewed", "old", Rights.acls("renewed", Role.RUN, topics));
+        var password = Files.writeString(folder.resolve("password"), "old");
+        var trusted = Files.copy(kafka.listener().certificate(), folder.resolve("trusted.pem"));
+        var own = new HashMap<>(kafka.as("renewed", "${file:" + password + "}"));
+        own.put("ssl.truststore.location", trusted.toString());
+        var settings = new KafkaSettings(own);
+        createTopics(settings, topics);
+        var read = ConcurrentHashMap.<Object>newKeySet();
+        try (var publisher = new EventPublisher(settings, "test", TEXT);
+                var _ = TopicReader
+                        .fromBeginning(settings, "test",
+                                (topic, data) -> new StringDeserializer().deserialize(topic, data))
+                        .follow(topics.alerts(), Object.class, entry -> read.add(String.valueOf(entry.value())))
+                        .start()) {
+            awaitDelivery(publisher, topics.alerts(), read, "first");
+
+            kafka.users().setPassword("renewed", "new");
+            kafka.restart();
+            assertThat(publisher.send(topics.alerts(), "k", 0, "refused").toCompletableFuture()).failsWithin(SOON);
+            Files.writeString(password, "new");
+            awaitDelivery(publisher, topics.alerts(), read, "after the password");
+
+            kafka.listener().renewCertificate();
+            kafka.restart();
+            assertThat(publisher.send(topics.alerts(), "k", 0, "not trusted").toCompletableFuture()).failsWithin(SOON);
+            Files.copy(kafka.listener().certificate(), trusted, StandardCopyOption.REPLACE_EXISTING);
+            awaitDelivery(publisher, topics.alerts(), read, "after the certificate");
+        }
+    }
+
+    /** The consumer must validate its offset with the new leader, which holds a fetch of other partitions. */
+    @Test
+    void aReaderFollowsAPartitionToAnotherBrokerAlthoughLoginsExpireSoon() throws Exception {
+        var topics = new Topics("moved.");
+        var topic = topics.targets();
+        var read = ConcurrentHashMap.<Object>newKeySet();
+        try (var own = LabProcesses.over(folder.resolve("two"));
+                var two = new SecuredKafka(own, 2);
+                var admin = Admin.create(Map.of("bootstrap.servers", two.bootstrapServers()))) {
+            two.users().addUser("moved", "secret", Rights.acls("moved", Role.RUN, topics));
+            TopicBootstrap.ensure(admin, List.of(topic), (short) 1);
+            var settings = new KafkaSettings(two.as("moved", "secret"));
+            try (var publisher = new EventPublisher(settings, "test", TEXT);
+                    var _ = TopicReader.fromBeginning(settings, "test", (_, data) -> new String(data, UTF_8))
+                            .follow(topic, Object.class, entry -> read.add(String.valueOf(entry.value())))
+                            .start()) {
+                awaitDelivery(publisher, topic, read, "before");
+                for (int broker : List.of(1, 2)) {
+                    admin.alterPartitionReassignments(Map.of(new TopicPartition(topic.name(), 0),
+                            Optional.of(new NewPartitionReassignment(List.of(broker))))).all().get();
+                    await().atMost(SOON)
+                            .until(() -> admin.listPartitionReassignments().reassignments().get().isEmpty());
+                    awaitDelivery(publisher, topic, read, "on broker " + broker);
+                }
+            }
+        }
+    }
+
+    private static void awaitDelivery(EventPublisher publisher, TopicSpec topic, Set<Object> read, String text) {
+        await().atMost(SOON).untilAsserted(() -> {
+            assertThat(publisher.send(topic, "k", 0, text).toCompletableFuture()).succeedsWithin(Duration.ofSeconds(5));
+            assertThat(read).contains(text);
+        });
+    }
+
+    @Test
+    void aStartWaitsForALoginAndNamesIt() throws Exception {
+        var topics = new Topics("late.");
+        var settings = new KafkaSettings(kafka.as("late", "secret"));
+        var reasons = new CopyOnWriteArrayList<String>();
+        var started = CompletableFuture.runAsync(() -> {
+            try (var admin = Admin.create(settings.admin("test"))) {
+                TopicBootstrap.ensure(admin, topics.all(), (short) 1, TopicBootstrap.NO_LIMIT, reasons::add);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        await().atMost(SOON).until(() -> reasons.stream().anyMatch(line -> line.contains("Kafka refuses the login")));
+        kafka.users().setPassword("late", "secret");
+        await().atMost(SOON).until(() -> reasons.stream().anyMatch(line -> line.contains("evenkeel rights")));
+        kafka.users().addUser("late", "secret", Rights.acls("late", Role.RUN, topics));
+        assertThat(started).succeedsWithin(SOON);
+    }
+}

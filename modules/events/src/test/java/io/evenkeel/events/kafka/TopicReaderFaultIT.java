@@ -1,0 +1,61 @@
+package io.evenkeel.events.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.testing.RealParts;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Following a topic on a real broker. */
+final class TopicReaderFaultIT {
+
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void aRecordBehindAnOpenTransactionIsWaitedFor() throws Exception {
+        var topic = new Topics(SharedKafka.topicPrefix()).standingOrders();
+        var hold =
+                new StandingOrder(StandingOrder.Kind.HOLD, "shop", "anna", "maintenance", Instant.EPOCH, Instant.MAX);
+        var read = new CopyOnWriteArrayList<StandingOrder>();
+        try (var parts = RealParts.start(folder.resolve("parts"))) {
+            parts.createTopics(List.of(topic));
+            var settings = parts.kafka().transactionalProducer("other", "other");
+            try (var other = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+                    var reader = TopicReader.fromBeginning(parts.kafka(), "reader", parts.serdes().deserializer())) {
+                reader.follow(topic, StandingOrder.class, entry -> read.add(entry.value())).start();
+                other.initTransactions();
+                other.beginTransaction();
+                var _ = other.send(new ProducerRecord<>(topic.name(), 0, "brake/*".getBytes(UTF_8), null));
+                other.flush();
+                parts.send(topic, hold);
+
+                var caughtUp = reader.caughtUp(new TopicPartition(topic.name(), 0));
+                await().during(Duration.ofSeconds(1)).until(() -> !caughtUp.isDone());
+                assertThat(read).isEmpty();
+                other.abortTransaction();
+
+                assertThat(caughtUp).succeedsWithin(LIMIT);
+                assertThat(read).extracting(StandingOrder::subject).containsExactly("shop");
+                // Now the topic ends with the marker of a transaction, which is no record.
+                assertThat(reader.awaitCaughtUp(LIMIT)).isTrue();
+            }
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** The simulated AWS: one HTTP endpoint with state, for the calls that Evenkeel makes and for the AWS CLI. */
-@NullMarked
-package io.evenkeel.lab.aws;
-
-import org.jspecify.annotations.NullMarked;

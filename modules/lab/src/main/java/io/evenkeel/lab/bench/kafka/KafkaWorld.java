@@ -1,0 +1,211 @@
+package io.evenkeel.lab.bench.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.TopicBootstrap;
+import io.evenkeel.events.kafka.TopicReader;
+import io.evenkeel.lab.bench.BenchOptions;
+import io.evenkeel.lab.bench.SampleRecords;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.kafka.KafkaBroker;
+import io.evenkeel.testkit.process.ChildCommand;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabProcesses;
+import io.evenkeel.testkit.process.LogTail;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+
+/** A broker, a schema registry and processes for one benchmark. {@link #close} ends and deletes them. */
+final class KafkaWorld implements AutoCloseable {
+
+    static final Topics TOPICS = new Topics();
+    /** The topic of the references, with as many partitions as the topics of HEALTH. */
+    static final TopicSpec REFERENCE = topic("bench-reference");
+    /** The output of {@link CommitFloor}. */
+    static final TopicSpec FLOOR = topic("bench-floor");
+    /** The output of {@link PassThrough}. */
+    static final TopicSpec PASSED = topic("bench-passed");
+
+    /** The JVM options of the launcher: for every server, and for agents. */
+    private static final String TRIM = "-XX:TrimNativeHeapInterval=30000";
+    private static final List<String> AGENT_JVM =
+            List.of("-Xmn24m", "-XX:SurvivorRatio=3", "-Xmx512m", "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=30");
+
+    private final Path folder;
+    private final LabProcesses processes;
+    private final KafkaBroker broker;
+    private final SampleRecords wire;
+    private final KafkaSettings kafka;
+    private final BenchOptions options;
+
+    private static TopicSpec topic(String name) {
+        return new TopicSpec(name, Topics.SPREAD, Map.of("message.timestamp.type", "LogAppendTime"));
+    }
+
+    private KafkaWorld(BenchOptions options) throws IOException {
+        this.options = options;
+        folder = Files.createTempDirectory("evenkeel-bench-kafka-");
+        processes = LabProcesses.over(folder);
+        broker = new KafkaBroker(processes);
+        wire = new SampleRecords();
+        kafka = new KafkaSettings(Map.of("bootstrap.servers", broker.bootstrapServers()));
+    }
+
+    static KafkaWorld start(BenchOptions options) throws IOException, InterruptedException {
+        options.log("starting a broker");
+        var world = new KafkaWorld(options);
+        try {
+            world.broker.start();
+            try (var admin = Admin.create(world.kafka.admin("bench"))) {
+                var topics = new ArrayList<>(TOPICS.all());
+                topics.addAll(List.of(REFERENCE, FLOOR, PASSED));
+                TopicBootstrap.ensure(admin, topics, (short) 1);
+            }
+            return world;
+        } catch (RuntimeException | InterruptedException failed) {
+            world.close();
+            throw failed;
+        }
+    }
+
+    KafkaSettings kafka() {
+        return kafka;
+    }
+
+    SampleRecords wire() {
+        return wire;
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    /** Starts a cluster of one node, and waits until it is green. */
+    URI startElasticsearch() {
+        var spec = ElasticsearchNodeSpec.alone("bench", "bench", "127.0.0.1", FreePorts.find(), FreePorts.find(), "a");
+        var node = new ElasticsearchNode(spec, ElasticsearchDistribution.unpack(folder), processes);
+        node.start();
+        ElasticsearchHealth.awaitGreen(List.of(node), Duration.ofMinutes(5), _ -> {});
+        return node.url();
+    }
+
+    long brokerPid() {
+        return broker.pid().orElseThrow(() -> new IllegalStateException("the broker has ended, see " + broker.log()));
+    }
+
+    /** Starts a program. Its output goes to {@code <name>.log} in the folder. */
+    ChildProcess program(String name, List<String> command) {
+        return processes.start(new ChildCommand(name, command, Map.of(), folder, folder.resolve(name + ".log")));
+    }
+
+    /** Reads all committed records of a topic, from its beginning. */
+    TopicReader read(TopicSpec topic, TopicReader.Listener<Object> listener) {
+        return TopicReader.fromBeginning(kafka, "bench-" + topic.name(), wire.serdes().deserializer())
+                .follow(topic, Object.class, listener)
+                .start();
+    }
+
+    /** A producer and readers that share this world's broker. */
+    Traffic traffic() {
+        return new Traffic(this);
+    }
+
+    /**
+     * Starts {@code evenkeel run} in dry run.
+     *
+     * @param more further lines of the configuration, after the list of clusters; may be empty
+     */
+    ChildProcess run(String name, List<String> jvmOptions, String more) throws IOException {
+        return run(name, jvmOptions, "{}", more);
+    }
+
+    /** @param properties the value of {@code kafka.properties} */
+    ChildProcess run(String name, List<String> jvmOptions, String properties, String more) throws IOException {
+        var config = Files.writeString(folder.resolve(name + ".yaml"), configuration(name, properties) + more, UTF_8);
+        return evenkeel(name, jvmOptions, List.of("run", "--config", config.toString()));
+    }
+
+    /**
+     * Lines of the configuration for more clusters.
+     *
+     * @param health the value of {@code clusters[].health}
+     */
+    static String clusters(List<String> ids, String health) {
+        return ids.stream().map(id -> """
+                  - {id: %s, seeds: ["http://127.0.0.1:1"], health: %s}
+                """.formatted(id, health)).collect(Collectors.joining());
+    }
+
+    /** @param config path of the configuration file */
+    ChildProcess agent(String vantage, String config) {
+        return evenkeel("agent-" + vantage, AGENT_JVM, List.of("agent", "--config", config, "--vantage", vantage));
+    }
+
+    ChildProcess evenkeel(String name, List<String> jvmOptions, List<String> arguments) {
+        var command = new ArrayList<String>();
+        command.add(options.evenkeel().getFirst());
+        command.add(TRIM);
+        command.addAll(jvmOptions);
+        command.addAll(options.evenkeel().subList(1, options.evenkeel().size()));
+        command.addAll(arguments);
+        return processes.start(new ChildCommand(name, command,
+                Map.of("AWS_ENDPOINT_URL", "http://127.0.0.1:1", "AWS_REGION", "us-east-1", "AWS_ACCESS_KEY_ID", "none",
+                        "AWS_SECRET_ACCESS_KEY", "none", "AWS_EC2_METADATA_DISABLED", "true"),
+                folder, folder.resolve(name + ".log")));
+    }
+
+    /** The lines that each configuration needs: where the broker, the registry and the files of a process are. */
+    String connections(String name, String properties) {
+        return """
+                kafka: {bootstrapServers: "%s", replicationFactor: 1, stateFolder: %s, properties: %s}
+                schemaRegistry: {url: "%s", autoRegister: true}
+                actions: {home: %s}
+                """.formatted(broker.bootstrapServers(), folder.resolve("state-" + name), properties,
+                wire.settings().get("schema.registry.url"), folder);
+    }
+
+    private String configuration(String name, String properties) {
+        return connections(name, properties) + """
+                vantages:
+                  - {name: vantage-a, zone: eu-west-1a}
+                  - {name: vantage-b, zone: eu-west-1b}
+                  - {name: vantage-c, zone: eu-west-1c}
+                decision: {armed: false}
+                metrics: {enabled: false}
+                clusters:
+                  - {id: unused, seeds: ["http://127.0.0.1:1"]}
+                """;
+    }
+
+    /**
+     * Checks that a process is running.
+     *
+     * @throws IllegalStateException with its last log line if it has ended
+     */
+    static void requireAlive(ChildProcess process) {
+        if (!process.isAlive()) {
+            throw new IllegalStateException(process.name() + " ended. Its last log line: " + LogTail.of(process.log()));
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        processes.close();
+        wire.close();
+    }
+}

@@ -1,0 +1,218 @@
+package io.evenkeel.lab.bench.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.events.kafka.TopicBootstrap;
+import io.evenkeel.lab.bench.Bench;
+import io.evenkeel.lab.bench.BenchOptions;
+import io.evenkeel.lab.bench.Figure;
+import io.evenkeel.lab.bench.Goal;
+import io.evenkeel.lab.bench.Rounds;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.process.ChildProcess;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/**
+ * Measures how fast {@code evenkeel writer} applies a backlog that is larger than its heap. The reference polls, sends
+ * one bulk request of the same size and commits, and checks nothing.
+ */
+public final class WritesBench implements Bench {
+
+    private static final double SHARE_OF_REFERENCE = 0.8;
+    private static final List<String> HEAP = List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError");
+    private static final int PARTITIONS = 12;
+    private static final int DOCUMENT_BYTES = 1_000;
+    private static final Duration APPLIED_WITHIN = Duration.ofMinutes(10);
+
+    @Override
+    public String name() {
+        return "writes";
+    }
+
+    @Override
+    public List<Figure> measure(BenchOptions options) throws Exception {
+        int documents = options.quick() ? 20_000 : 300_000;
+        var own = new ArrayList<Double>();
+        var bare = new ArrayList<Double>();
+        double resident = 0;
+        try (var world = KafkaWorld.start(options); var admin = Admin.create(world.kafka().admin("bench"))) {
+            options.log("starting Elasticsearch");
+            var cluster = world.startElasticsearch();
+            new Round(world, admin, cluster, "warm-up", documents / 5).fill().applyBare();
+            for (int number = 1; number <= options.roundsOr(3, 1); number++) {
+                var round = new Round(world, admin, cluster, "round-" + number, documents).fill();
+                // The node gets faster while it runs, so the two take turns to be first.
+                if (number % 2 == 0) {
+                    bare.add(round.applyBare());
+                }
+                var writer = round.startWriter();
+                own.add(round.awaitApplied(round.topic().name() + ".primary", () -> KafkaWorld.requireAlive(writer)));
+                resident = Math.max(resident, ProcessUse.residentMebibytes(writer));
+                writer.kill9();
+                round.countAndDelete();
+                if (number % 2 == 1) {
+                    bare.add(round.applyBare());
+                }
+                options.log(
+                        "round %d: writer %,.0f/s, bare loop %,.0f/s".formatted(number, own.getLast(), bare.getLast()));
+            }
+        }
+        double reference = Rounds.median(bare);
+        return List.of(
+                Figure.beside("a backlog is applied, beside a bare bulk loop", "writes/s", Rounds.median(own),
+                        reference, new Goal(Goal.Bound.AT_LEAST, reference * SHARE_OF_REFERENCE)),
+                Figure.of("resident memory of the writer, %s, backlog of %d MB".formatted(HEAP.getFirst(),
+                        documents / (1_000_000 / DOCUMENT_BYTES)), "MiB", resident));
+    }
+
+    /** One topic with a backlog, and the index of the same name. */
+    private record Round(KafkaWorld world, Admin admin, URI cluster, String index, int documents) {
+
+        TopicSpec topic() {
+            return KafkaWorld.TOPICS.writes(new ServiceId("search"), index, PARTITIONS, Duration.ofDays(7));
+        }
+
+        Round fill() throws InterruptedException {
+            TopicBootstrap.ensure(admin, List.of(topic()), (short) 1);
+            String text = "x".repeat(DOCUMENT_BYTES);
+            var properties = Map.<String, Object>of("bootstrap.servers", world.kafka().bootstrapServers(), "batch.size",
+                    1 << 17, "linger.ms", 50);
+            try (var producer = new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer())) {
+                for (int id = 0; id < documents; id++) {
+                    var _ = producer.send(new ProducerRecord<>(topic().name(), "id-" + id,
+                            "{\"price\": " + id + ", \"text\": \"" + text + "\"}"));
+                }
+            }
+            return this;
+        }
+
+        private void createIndex() {
+            Indices.call(cluster, "PUT", "/" + index, """
+                    {"settings": {"number_of_replicas": 0},
+                     "mappings": {"dynamic": false, "properties": {"price": {"type": "long"}}}}""");
+        }
+
+        /** Another group stands for the standby, so that the writer applies the topic once, like the reference. */
+        ChildProcess startWriter() throws IOException {
+            createIndex();
+            var config = Files.writeString(world.folder().resolve(index + ".yaml"),
+                    world.connections(index, "{}")
+                            + """
+                                    vantages: [{name: a, zone: a}]
+                                    clusters: [{id: primary, seeds: ["%s"]}, {id: standby, seeds: ["http://127.0.0.1:1"]}]
+                                    services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false}}]
+                                    writer:
+                                      indices: [{service: search, name: %s, partitions: %d, groups: {standby: unused}}]
+                                      metrics: {enabled: false}
+                                    """
+                                    .formatted(cluster, index, PARTITIONS));
+            return world.evenkeel(index, HEAP, List.of("writer", "--config", config.toString()));
+        }
+
+        double applyBare() throws Exception {
+            createIndex();
+            var loop = new FutureTask<>(this::runBareLoop, true);
+            Thread.ofPlatform().daemon().start(loop);
+            double rate = awaitApplied("bare-" + index, () -> {
+                if (loop.state() == Future.State.FAILED) {
+                    throw new IllegalStateException("the bare loop failed", loop.exceptionNow());
+                }
+            });
+            loop.get();
+            countAndDelete();
+            return rate;
+        }
+
+        private void runBareLoop() {
+            var properties = world.kafka().consumer("bare", "bare-" + index);
+            properties.putAll(Map.of("max.poll.records", 2_000, "fetch.max.bytes", 1 << 20));
+            try (var consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new ByteArrayDeserializer());
+                    var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+                consumer.subscribe(List.of(topic().name()));
+                for (int applied = 0; applied < documents;) {
+                    var records = consumer.poll(Duration.ofSeconds(1));
+                    if (!records.isEmpty()) {
+                        http.send(bulk(records), HttpResponse.BodyHandlers.discarding());
+                        consumer.commitSync();
+                        applied += records.count();
+                    }
+                }
+            } catch (IOException | InterruptedException failed) {
+                throw new IllegalStateException(failed);
+            }
+        }
+
+        private HttpRequest bulk(ConsumerRecords<String, byte[]> records) {
+            var body = new ByteArrayOutputStream();
+            for (var record : records) {
+                body.writeBytes(("{\"index\":{\"_id\":\"" + record.key() + "\"}}\n").getBytes(UTF_8));
+                body.writeBytes(record.value());
+                body.write('\n');
+            }
+            return HttpRequest.newBuilder(cluster.resolve("/" + index + "/_bulk?filter_path=errors"))
+                    .header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()))
+                    .build();
+        }
+
+        /** Writes a second, from the first commit on, so that the start of a process does not count. */
+        double awaitApplied(String group, Runnable requireAlive) throws InterruptedException {
+            long first = awaitCommits(group, 1, requireAlive);
+            long began = System.nanoTime();
+            awaitCommits(group, documents, requireAlive);
+            return (documents - first) * 1e9 / (System.nanoTime() - began);
+        }
+
+        private long awaitCommits(String group, long wanted, Runnable requireAlive) throws InterruptedException {
+            long deadline = System.nanoTime() + APPLIED_WITHIN.toNanos();
+            while (System.nanoTime() - deadline < 0) {
+                requireAlive.run();
+                long committed =
+                        KafkaFailures.await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
+                                .values()
+                                .stream()
+                                .mapToLong(OffsetAndMetadata::offset)
+                                .sum();
+                if (committed >= wanted) {
+                    return committed;
+                }
+                Thread.sleep(100);
+            }
+            throw new IllegalStateException("group " + group + " has not applied " + wanted + " writes in time");
+        }
+
+        void countAndDelete() {
+            Indices.call(cluster, "POST", "/" + index + "/_refresh", "");
+            int found = Json.tree(Indices.call(cluster, "GET", "/" + index + "/_count", "")).path("count").asInt();
+            if (found != documents) {
+                throw new IllegalStateException(index + " has " + found + " of " + documents + " documents");
+            }
+            Indices.delete(cluster, index);
+        }
+    }
+}

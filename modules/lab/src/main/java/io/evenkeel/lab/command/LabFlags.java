@@ -1,0 +1,80 @@
+package io.evenkeel.lab.command;
+
+import io.evenkeel.lab.Lab;
+import io.evenkeel.lab.LabDnsStrategy;
+import io.evenkeel.lab.LabLayout;
+import io.evenkeel.lab.LabOptions;
+import io.evenkeel.lab.scenario.Scenario;
+import io.evenkeel.testkit.elasticsearch.Engine;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that say what a lab consists of. */
+final class LabFlags {
+
+    @Option(names = "--dns-strategy", paramLabel = "NAME",
+            description = "how a failover changes DNS: ${COMPLETION-CANDIDATES}; default: health-check, or what the scenario needs")
+    private @Nullable LabDnsStrategy strategy;
+    @Option(names = "--regions", paramLabel = "NUMBER",
+            description = "over how many Regions the agents are spread: ${COMPLETION-CANDIDATES}; default: 3 with cloudwatch-alarm, otherwise 1")
+    private @Nullable LabLayout layout;
+    @Option(names = "--engine", paramLabel = "NAME", defaultValue = "elasticsearch-9",
+            description = "what the clusters run: ${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}")
+    private Engine engine = Engine.ELASTICSEARCH_9;
+    @Option(names = "--secured", description = "use three Kafka brokers with TLS, logins and the least rights")
+    private boolean secured;
+
+    @Option(names = "--real-times",
+            description = "use the default times of Evenkeel and Route 53, for drills that measure them")
+    private boolean realTimes;
+
+    private LabDnsStrategy strategy() {
+        return strategy == null ? LabDnsStrategy.HEALTH_CHECK : strategy;
+    }
+
+    private LabLayout layout() {
+        if (layout != null) {
+            return layout;
+        }
+        return strategy == LabDnsStrategy.CLOUDWATCH_ALARM ? LabLayout.THREE_REGIONS : LabLayout.ONE_REGION;
+    }
+
+    /**
+     * Chooses the strategy that these scenarios need, unless one was given.
+     *
+     * @throws IllegalArgumentException if one of them cannot play in this lab
+     */
+    void fit(List<Scenario> scenarios) {
+        if (realTimes) {
+            throw new IllegalArgumentException("scenarios need the short times of the lab. Leave out --real-times");
+        }
+        if (strategy == null && scenarios.stream().anyMatch(Scenario::needsAlarm)) {
+            strategy = LabDnsStrategy.CLOUDWATCH_ALARM;
+        }
+        for (var scenario : scenarios) {
+            var obstacle = scenario.obstacle(strategy(), layout(), secured);
+            if (obstacle.isPresent()) {
+                throw new IllegalArgumentException("the scenario " + scenario.title() + " " + obstacle.get());
+            }
+        }
+    }
+
+    /** The same options for another process. */
+    List<String> words() {
+        return List.of("--dns-strategy=" + strategy(), "--regions=" + layout(), "--engine=" + engine,
+                "--secured=" + secured, "--real-times=" + realTimes);
+    }
+
+    /** Starts a lab. Each line of progress begins with the seconds so far. */
+    Lab start(Consumer<String> progress, Consumer<String> log) {
+        long begin = System.nanoTime();
+        Consumer<String> timed =
+                line -> progress.accept("[%3d s] %s".formatted((System.nanoTime() - begin) / 1_000_000_000L, line));
+        var lab = Lab.start(
+                new LabOptions(OwnCommandLine.words(), strategy(), layout(), engine, secured, realTimes, timed, log));
+        timed.accept("the lab is up");
+        return lab;
+    }
+}

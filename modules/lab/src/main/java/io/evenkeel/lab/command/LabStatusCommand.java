@@ -1,0 +1,38 @@
+package io.evenkeel.lab.command;
+
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.events.json.Json;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+@Command(name = "status", header = "Show the addresses of the running lab", footer = """
+        evenkeel lab status""")
+final class LabStatusCommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec;
+    @ParentCommand
+    private LabCommand parent = new LabCommand();
+
+    @Override
+    public Integer call() throws IOException {
+        var addresses = RunningLab.require().addresses();
+
+        var out = spec.commandLine().getOut();
+        if (parent.isJson()) {
+            out.println(Json.pretty(Map.of("addresses", addresses)));
+            return 0;
+        }
+        out.println("the lab is running, pid " + addresses.pid());
+        addresses.environment().forEach((name, value) -> out.println("  %-30s %s".formatted(name, value)));
+        out.println();
+        out.println("For services, clusters and nodes: " + "evenkeel status --all --config "
+                + CommandLine.quoted(addresses.config()));
+        return 0;
+    }
+}

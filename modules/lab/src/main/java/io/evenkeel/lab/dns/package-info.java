@@ -1,5 +1,0 @@
-/** The lab's name server. It serves the hosted zones of the lab's AWS endpoint. */
-@NullMarked
-package io.evenkeel.lab.dns;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The lab's child processes. They end with the lab, even if it crashes. */
-@NullMarked
-package io.evenkeel.lab.process;
-
-import org.jspecify.annotations.NullMarked;

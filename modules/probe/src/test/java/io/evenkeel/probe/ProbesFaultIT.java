@@ -1,0 +1,165 @@
+package io.evenkeel.probe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.cluster.NodeTarget.Phase;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.facts.IndexData.Documents;
+import io.evenkeel.core.probe.ClusterView.Master;
+import io.evenkeel.core.probe.ClusterView.Members;
+import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.probe.ProbeResult.Outcome;
+import io.evenkeel.probe.cluster.ClusterProbe;
+import io.evenkeel.probe.data.DataProbe;
+import io.evenkeel.probe.http.ClusterIdentity;
+import io.evenkeel.probe.http.Credentials;
+import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.node.DiskWatch;
+import io.evenkeel.probe.node.NodeProbe;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabProcesses;
+import java.net.URI;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The agent's requests, to the real server. */
+final class ProbesFaultIT {
+
+    private static final String HOST = "127.0.41.1";
+    private static final Duration START = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Outcome HEALTHY = new Outcome.Success();
+
+    private final ProbeHttp http = new ProbeHttp(Credentials.NONE, 4);
+    private final NodeProbe nodes = new NodeProbe(http);
+    private final DiskWatch disks = new DiskWatch(http, System::nanoTime);
+
+    @AfterEach
+    void close() {
+        http.close();
+    }
+
+    @Test
+    void aNodeReportsItsMembersAndThatItsDiskIsBeyondItsWatermark() throws Exception {
+        try (var processes = LabProcesses.over(Files.createTempDirectory("evenkeel-probes-it"));
+                var cluster = new ClusterProbe(http)) {
+            // More than any disk has.
+            var watermarks = Map.of("cluster.routing.allocation.disk.watermark.low", "3pb",
+                    "cluster.routing.allocation.disk.watermark.high", "2pb",
+                    "cluster.routing.allocation.disk.watermark.flood_stage", "1pb");
+            var node = node(processes, List.of("master", "data"), List.of("n1"), watermarks);
+            node.start();
+            ElasticsearchHealth.awaitGreen(List.of(node), START, _ -> {});
+            var target = target(node);
+
+            assertThat(nodes.probe(target.url(), "n1", "it", TIMEOUT)).isEqualTo(HEALTHY);
+            assertThat(cluster.probe(List.of(target.url()), "canary", TIMEOUT).members())
+                    .isEqualTo(new Members.Listed(new TreeSet<>(Set.of("n1"))));
+            disks.refreshIfDue(target, TIMEOUT);
+            assertThat(disks.check(target, HEALTHY)).isInstanceOfSatisfying(Outcome.Failure.class, failure -> {
+                assertThat(failure.reason()).isEqualTo(FailureReason.DISK);
+                assertThat(failure.detail()).contains("flood stage at 1048576.0 GB");
+            });
+        }
+    }
+
+    @Test
+    void withoutAMasterANodeIsStillHealthy() throws Exception {
+        try (var processes = LabProcesses.over(Files.createTempDirectory("evenkeel-probes-it"));
+                var cluster = new ClusterProbe(http)) {
+            var node = node(processes, List.of("data"), List.of(), Map.of("discovery.initial_state_timeout", "0s"));
+            node.start();
+            var target = target(node);
+            await().atMost(START)
+                    .pollInterval(Duration.ofMillis(500))
+                    .untilAsserted(() -> assertThat(nodes.probe(target.url(), "n1", "it", TIMEOUT)).isEqualTo(HEALTHY));
+
+            disks.refreshIfDue(target, Duration.ofMillis(500));
+
+            assertThat(disks.check(target, HEALTHY)).isEqualTo(HEALTHY);
+            assertThat(nodes.probe(target.url(), "n1", "it", TIMEOUT)).isEqualTo(HEALTHY);
+            var view = cluster.probe(List.of(target.url()), "canary", TIMEOUT);
+            assertThat(view.master()).isEqualTo(Master.ABSENT);
+            assertThat(view.members()).isEqualTo(new Members.Unknown());
+        }
+    }
+
+    @Test
+    void aComparisonFindsWhatEachClusterLacks() throws Exception {
+        try (var one = LabProcesses.over(Files.createTempDirectory("evenkeel-probes-it"));
+                var two = LabProcesses.over(Files.createTempDirectory("evenkeel-probes-it"))) {
+            var primary = startAlone(one);
+            var standby = startAlone(two);
+            var now = Instant.parse("2026-11-22T10:00:00Z");
+            Indices.call(standby, "PUT", "/orders",
+                    "{\"mappings\": {\"properties\": {\"at\": {\"type\": \"date_nanos\"}}}}");
+            Indices.writeOrder(primary, "lost", now.minusSeconds(300));
+            Indices.writeOrder(primary, "copied", now.minusSeconds(200));
+            Indices.writeOrder(standby, "copied", now.minusSeconds(200).plusNanos(999_999));
+            Indices.writeOrder(primary, "new", now);
+            var copied = new Documents(1, now.minusSeconds(200));
+
+            var sides = compare("at", now, primary, standby).sides();
+
+            assertThat(sides.getFirst().indices()).containsExactly(new IndexData("orders", true, new Documents(3, now),
+                    new Documents(2, copied.newest()), now.minusSeconds(300)), IndexData.missing("absent"),
+                    IndexData.missing("absent-*"));
+            assertThat(sides.getLast().index("orders"))
+                    .isEqualTo(new IndexData("orders", true, copied, copied, Instant.EPOCH));
+            assertThat(compare("typo", now, primary, standby).problem()).contains("Check catchUp.timeField");
+            assertThat(compare("at", now.minusSeconds(3600), primary, standby).problem()).contains("in the future");
+            Indices.call(primary, "POST", "/orders/_close", "");
+            assertThat(compare("at", now, primary, standby).sides()).containsExactly(sides.getLast());
+        }
+    }
+
+    private DataComparison compare(String timeField, Instant now, URI... nodes) {
+        var clusters = Stream.of(nodes)
+                .map(node -> new DataProbe.Cluster(new ClusterId("c" + node.getPort()), http, ClusterIdentity.NEW,
+                        () -> List.of(node.toString())))
+                .toList();
+        var catchUp = new CatchUp(List.of("orders", "absent", "absent-*"), timeField, CatchUp.MAX_LAG);
+        return new DataProbe(new ServiceId("search"), catchUp, clusters).compare(now);
+    }
+
+    private static URI startAlone(LabProcesses processes) {
+        var node = node(processes, List.of("master", "data"), List.of("n1"), Map.of());
+        node.start();
+        ElasticsearchHealth.awaitGreen(List.of(node), START, _ -> {});
+        return node.url();
+    }
+
+    private static ElasticsearchNode node(LabProcesses processes, List<String> roles, List<String> initialMasters,
+            Map<String, String> settings) {
+        var ports = FreePorts.find(List.of(HOST));
+        var spec = new ElasticsearchNodeSpec("n1", "it", HOST, ports, ports + 1, roles, "zone-a", Map.of(),
+                initialMasters.isEmpty() ? List.of() : List.of(HOST + ":" + (ports + 1)), initialMasters, 256,
+                settings);
+        return new ElasticsearchNode(spec, ElasticsearchDistribution.unpack(processes.folder()), processes);
+    }
+
+    private static NodeTarget target(ElasticsearchNode node) {
+        return new NodeTarget(new NodeId(new ClusterId("it"), "n1"), "i-1", node.url().toString(), "zone-a", List.of(),
+                "", List.of(), Phase.EXPECTED);
+    }
+}

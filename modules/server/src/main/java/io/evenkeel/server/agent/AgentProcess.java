@@ -1,0 +1,92 @@
+package io.evenkeel.server.agent;
+
+import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.TopicBootstrap;
+import io.evenkeel.events.rights.Rights;
+import io.evenkeel.events.rights.Role;
+import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.probe.ProbeAgent;
+import io.evenkeel.probe.endpoint.HealthEndpointSettings;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.process.AccessWatch;
+import io.evenkeel.server.process.AgentSetup;
+import io.evenkeel.server.process.Groups;
+import io.evenkeel.server.process.MetricsEndpoint;
+import io.evenkeel.server.process.Readiness;
+import io.evenkeel.server.process.Schemas;
+import io.evenkeel.server.process.ShutdownSignal;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/** The agent of one vantage, with its metrics and its readiness. */
+public final class AgentProcess {
+
+    private AgentProcess() {}
+
+    /**
+     * Runs until the process is asked to end.
+     *
+     * @param healthEndpoint null if this machine has no node
+     */
+    public static void run(EvenkeelConfig config, Vantage own, @Nullable HealthEndpointSettings healthEndpoint)
+            throws InterruptedException {
+        var topics = new Topics(config.kafka().topicPrefix());
+        var kafka = new KafkaSettings(config.kafka().clientSettings());
+        var used = List.of(topics.targets(), topics.probeResults(), topics.dataComparisons(), topics.clusterFacts());
+        var readiness = new Readiness();
+        try (var signal = new ShutdownSignal();
+                var serdes = new EventSerdes(config.registry().settings());
+                var groups = Groups.of(config);
+                var agent =
+                        new ProbeAgent(AgentSetup.agent(config, own, healthEndpoint), kafka, serdes, topics, groups);
+                var report = new AgentReport(agent::status);
+                var access = new AccessWatch(kafka, Rights.of(Role.AGENT, topics),
+                        used.stream().map(TopicSpec::name).toList(), List.of(topics.prefix() + "agents." + own.name()),
+                        readiness)) {
+            var metrics = metrics(config, report, readiness);
+            agent.listen();
+            access.start();
+            awaitTopics(kafka, used, config, readiness);
+            Schemas.await(config, serdes, topics, used, readiness);
+            agent.start();
+            readiness.started();
+            if (agent.healthEndpointPort() > 0) {
+                LoggerFactory.getLogger(AgentProcess.class)
+                        .atInfo()
+                        .addKeyValue("port", agent.healthEndpointPort())
+                        .log("health endpoint listens");
+            }
+            report.start();
+            signal.await();
+            metrics.ifPresent(MetricsEndpoint::close);
+        }
+    }
+
+    /** Waits as long as it takes. */
+    private static void awaitTopics(KafkaSettings kafka, List<TopicSpec> used, EvenkeelConfig config,
+            Readiness readiness) throws InterruptedException {
+        try (var admin = Admin.create(kafka.admin("evenkeel-agent-bootstrap"))) {
+            TopicBootstrap.ensure(admin, used, (short) config.kafka().replicationFactor(), TopicBootstrap.NO_LIMIT,
+                    line -> readiness.set("topics", line));
+        }
+        readiness.clear("topics");
+    }
+
+    private static Optional<MetricsEndpoint> metrics(EvenkeelConfig config, AgentReport report, Readiness readiness) {
+        var settings = config.agent().metrics();
+        if (!settings.enabled()) {
+            return Optional.empty();
+        }
+        var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        report.measuredBy(registry);
+        return MetricsEndpoint.open(settings, registry, readiness);
+    }
+}

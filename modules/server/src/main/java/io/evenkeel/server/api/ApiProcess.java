@@ -1,0 +1,111 @@
+package io.evenkeel.server.api;
+
+import io.evenkeel.admin.FleetView;
+import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.dashboard.api.ApiPorts;
+import io.evenkeel.dashboard.api.ApiServer;
+import io.evenkeel.dashboard.api.Token;
+import io.evenkeel.dashboard.api.Tokens;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.rights.Rights;
+import io.evenkeel.events.rights.Role;
+import io.evenkeel.probe.ProbePace;
+import io.evenkeel.server.config.Api;
+import io.evenkeel.server.config.ConfigException;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.process.AccessWatch;
+import io.evenkeel.server.process.AdminSessions;
+import io.evenkeel.server.process.Readiness;
+import io.evenkeel.server.process.ShutdownSignal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.apache.kafka.common.resource.ResourceType;
+import org.slf4j.LoggerFactory;
+
+/** The dashboard and the HTTP API, with their tokens and their readiness. */
+public final class ApiProcess {
+
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration FOLLOW_INTERVAL = Duration.ofSeconds(10);
+
+    private ApiProcess() {}
+
+    /**
+     * Runs until the process is asked to end.
+     *
+     * @param file of the configuration, for errors
+     * @throws ConfigException if there is no usable token
+     */
+    public static void run(EvenkeelConfig config, Path file) throws InterruptedException {
+        var tokens = tokens(config.api(), file);
+        var topics = new Topics(config.kafka().topicPrefix());
+        var kafka = new KafkaSettings(config.kafka().clientSettings());
+
+        var readiness = new Readiness();
+        // It serves at once, and each answer says what is unknown.
+        readiness.started();
+        try (var signal = new ShutdownSignal();
+                var session = AdminSessions.open(config, READ_TIMEOUT);
+                var _ = new AccessWatch(kafka, Rights.of(Role.SERVE, topics), names(topics, ResourceType.TOPIC),
+                        names(topics, ResourceType.GROUP), readiness).start();
+                var _ = ApiServer.start(config.api().settings(), tokens,
+                        new ApiPorts(session.fleet(), session.history(), session.orders(),
+                                cluster -> probeInterval(config, cluster), readiness::reasons))) {
+            while (!signal.await(FOLLOW_INTERVAL)) {
+                follow(session.fleet());
+            }
+            LoggerFactory.getLogger(ApiProcess.class).info("api stops");
+        }
+    }
+
+    /** The rights of this role name each topic and group that it uses. */
+    private static List<String> names(Topics topics, ResourceType type) {
+        return Rights.of(Role.SERVE, topics)
+                .stream()
+                .filter(right -> right.resource() == type)
+                .flatMap(right -> right.names().stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Duration probeInterval(EvenkeelConfig config, ClusterId id) {
+        return config.clusters()
+                .stream()
+                .filter(cluster -> cluster.id().equals(id))
+                .findFirst()
+                .map(known -> known.pace().interval())
+                .orElse(ProbePace.USUAL.interval());
+    }
+
+    /** Reads between requests too, so that the schemas are known if the registry fails later. */
+    private static void follow(FleetView fleet) {
+        try {
+            var _ = fleet.rankedAlerts();
+            var _ = fleet.nodeTargets();
+        } catch (ReadFailedException failed) {
+            LoggerFactory.getLogger(ApiProcess.class)
+                    .atWarn()
+                    .addKeyValue("error", failed.getMessage())
+                    .log("failed to read the topics");
+        }
+    }
+
+    private static Tokens tokens(Api api, Path file) {
+        if (api.tokens().isEmpty()) {
+            throw new ConfigException(List.of(file + ": api.tokens: must list at least one"
+                    + " {name: NAME, token: {file: PATH}} before anything is served"));
+        }
+        var tokens = new Tokens(api.tokens()
+                .stream()
+                .map(token -> new Token(token.name(), token.secret().source(), token.access(), token.secret()::value))
+                .toList());
+        var faults = tokens.faults();
+        if (!faults.isEmpty()) {
+            throw new ConfigException(faults.stream().map(fault -> file + ": api.tokens: " + fault).toList());
+        }
+        return tokens;
+    }
+}

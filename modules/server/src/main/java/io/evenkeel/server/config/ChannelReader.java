@@ -1,0 +1,150 @@
+package io.evenkeel.server.config;
+
+import io.evenkeel.channels.aws.AwsChannels;
+import io.evenkeel.channels.delivery.DeliveryPolicy;
+import io.evenkeel.channels.delivery.RateLimit;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** The keys of {@code alerts.channels}. */
+final class ChannelReader {
+
+    private static final Pattern REGION = Pattern.compile("[a-z]+(-[a-z]+)+-[0-9]+");
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+    private static final Pattern RATE = Pattern.compile("(\\d{1,4})/(s|m|h)");
+    /** PagerDuty's API reference, "Send an event to PagerDuty". */
+    private static final URI PAGER_DUTY = URI.create("https://events.pagerduty.com");
+
+    /** Replaces a wrong value until all errors are reported. */
+    private static final String UNKNOWN = "";
+
+    private final SecretReader secrets = new SecretReader();
+    private final String deployment;
+
+    /** @param topicPrefix names the deployment in CloudWatch by default */
+    ChannelReader(String topicPrefix) {
+        String name = topicPrefix.replaceFirst("[._-]+$", "");
+        deployment = name.isEmpty() ? "evenkeel" : name;
+    }
+
+    SortedMap<String, Alerts.Channel> read(Section alerts) {
+        var sections = alerts.sectionMap("channels");
+        var channels = new TreeMap<String, Alerts.Channel>();
+        sections.forEach((name, section) -> {
+            if (!NAME.matcher(name).matches()) {
+                alerts.complain("channels",
+                        "a channel's name must be 1 to 64 letters, digits, '.', '_' and '-', was '" + name + "'");
+            } else {
+                channels.put(name, channel(section));
+            }
+        });
+        checkFallbacks(sections, channels);
+        return channels;
+    }
+
+    private Alerts.Channel channel(Section section) {
+        var terms = new DeliveryPolicy(section.optionalText("fallback"),
+                section.duration("fallbackAfter", DeliveryPolicy.DEFAULT.fallbackAfter(), Duration.ofSeconds(1),
+                        Duration.ofHours(1)),
+                section.parsed("rate", RateLimit.DEFAULT,
+                        "must be 1 to 9999 per second, minute or hour, such as 1/s or 30/m", ChannelReader::rate));
+        if (!section.has("type")) {
+            section.complain("type", "is missing");
+        }
+        var config = config(section, section.choice("type", UNKNOWN, "pagerduty", "slack", "webhook", "sns",
+                "eventbridge", "heartbeat", "cloudwatch"));
+        return new Alerts.Channel(terms, config);
+    }
+
+    private static Optional<RateLimit> rate(String text) {
+        var parts = RATE.matcher(text);
+        if (!parts.matches() || Integer.parseInt(parts.group(1)) == 0) {
+            return Optional.empty();
+        }
+        var per = switch (parts.group(2)) {
+            case "s" -> Duration.ofSeconds(1);
+            case "m" -> Duration.ofMinutes(1);
+            default -> Duration.ofHours(1);
+        };
+        return Optional.of(new RateLimit(per.dividedBy(Integer.parseInt(parts.group(1))), RateLimit.DEFAULT.burst()));
+    }
+
+    private ChannelConfig config(Section section, String type) {
+        var config = switch (type) {
+            case "pagerduty" -> new ChannelConfig.PagerDuty(section.optionalUrl("url").orElse(PAGER_DUTY),
+                    secrets.required(section, "routingKey"));
+            case "slack" -> new ChannelConfig.Slack(secrets.required(section, "url"));
+            case "webhook" ->
+                new ChannelConfig.Webhook(secrets.address(section, "url"), secrets.required(section, "secret"));
+            case "sns" -> new ChannelConfig.Sns(section.text("topicArn"), section.text("role", ""));
+            case "eventbridge" -> new ChannelConfig.EventBridge(section.text("bus"), section.text("role", ""));
+            case "heartbeat" -> new ChannelConfig.DeadManSwitch(secrets.required(section, "url"));
+            case "cloudwatch" -> new ChannelConfig.CloudWatch(metric(section),
+                    section.parsed("region", "", "must be a Region, such as us-east-2",
+                            text -> Optional.of(text).filter(REGION.asMatchPredicate())));
+            default -> {
+                section.acceptAllKeys();
+                yield new ChannelConfig.Sns(UNKNOWN, UNKNOWN);
+            }
+        };
+        return config;
+    }
+
+    private AwsChannels.Metric metric(Section section) {
+        return new AwsChannels.Metric(
+                section.parsed("namespace", "Evenkeel",
+                        "must be at most 255 letters, digits and ./_#-, and must not begin with AWS/",
+                        text -> accepted(() -> new AwsChannels.Metric(text, "m", "d").namespace())),
+                section.parsed("metric", "PipelineHeartbeat", "must be at most 255 printable ASCII characters",
+                        text -> accepted(() -> new AwsChannels.Metric("n", text, "d").name())),
+                section.parsed("deployment", deployment,
+                        "must be at most 1024 printable ASCII characters, and must not begin with a colon",
+                        text -> accepted(() -> new AwsChannels.Metric("n", "m", text).deployment())));
+    }
+
+    private static Optional<String> accepted(Supplier<String> value) {
+        try {
+            return Optional.of(value.get());
+        } catch (IllegalArgumentException refused) {
+            return Optional.empty();
+        }
+    }
+
+    private static void checkFallbacks(Map<String, Section> sections, Map<String, Alerts.Channel> channels) {
+        channels.forEach((name, channel) -> channel.terms().fallback().ifPresent(fallback -> {
+            var section = sections.get(name);
+            if (section != null) {
+                complaint(name, fallback, channels).ifPresent(rule -> section.complain("fallback", rule));
+            }
+        }));
+    }
+
+    private static Optional<String> complaint(String name, String fallback, Map<String, Alerts.Channel> channels) {
+        var next = channels.get(fallback);
+        if (next == null) {
+            return Optional.of("must name another channel in this file (" + String.join(", ", channels.keySet())
+                    + "), was '" + fallback + "'");
+        }
+        if (next.config().takesHeartbeatsOnly()) {
+            return Optional.of("must not be a channel for heartbeats only, was '" + fallback + "'");
+        }
+        var chain = new ArrayList<>(List.of(name));
+        for (var step = Optional.of(fallback); step.isPresent(); step =
+                Optional.ofNullable(channels.get(step.get())).flatMap(channel -> channel.terms().fallback())) {
+            boolean again = chain.contains(step.get());
+            chain.add(step.get());
+            if (again) {
+                return Optional.of("must not form a loop: " + String.join(" -> ", chain));
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,334 @@
+package io.evenkeel.server.config;
+
+import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.ActionTimes;
+import io.evenkeel.core.cluster.AwsPlace;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.FailoverPolicy;
+import io.evenkeel.core.decision.policy.Placement;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.core.time.Durations;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.registry.RegistrySettings;
+import io.evenkeel.probe.ProbePace;
+import io.evenkeel.probe.doubt.Reference;
+import io.evenkeel.probe.endpoint.HealthEndpointSettings;
+import io.evenkeel.probe.http.ClientCertificate;
+import io.evenkeel.server.config.EvenkeelConfig.Actions;
+import io.evenkeel.server.config.EvenkeelConfig.Agent;
+import io.evenkeel.server.config.EvenkeelConfig.Cluster;
+import io.evenkeel.server.config.EvenkeelConfig.Kafka;
+import io.evenkeel.server.config.EvenkeelConfig.Metrics;
+import io.evenkeel.server.config.EvenkeelConfig.Registry;
+import io.evenkeel.server.config.EvenkeelConfig.Service;
+import io.evenkeel.server.config.EvenkeelConfig.StaticNode;
+import io.evenkeel.topology.policy.PolicyJson;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Reads all keys of the file, with their rules and defaults. */
+final class ConfigReader {
+
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration DAY = Duration.ofDays(1);
+    /** Where Elasticsearch listens on the machine it runs on. */
+    private static final URI LOCAL_NODE = URI.create(HealthEndpointSettings.NODE_URL);
+
+    /** The default of other Prometheus exporters, such as that of OpenTelemetry. */
+    private static final int METRICS_PORT = 9464;
+    /** Another port, since {@code run} and {@code agent} may share a machine and a file. */
+    private static final int AGENT_METRICS_PORT = 9465;
+
+    private final Complaints complaints;
+
+    ConfigReader(Complaints complaints) {
+        this.complaints = complaints;
+    }
+
+    EvenkeelConfig read(Section root) {
+        var kafkaSection = root.section("kafka");
+        var kafka = kafka(kafkaSection);
+        var registry = registry(root.section("schemaRegistry"));
+        var vantages = root.sections("vantages").stream().map(ConfigReader::vantage).toList();
+        if (vantages.isEmpty()) {
+            root.complain("vantages", "must list at least one vantage with name and zone");
+        }
+        var decisionSection = root.section("decision");
+        var actAfter = decisionSection.duration("actAfter", DecisionPolicy.ACT_AFTER, Duration.ZERO, DAY);
+        var health = new TreeMap<String, HealthPolicy>();
+        var clusters = root.sections("clusters").stream().map(section -> cluster(section, actAfter, health)).toList();
+        if (clusters.isEmpty()) {
+            root.complain("clusters", "must list at least one cluster");
+        }
+        if (clusters.stream().map(Cluster::id).distinct().count() != clusters.size()) {
+            root.complain("clusters", "must have different ids");
+        }
+        String pipelineRegion = DnsReader.region(kafkaSection, "");
+        var services = new ArrayList<Service>();
+        for (var section : root.sections("services")) {
+            services.add(service(section, clusters, pipelineRegion));
+        }
+        var writes = new WritesReader(new Topics(kafka.topicPrefix()), clusters, services).read(root.section("writer"));
+        var decision = decision(decisionSection, actAfter, services, writes);
+        var actions = actions(root.section("actions"));
+        var alertsReader = new AlertsReader(services, kafka.topicPrefix());
+        var alerts = root.has("alerts") ? alertsReader.read(root.section("alerts")) : alertsReader.none();
+        var agent = agent(root.section("agent"));
+        var metrics = metrics(root.section("metrics"), METRICS_PORT);
+        var api = new ApiReader().read(root.section("api"));
+        var drills = Drills.read(root.section("drills"), clusters.stream().map(Cluster::id).toList());
+        root.checkKeys();
+        complaints.throwIfAny();
+        var policies = PolicyJson.revised(new PolicySet(HealthPolicy.defaults(""), health, decision));
+        return new EvenkeelConfig(kafka, registry, vantages, clusters, services, policies, actions, alerts, agent,
+                metrics, api, writes, drills);
+    }
+
+    private static Kafka kafka(Section section) {
+        return new Kafka(section.text("bootstrapServers"),
+                section.parsed("topicPrefix", Topics.DEFAULT_PREFIX,
+                        "must be at most 100 letters, digits, '.', '_' and '-'", ConfigReader::topicPrefix),
+
+                replicationFactor(section), section.textMap("properties"),
+                Path.of(section.text("stateFolder", System.getProperty("java.io.tmpdir") + "/evenkeel-state")));
+    }
+
+    /** -1 leaves it to the brokers. */
+    private static int replicationFactor(Section section) {
+        return section.parsed("replicationFactor", 3, "must be a whole number from 1 to 9, or -1",
+                text -> text.matches("-1|[1-9]") ? Optional.of(Integer.valueOf(text)) : Optional.empty());
+    }
+
+    private static Optional<String> topicPrefix(String text) {
+        try {
+            return Optional.of(new Topics(text).prefix());
+        } catch (IllegalArgumentException refused) {
+            return Optional.empty();
+        }
+    }
+
+    private static Registry registry(Section section) {
+        var settings = new HashMap<>(section.textMap("properties"));
+        if (!section.has("serializer") && !section.has("deserializer")) {
+            settings.keySet()
+                    .stream()
+                    .filter(key -> !RegistrySettings.knows(key))
+                    .sorted()
+                    .forEach(key -> section.section("properties")
+                            .complain(key, "is not a setting of the registry here"));
+        }
+        settings.put("schema.registry.url", section.url("url").toString());
+        settings.put("auto.register.schemas", Boolean.toString(section.flag("autoRegister", false)));
+        section.optionalText("serializer").ifPresent(name -> settings.put("evenkeel.avro.serializer", name));
+        section.optionalText("deserializer").ifPresent(name -> settings.put("evenkeel.avro.deserializer", name));
+        return new Registry(Map.copyOf(settings));
+    }
+
+    private static Vantage vantage(Section section) {
+        return new Vantage(name(section, "name"), name(section, "zone"));
+    }
+
+    private static String name(Section section, String key) {
+        String text = section.text(key);
+        return checked(section, key, text, value -> new Vantage(value, "z").name(), "missing");
+    }
+
+    /** Reports the error of a domain type's constructor. */
+    private static <T> T checked(Section section, String key, String text, Function<String, T> constructor,
+            T fallback) {
+        try {
+            return constructor.apply(text);
+        } catch (IllegalArgumentException refused) {
+            section.complain(key, String.valueOf(refused.getMessage()));
+            return fallback;
+        }
+    }
+
+    private static Cluster cluster(Section section, Duration actAfter, Map<String, HealthPolicy> health) {
+        var id = checked(section, "id", section.text("id"), ClusterId::new, new ClusterId("missing"));
+        var pace = pace(section.section("probe"));
+        health.put(id.value(), new HealthReader(pace, actAfter).read(section.section("health")));
+        var cluster = new Cluster(id, section.text("clusterName", ""), urls(section, "seeds"),
+                section.sections("nodes").stream().map(ConfigReader::staticNode).toList(), groups(section),
+                aws(section.section("aws")), section.text("canaryIndex", "evenkeel-canary"), pace,
+                ClusterLogin.read(section), ClusterLogin.read(section.section("admin")),
+                section.optionalText("caCertificate").map(Path::of), clientCertificate(section),
+                section.optionalUrl("endpoint"));
+        if (cluster.seeds().isEmpty() && cluster.nodes().isEmpty()) {
+            section.complain("seeds", "must list at least one address, unless 'nodes' is set");
+        }
+        return cluster;
+    }
+
+    private static Optional<ClientCertificate> clientCertificate(Section section) {
+        boolean hasChain = section.has("clientCertificate");
+        return section.has("clientKey") || hasChain
+                ? Optional.of(new ClientCertificate(Path.of(section.text("clientCertificate")),
+                        Path.of(section.text("clientKey"))))
+                : Optional.empty();
+    }
+
+    private static AwsPlace aws(Section section) {
+        return new AwsPlace(section.text("region", ""), section.text("role", ""));
+    }
+
+    /** A colon is in no name, only in {@code tag:KEY=VALUE}. */
+    private static List<String> groups(Section section) {
+        var groups = section.texts("autoScalingGroups");
+        groups.stream()
+                .filter(group -> group.contains(":") && !group.matches("tag:[^=]+=.*"))
+                .forEach(group -> section.complain("autoScalingGroups",
+                        "must list names or tag:KEY=VALUE, was '" + group + "'"));
+        return groups;
+    }
+
+    private static ProbePace pace(Section section) {
+        var usual = ProbePace.USUAL;
+        var interval = section.duration("interval", usual.interval(), Duration.ofMillis(100), HOUR);
+        var timeout = section.duration("timeout", usual.timeout(), Duration.ofMillis(50), HOUR);
+        if (timeout.compareTo(interval) >= 0) {
+            section.complain("timeout",
+                    "must be shorter than interval (" + Durations.text(interval) + "), was " + Durations.text(timeout));
+            return usual;
+        }
+        return new ProbePace(interval, timeout);
+    }
+
+    static List<URI> urls(Section section, String key) {
+        var urls = new ArrayList<URI>();
+        for (String text : section.texts(key)) {
+            Section.toUrl(text)
+                    .ifPresentOrElse(urls::add,
+                            () -> section.complain(key, "each " + Section.urlRule(text) + ", was '" + text + "'"));
+        }
+        return urls;
+    }
+
+    private static StaticNode staticNode(Section section) {
+        return new StaticNode(section.text("name"), section.url("url"), section.text("zone", ""),
+                section.texts("roles"));
+    }
+
+    private static Service service(Section section, List<Cluster> clusters, String pipelineRegion) {
+        var id = checked(section, "name", section.text("name"), ServiceId::new, new ServiceId("missing"));
+        var primary = clusterOf(section, "primary", clusters);
+        var standby = clusterOf(section, "standby", clusters);
+        if (primary.equals(standby)) {
+            section.complain("standby", "must not be the same cluster as primary");
+        }
+        var dns = section.section("dns");
+        String resolver = dns.text("resolver", "");
+        if (!resolver.isEmpty() && !resolver.matches("[A-Za-z0-9.-]+:[0-9]{1,5}")) {
+            dns.complain("resolver", "must be the host:port of a name server, was '" + resolver + "'");
+        }
+        var placement = new Placement(regionOf(primary, clusters).orElse(pipelineRegion),
+                regionOf(standby, clusters).orElse(pipelineRegion), pipelineRegion);
+        return new Service(id, primary, standby, new DnsReader(dns, primary, standby).read(placement),
+                dns.text("role", ""), resolver,
+                section.has("catchUp") ? Optional.of(catchUp(section.section("catchUp"))) : Optional.empty(),
+                placement);
+    }
+
+    /** Empty for a cluster in the Region of {@code run}. */
+    private static Optional<String> regionOf(ClusterId id, List<Cluster> clusters) {
+        return clusters.stream()
+                .filter(it -> it.id().equals(id))
+                .map(it -> it.aws().region())
+                .filter(region -> !region.isEmpty())
+                .findFirst();
+    }
+
+    private static CatchUp catchUp(Section section) {
+        var indices = section.texts("indices");
+        if (indices.isEmpty() || !indices.stream().allMatch(index -> index.matches("[a-z0-9.][a-z0-9._*-]*"))) {
+            section.complain("indices", "must list names or patterns such as orders or logs-*, was " + indices);
+        }
+        return new CatchUp(indices, section.text("timeField"),
+                section.duration("maxLag", CatchUp.MAX_LAG, SECOND, DAY));
+    }
+
+    private static ClusterId clusterOf(Section section, String key, List<Cluster> clusters) {
+        var ids = clusters.stream().map(cluster -> cluster.id().value()).toList();
+        String text = section.text(key);
+        if (!ids.contains(text)) {
+            section.complain(key,
+                    "must be the id of a cluster in this file (" + String.join(", ", ids) + "), was '" + text + "'");
+        }
+        return checked(section, key, text, ClusterId::new, new ClusterId("missing"));
+    }
+
+    private static DecisionPolicy decision(Section section, Duration actAfter, List<Service> services, Writes writes) {
+        return new DecisionPolicy("", section.flag("armed", false), actAfter,
+                section.duration("standbyProof", Duration.ofSeconds(60), Duration.ZERO, DAY),
+                section.duration("coolDown", Duration.ofMinutes(30), Duration.ZERO, Duration.ofDays(7)),
+                section.duration("replaceWithin", Duration.ofMinutes(15), SECOND, DAY),
+                section.integer("maxAttempts", 3, 1, 100),
+                new FailoverPolicy(
+                        section.duration("failOverAfter", FailoverPolicy.DEFAULT.after(), Duration.ZERO, DAY),
+                        section.flag("failOverOnQuorumLost", false), section.flag("failOverOnOverload", false)),
+                services.stream()
+                        .filter(service -> !service.primary().equals(service.standby()))
+                        .map(service -> service.policy().with(writes.queuesOf(service.id())))
+                        .toList(),
+                new SafetyReader(section).read());
+    }
+
+    private static Actions actions(Section section) {
+        return new Actions(Path.of(section.text("home", ".")), times(section));
+    }
+
+    private static ActionTimes times(Section section) {
+        var usual = ActionTimes.DEFAULT;
+        var lease = section.duration("lease", usual.lease(), Duration.ofSeconds(9), ActionRequest.LONGEST_LEASE);
+        var call = section.duration("callTimeout", usual.callTimeout(), SECOND, Duration.ofMinutes(1));
+        if (!ActionTimes.fits(lease, call)) {
+            section.complain("callTimeout", "must be at most a third of lease (" + Durations.text(lease)
+                    + "), so that a claim outlasts a call and its checks; was " + Durations.text(call));
+            return usual;
+        }
+        return new ActionTimes(lease, call, usual.stopWithin());
+    }
+
+    private static Agent agent(Section section) {
+        var health = section.section("health");
+        boolean enabled = health.flag("enabled", true);
+        var localNode = health.optionalUrl("localNode").orElse(LOCAL_NODE);
+        return new Agent(health.text("host", HealthEndpointSettings.HOST),
+                health.integer("port", HealthEndpointSettings.PORT, 0, 65_535),
+                enabled ? Optional.of(localNode) : Optional.empty(),
+                section.duration("discoveryInterval", Duration.ofSeconds(10), SECOND, HOUR), references(section),
+                metrics(section.section("metrics"), AGENT_METRICS_PORT));
+    }
+
+    private static List<URI> references(Section section) {
+        var references = new ArrayList<URI>();
+        for (String text : section.texts("references")) {
+            try {
+                references.add(Reference.address(text));
+            } catch (IllegalArgumentException refused) {
+                section.complain("references",
+                        "must list http://host, https://host or tcp://host:port addresses, was '" + text + "'");
+            }
+        }
+        return references;
+    }
+
+    static Metrics metrics(Section section, int port) {
+        return new Metrics(section.flag("enabled", true), section.text("host", "127.0.0.1"),
+                section.integer("port", port, 0, 65_535));
+    }
+}

@@ -1,0 +1,82 @@
+package io.evenkeel.server.config;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.Regions;
+import io.evenkeel.core.decision.policy.MetricPolicy;
+import io.evenkeel.core.decision.policy.Placement;
+import io.evenkeel.core.time.Durations;
+import io.evenkeel.server.config.EvenkeelConfig.Dns;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads the section {@code dns} of a service. */
+record DnsReader(Section section, ClusterId primary, ClusterId standby) {
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    /** In milliseconds. GetMetricData accepts no other period below a minute. */
+    private static final Set<Long> SHORT_PERIODS = Set.of(1_000L, 5_000L, 10_000L, 20_000L, 30_000L);
+
+    Dns read(Placement placement) {
+        return switch (section.text("strategy", "")) {
+            case "health-check" -> healthCheck();
+            case "cloudwatch-alarm" -> cloudWatchAlarm(placement);
+            default -> withoutStrategy();
+        };
+    }
+
+    /** There is no default, because the wrong strategy shows only when a Region fails. */
+    private Dns withoutStrategy() {
+        section.complain("strategy", "must be cloudwatch-alarm or health-check. cloudwatch-alarm also fails over while"
+                + " us-east-1 is down: use it across Regions. health-check is faster, but needs the API of Route 53"
+                + " in us-east-1");
+        section.acceptAllKeys();
+        return new Dns.HealthCheck("missing", "", "");
+    }
+
+    /** Without its records, a health check that no record uses would look like protection. */
+    private Dns healthCheck() {
+        String id = section.text("healthCheckId");
+        return section.flag("checkRecords", true)
+                ? new Dns.HealthCheck(id, section.text("hostedZoneId"), section.text("recordName"))
+                : new Dns.HealthCheck(id, "", "");
+    }
+
+    private Dns cloudWatchAlarm(Placement placement) {
+        String region = region(section, placement.standby());
+        if (region.isEmpty()) {
+            section.complain("region", "must name the Region of the metric, unless the standby has aws.region");
+        } else if (placement.spansRegions() && region.equals(placement.primary())) {
+            section.complain("region", "must not be the Region of the primary, because a failover needs the metric");
+        }
+        var period = section.duration("period", MetricPolicy.PERIOD, SECOND, Duration.ofMinutes(5));
+        if (period.toMillis() % 60_000 != 0 && !SHORT_PERIODS.contains(period.toMillis())) {
+            section.complain("period", "must be 1s, 5s, 10s, 20s, 30s or whole minutes, was " + Durations.text(period));
+        }
+        var values = values();
+        if (!Collections.disjoint(section.texts("primaryValues"), section.texts("standbyValues"))) {
+            section.complain("standbyValues", "must differ from primaryValues, so that the name shows the side");
+        }
+        return new Dns.CloudWatchAlarm(new MetricPolicy(region, period, section.flag("fallback", true)),
+                section.text("recordName"), values);
+    }
+
+    private Map<ClusterId, List<String>> values() {
+        var values = new HashMap<ClusterId, List<String>>();
+        values.put(primary, section.texts("primaryValues"));
+        values.put(standby, section.texts("standbyValues"));
+        if (values.values().stream().anyMatch(List::isEmpty)) {
+            section.complain("standbyValues", "primaryValues and standbyValues must each list the record's values");
+        }
+        return Map.copyOf(values);
+    }
+
+    /** Reads the key {@code region} of any section. */
+    static String region(Section section, String fallback) {
+        return section.parsed("region", fallback, "must be an AWS Region such as us-west-2",
+                text -> Optional.of(text).filter(Regions::isRegion));
+    }
+}

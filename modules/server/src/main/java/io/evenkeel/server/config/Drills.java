@@ -1,0 +1,43 @@
+package io.evenkeel.server.config;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.drills.Fault;
+import io.evenkeel.probe.http.Login;
+import java.net.URI;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The section {@code drills}.
+ *
+ * @param clusters those that a drill may break; empty if drills are off
+ * @param faults by name, with those that are built in
+ * @param login of the drill's clients, for both clusters
+ * @param simulatedAws only the lab sets it
+ */
+public record Drills(Set<ClusterId> clusters, SortedMap<String, Fault> faults, Login login,
+        Optional<URI> simulatedAws) {
+
+    static Drills read(Section section, List<ClusterId> known) {
+        var names = section.texts("clusters");
+        var clusters = known.stream().filter(id -> names.contains(id.value())).collect(Collectors.toUnmodifiableSet());
+        if (clusters.size() < Set.copyOf(names).size()) {
+            section.complain("clusters", "must list ids of clusters in this file, was " + names);
+        }
+        var faults = new TreeMap<>(Fault.BUILT_IN);
+        section.sectionMap("faults").forEach((name, fault) -> {
+            var scope = DrillRun.Scope
+                    .valueOf(fault.choice("scope", "node", "node", "cluster", "region").toUpperCase(Locale.ROOT));
+            if (faults.put(name, new Fault.Shell(scope, fault.text("run"), fault.text("undo"))) != null) {
+                section.section("faults").complain(name, "is built in. Choose another name");
+            }
+        });
+        return new Drills(clusters, faults, ClusterLogin.read(section), section.optionalUrl("simulatedAws"));
+    }
+}

@@ -1,0 +1,136 @@
+package io.evenkeel.server.config;
+
+import io.evenkeel.core.action.ActionTimes;
+import io.evenkeel.core.cluster.AwsPlace;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.MetricPolicy;
+import io.evenkeel.core.decision.policy.Placement;
+import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.probe.ProbePace;
+import io.evenkeel.probe.http.ClientCertificate;
+import io.evenkeel.probe.http.Credentials;
+import io.evenkeel.probe.http.Login;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The configuration file. docs/reference/configuration.md describes its keys.
+ *
+ * @param policies the numbers of the rules, which are published to the topic {@code policies}
+ */
+public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vantages, List<Cluster> clusters,
+        List<Service> services, PolicySet policies, Actions actions, Alerts alerts, Agent agent, Metrics metrics,
+        Api api, Writes writes, Drills drills) {
+
+    /** The ids of all clusters, in the order of the file. */
+    public List<ClusterId> clusterIds() {
+        return clusters.stream().map(Cluster::id).toList();
+    }
+
+    /**
+     * @param bootstrapServers {@code host:port,...}
+     * @param properties for every Kafka client, such as TLS and SASL
+     * @param stateFolder where Streams keeps locks and checkpoints
+     */
+    public record Kafka(String bootstrapServers, String topicPrefix, int replicationFactor,
+            Map<String, String> properties, Path stateFolder) {
+
+        /** Settings of every Kafka client. */
+        public Map<String, String> clientSettings() {
+            var settings = new HashMap<>(properties);
+            settings.put("bootstrap.servers", bootstrapServers);
+            return settings;
+        }
+    }
+
+    /** @param settings Confluent's keys ({@code schema.registry.url}, {@code auto.register.schemas}, ...) */
+    public record Registry(Map<String, String> settings) {}
+
+    /**
+     * @param seeds addresses to discover nodes from
+     * @param nodes nodes that need no discovery
+     * @param aws where its Auto Scaling groups are
+     * @param pace of its probes
+     * @param admin the login that blocks writes and moves shards
+     * @param endpoint the load balancer that its clients use
+     */
+    public record Cluster(ClusterId id, String clusterName, List<URI> seeds, List<StaticNode> nodes,
+            List<String> autoScalingGroups, AwsPlace aws, String canaryIndex, ProbePace pace, Login login, Login admin,
+            Optional<Path> caCertificate, Optional<ClientCertificate> clientCertificate, Optional<URI> endpoint) {
+
+        /** How to connect with one of its logins. */
+        public Credentials credentials(Login as) {
+            return new Credentials(as, caCertificate.orElse(null), clientCertificate.orElse(null));
+        }
+
+        /** Where requests about the whole cluster go. */
+        public List<URI> urls() {
+            return seeds.isEmpty() ? nodes.stream().map(StaticNode::url).toList() : seeds;
+        }
+
+    }
+
+    public record StaticNode(String name, URI url, String zone, List<String> roles) {}
+
+    /**
+     * @param role ARN of the IAM role to assume for calls to Route 53; empty for the credentials of the process
+     * @param resolver name server that the clients of the service use, {@code host:port}; empty for that of the host
+     */
+    public record Service(ServiceId id, ClusterId primary, ClusterId standby, Dns dns, String role, String resolver,
+            Optional<CatchUp> catchUp, Placement placement) {
+
+        /** The part that the rules know. */
+        public DecisionPolicy.Service policy() {
+            return new DecisionPolicy.Service(id, primary, standby, catchUp.orElse(null), placement,
+                    dns instanceof Dns.CloudWatchAlarm alarm ? alarm.metric() : null);
+        }
+    }
+
+    /** How a failover changes DNS. */
+    public sealed interface Dns {
+
+        /**
+         * Inverts a CALCULATED health check, which the primary failover record uses.
+         *
+         * @param hostedZoneId of that record; empty if it is not to be checked
+         * @param recordName its name; empty if it is not to be checked
+         */
+        record HealthCheck(String healthCheckId, String hostedZoneId, String recordName) implements Dns {}
+
+        /** Publishes a metric, which the health checks of both failover records follow. */
+        record CloudWatchAlarm(MetricPolicy metric, String recordName, Map<ClusterId, List<String>> values)
+                implements Dns {}
+    }
+
+    /**
+     * @param home a file named BRAKE in this folder stops all actions of this host
+     * @param times duration of claims, and timeouts
+     */
+    public record Actions(Path home, ActionTimes times) {}
+
+    /**
+     * @param healthHost address that {@code /health} listens on
+     * @param healthPort its port; 0 picks a free one
+     * @param localNode the node that {@code /health} reports on; empty if the endpoint is disabled
+     * @param references addresses outside all clusters, to find out whether the network of the agent works
+     */
+    public record Agent(String healthHost, int healthPort, Optional<URI> localNode, Duration discoveryInterval,
+            List<URI> references, Metrics metrics) {}
+
+    /**
+     * Where a process serves its metrics.
+     *
+     * @param host address to listen on
+     * @param port its port; 0 picks a free one
+     */
+    public record Metrics(boolean enabled, String host, int port) {}
+}

@@ -1,0 +1,81 @@
+package io.evenkeel.server.config;
+
+import io.evenkeel.core.health.policy.ClusterPolicy;
+import io.evenkeel.core.health.policy.Flapping;
+import io.evenkeel.core.health.policy.HealthDefaults;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.health.policy.NodePolicy;
+import io.evenkeel.core.health.policy.Threshold;
+import io.evenkeel.core.time.Durations;
+import io.evenkeel.probe.ProbePace;
+import java.time.Duration;
+
+/**
+ * Reads {@code clusters[].health}.
+ *
+ * @param pace of the cluster's probes
+ * @param actAfter time from the first failure of a node to its replacement
+ */
+record HealthReader(ProbePace pace, Duration actAfter) {
+
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final String STALE_AFTER = "staleAfter";
+
+    HealthPolicy read(Section section) {
+        var node = node(section);
+        return new HealthPolicy("", node,
+                new ClusterPolicy(node.failureThreshold(), node.recoveryThreshold(), node.minimumHealthy()));
+    }
+
+    private NodePolicy node(Section section) {
+        return new NodePolicy(
+                section.integer("failureThreshold", HealthDefaults.FAILURE_THRESHOLD, 1, Threshold.MAX_WINDOW),
+                section.integer("recoveryThreshold", HealthDefaults.RECOVERY_THRESHOLD, 1, 100),
+                section.duration("minimumHealthy", HealthDefaults.MINIMUM_HEALTHY, Duration.ZERO, DAY),
+                section.duration("startupGrace", HealthDefaults.STARTUP_GRACE, Duration.ZERO, DAY),
+                section.integer("confirmations", HealthDefaults.CONFIRMATIONS, 0, HealthDefaults.CONFIRMATIONS),
+                contradictionAfter(section),
+                section.duration("overrideFlappingAfter", shorter(HealthDefaults.OVERRIDE_FLAPPING_AFTER, actAfter),
+                        Duration.ZERO, DAY),
+                flapping(section.section("flapping"), HealthDefaults.FLAPPING), staleAfter(section));
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
+    }
+
+    /** A node that hangs but is still a member must become UNREACHABLE before it could be replaced. */
+    private Duration contradictionAfter(Section section) {
+        var usual = shorter(HealthDefaults.CONTRADICTION_AFTER, actAfter.multipliedBy(3).dividedBy(4));
+        var after = section.duration("contradictionAfter", usual, Duration.ZERO, DAY);
+        if (after.compareTo(actAfter) > 0) {
+            section.complain("contradictionAfter",
+                    "must not be longer than decision.actAfter (" + Durations.text(actAfter) + "), was "
+                            + Durations.text(after) + ": a node that is still alive would be replaced first");
+        }
+        return after;
+    }
+
+    private Duration staleAfter(Section section) {
+        // Three intervals and a timeout, so that one lost result does not make a vantage silent.
+        var usual = pace.interval().multipliedBy(3).plus(pace.timeout()).plus(SECOND);
+        var stale = section.duration(STALE_AFTER, usual, SECOND, DAY);
+        if (stale.compareTo(pace.interval()) <= 0) {
+            section.complain(STALE_AFTER, "must be longer than probe.interval (" + Durations.text(pace.interval())
+                    + "), was " + Durations.text(stale));
+        }
+        return stale;
+    }
+
+    private static Flapping flapping(Section section, Flapping usual) {
+        double high = section.decimal("high", usual.high(), 0.01, 1_000);
+        double low = section.decimal("low", usual.low(), 0.001, 1_000);
+        var halfLife = section.duration("halfLife", usual.halfLife(), SECOND, DAY);
+        if (low >= high) {
+            section.complain("low", "must be less than flapping.high (" + high + "), was " + low);
+            return usual;
+        }
+        return new Flapping(high, low, halfLife);
+    }
+}

@@ -1,0 +1,68 @@
+package io.evenkeel.server.config;
+
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.decision.policy.FactUse;
+import io.evenkeel.core.decision.policy.SafetyPolicy;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Reads the keys of {@code decision} that limit actions. */
+final class SafetyReader {
+
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final int MANY = 100_000;
+
+    private final SafetyPolicy usual = SafetyPolicy.defaults();
+    private final Section section;
+
+    SafetyReader(Section decision) {
+        this.section = decision;
+    }
+
+    SafetyPolicy read() {
+        return new SafetyPolicy(limits(section.section("limits")), storm(section.section("storm")),
+                brake(section.section("brake")), facts(section.section("facts")),
+                section.duration("blockPeriod", usual.blockPeriod(), Duration.ZERO, Duration.ofDays(7)),
+                usual.approval()).withApproval(approval());
+    }
+
+    private SafetyPolicy.Limits limits(Section limits) {
+        return new SafetyPolicy.Limits(limits.integer("atOnce", usual.limits().atOnce(), 1, MANY),
+                limits.integer("perHour", usual.limits().perHour(), 1, MANY),
+                limits.integer("perZone", usual.limits().perZone(), 1, MANY));
+    }
+
+    private SafetyPolicy.Storm storm(Section storm) {
+        return new SafetyPolicy.Storm(storm.integer("nodes", usual.storm().nodes(), 1, MANY),
+                storm.integer("percent", usual.storm().percent(), 1, 100),
+                storm.duration("window", usual.storm().window(), Duration.ofSeconds(1), DAY),
+                storm.duration("coolDown", usual.storm().coolDown(), Duration.ZERO, DAY));
+    }
+
+    private SafetyPolicy.Brake brake(Section brake) {
+        return new SafetyPolicy.Brake(brake.integer("incidents", usual.brake().incidents(), 1, MANY),
+                brake.duration("window", usual.brake().window(), Duration.ofSeconds(1), DAY));
+    }
+
+    private FactUse facts(Section facts) {
+        String use = facts.choice("use", usual.facts().name().toLowerCase(Locale.ROOT), "required", "optional", "off");
+        return FactUse.valueOf(use.toUpperCase(Locale.ROOT));
+    }
+
+    private Set<Action> approval() {
+        var actions = EnumSet.noneOf(Action.class);
+        for (String label : section.texts("approval")) {
+            SafetyPolicy.doable()
+                    .stream()
+                    .filter(action -> action.label().equals(label))
+                    .findFirst()
+                    .ifPresentOrElse(actions::add, () -> section.complain("approval", "must list some of "
+                            + SafetyPolicy.doable().stream().map(Action::label).collect(Collectors.joining(", "))
+                            + ", was '" + label + "'"));
+        }
+        return actions;
+    }
+}

@@ -1,0 +1,79 @@
+package io.evenkeel.server.config;
+
+import io.evenkeel.channels.Secret;
+import io.evenkeel.channels.aws.secrets.SecretsManager;
+import io.evenkeel.channels.secret.Secrets;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Reads where a secret is: {@code {env: NAME}}, {@code {file: PATH}}, {@code {secretsManager: ID}}, or a text with
+ * <code>${NAME}</code>. The first three are read at each use, so that a process that does not use them does not need
+ * them.
+ */
+final class SecretReader {
+
+    private static final String FORMS = "{env: NAME}, {file: PATH}, {secretsManager: NAME-OR-ARN} or ${NAME}";
+
+    private final SecretsManager secretsManager = new SecretsManager();
+
+    /** A secret that must be set, and must not be in the file itself. */
+    Secret required(Section section, String key) {
+        if (!section.has(key)) {
+            section.complain(key, "is missing; write " + FORMS);
+            return missing();
+        }
+        return present(section, key);
+    }
+
+    Optional<Secret> optional(Section section, String key) {
+        return section.has(key) ? Optional.of(present(section, key)) : Optional.empty();
+    }
+
+    /** An address, which may contain a secret, so that plain text is allowed too. */
+    Secret address(Section section, String key) {
+        if (section.isMapping(key)) {
+            return present(section, key);
+        }
+        var url = Section.toUrl(section.text(key));
+        if (section.has(key) && url.isEmpty()) {
+            // Not shown, since it may contain a token.
+            section.complain(key, "must be an http:// or https:// address");
+        }
+        return Secrets.known("the configuration", url.map(URI::toString).orElse(""));
+    }
+
+    private Secret present(Section section, String key) {
+        if (section.isMapping(key)) {
+            return ofPlace(section, section.section(key), key);
+        }
+        if (section.isWrittenOut(key)) {
+            // Not shown, since it is probably the secret.
+            section.complain(key, "is a secret and must not be in the file; write " + FORMS);
+            return missing();
+        }
+        return section.optionalText(key)
+                .map(text -> Secrets.known("the environment, by " + key, text))
+                .orElseGet(SecretReader::missing);
+    }
+
+    private Secret ofPlace(Section section, Section place, String key) {
+        var name = place.optionalText("env");
+        var file = place.optionalText("file");
+        var id = place.optionalText("secretsManager");
+        if (name.stream().count() + file.stream().count() + id.stream().count() != 1) {
+            section.complain(key, "must have exactly one of env, file and secretsManager");
+            return missing();
+        }
+        return name.map(variable -> Secrets.ofEnvironment(variable, section.environment()))
+                .or(() -> file.map(path -> Secrets.ofFile(Path.of(path))))
+                .or(() -> id.map(secretsManager::secret))
+                .orElseThrow();
+    }
+
+    /** Replaces a wrong value until all errors are reported. */
+    private static Secret missing() {
+        return Secrets.known("nowhere", "");
+    }
+}

@@ -1,0 +1,315 @@
+package io.evenkeel.server.config;
+
+import io.evenkeel.core.time.Durations;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.yaml.snakeyaml.DumperOptions.FlowStyle;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/**
+ * One mapping of the file. Each read names the key, its rule and its default. A wrong value is reported, and the
+ * default takes its place so that reading can continue. A key that is never read is reported too.
+ */
+final class Section {
+
+    private static final Pattern FROM_ENVIRONMENT = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)(?::-([^}]*))?}");
+
+    /** A login in a URL would end up in logs, topics and alerts. */
+    static final String URL_RULE = "must be an http:// or https:// address without user and password";
+
+    private final Complaints complaints;
+    private final String path;
+    private final Node node;
+    private final Map<String, Node> values = new LinkedHashMap<>();
+    private final Set<String> known = new LinkedHashSet<>();
+    private final Map<String, Section> children = new LinkedHashMap<>();
+    private final Function<String, Optional<String>> environment;
+
+    Section(Complaints complaints, String path, Node node, Function<String, Optional<String>> environment) {
+        this.complaints = complaints;
+        this.path = path;
+        this.node = node;
+        this.environment = environment;
+        if (node instanceof MappingNode mapping) {
+            for (var tuple : mapping.getValue()) {
+                put(tuple.getKeyNode(), tuple.getValueNode());
+            }
+        } else if (!isEmpty(node)) {
+            complaints.add(node, path, "must be a mapping of keys to values");
+        }
+    }
+
+    private void put(Node key, Node value) {
+        if (!(key instanceof ScalarNode scalar)) {
+            complaints.add(key, path, "keys must be plain text");
+        } else if (values.put(scalar.getValue(), value) != null) {
+            complaints.add(key, at(scalar.getValue()), "is set twice");
+        }
+    }
+
+    private static boolean isEmpty(Node node) {
+        return node instanceof ScalarNode scalar && scalar.getValue().isEmpty();
+    }
+
+    private String at(String key) {
+        return path.isEmpty() ? key : path + "." + key;
+    }
+
+    boolean has(String key) {
+        known.add(key);
+        return values.containsKey(key);
+    }
+
+    String text(String key) {
+        return optionalText(key).orElseGet(() -> {
+            complaints.add(node, at(key), "is missing");
+            return "missing";
+        });
+    }
+
+    String text(String key, String fallback) {
+        return optionalText(key).orElse(fallback);
+    }
+
+    Optional<String> optionalText(String key) {
+        known.add(key);
+        return Optional.ofNullable(values.get(key)).flatMap(value -> scalar(value, at(key)));
+    }
+
+    private Optional<String> scalar(Node value, String key) {
+        if (value instanceof ScalarNode scalar) {
+            return substituted(scalar, key);
+        }
+        complaints.add(value, key, "must be a single value");
+        return Optional.empty();
+    }
+
+    /**
+     * Replaces {@code ${NAME}} and {@code ${NAME:-default}} by environment variables, which keep secrets out of the
+     * file.
+     */
+    private Optional<String> substituted(ScalarNode scalar, String key) {
+        var matcher = FROM_ENVIRONMENT.matcher(scalar.getValue());
+        var text = new StringBuilder();
+        while (matcher.find()) {
+            var value = environment.apply(matcher.group(1)).or(() -> Optional.ofNullable(matcher.group(2)));
+            if (value.isEmpty()) {
+                complaints.add(scalar, key, "environment variable " + matcher.group(1) + " is not set");
+                return Optional.empty();
+            }
+            matcher.appendReplacement(text, Matcher.quoteReplacement(value.get()));
+        }
+        matcher.appendTail(text);
+        return Optional.of(text.toString());
+    }
+
+    Duration duration(String key, Duration fallback, Duration min, Duration max) {
+        return parsed(key, fallback,
+                "must be a duration from " + Durations.text(min) + " to " + Durations.text(max)
+                        + ", such as 500ms, 30s, 5m, 2h or 7d",
+                text -> Durations.parse(text).filter(d -> d.compareTo(min) >= 0 && d.compareTo(max) <= 0));
+    }
+
+    int integer(String key, int fallback, int min, int max) {
+        return parsed(key, fallback, "must be a whole number from " + min + " to " + max, text -> {
+            try {
+                int value = Integer.parseInt(text);
+                return value < min || value > max ? Optional.empty() : Optional.of(value);
+            } catch (NumberFormatException notANumber) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    double decimal(String key, double fallback, double min, double max) {
+        return parsed(key, fallback, "must be a number from " + min + " to " + max, text -> {
+            try {
+                double value = Double.parseDouble(text);
+                return value >= min && value <= max ? Optional.of(value) : Optional.empty();
+            } catch (NumberFormatException notANumber) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    boolean flag(String key, boolean fallback) {
+        return parsed(key, fallback, "must be true or false", text -> switch (text) {
+            case "true" -> Optional.of(true);
+            case "false" -> Optional.of(false);
+            default -> Optional.empty();
+        });
+    }
+
+    String choice(String key, String fallback, String... allowed) {
+        return parsed(key, fallback, "must be one of " + String.join(", ", allowed),
+                text -> Arrays.asList(allowed).contains(text) ? Optional.of(text) : Optional.empty());
+    }
+
+    Optional<URI> optionalUrl(String key) {
+        return has(key) ? Optional.of(url(key)) : Optional.empty();
+    }
+
+    URI url(String key) {
+        if (!has(key)) {
+            complaints.add(node, at(key), "is missing");
+        }
+        return parsed(key, URI.create("http://missing"), urlRule(written(key)), Section::toUrl);
+    }
+
+    /** Java's HTTP clients and TLS refuse host names with an underscore. */
+    static String urlRule(String text) {
+        return text.matches("(?i)https?://[^/@$]*_[^/@]*(/.*)?")
+                ? "must not have an underscore in its host name. Use the IP address, or an alias without one"
+                : URL_RULE;
+    }
+
+    static Optional<URI> toUrl(String text) {
+        try {
+            var url = URI.create(text);
+            String scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
+            return url.getHost() != null && url.getUserInfo() == null
+                    && (scheme.equals("http") || scheme.equals("https")) ? Optional.of(url) : Optional.empty();
+        } catch (IllegalArgumentException notAnAddress) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Reads a value of any type.
+     *
+     * @param rule what is allowed, for the error
+     * @param parser returns empty for a wrong value
+     */
+    <T> T parsed(String key, T fallback, String rule, Function<String, Optional<T>> parser) {
+        var text = optionalText(key);
+        if (text.isEmpty()) {
+            return fallback;
+        }
+        return parser.apply(text.get()).orElseGet(() -> {
+            var value = Objects.requireNonNull(values.get(key));
+            boolean fromEnvironment = value instanceof ScalarNode scalar && scalar.getValue().contains("${");
+            complaints.add(value, at(key), rule + (fromEnvironment ? "" : ", was '" + text.get() + "'"));
+            return fallback;
+        });
+    }
+
+    List<String> texts(String key) {
+        var items = items(key);
+        var texts = new ArrayList<String>();
+        for (int i = 0; i < items.size(); i++) {
+            scalar(items.get(i), at(key) + "[" + i + "]").ifPresent(texts::add);
+        }
+        return texts;
+    }
+
+    private List<Node> items(String key) {
+        known.add(key);
+        var value = values.get(key);
+        if (value instanceof SequenceNode sequence) {
+            return sequence.getValue();
+        }
+        if (value != null) {
+            complaints.add(value, at(key), "must be a list");
+        }
+        return List.of();
+    }
+
+    Map<String, String> textMap(String key) {
+        var section = section(key);
+        var map = new LinkedHashMap<String, String>();
+        for (String name : List.copyOf(section.values.keySet())) {
+            map.put(name, section.text(name, ""));
+        }
+        return map;
+    }
+
+    /** The mapping under a key; an empty one if the key is absent. */
+    Section section(String key) {
+        known.add(key);
+        return child(key, values.getOrDefault(key,
+                new MappingNode(Tag.MAP, true, List.of(), node.getStartMark(), node.getEndMark(), FlowStyle.BLOCK)));
+    }
+
+    List<Section> sections(String key) {
+        var items = items(key);
+        return IntStream.range(0, items.size()).mapToObj(i -> child(key + "[" + i + "]", items.get(i))).toList();
+    }
+
+    /** The same object each time, so that it knows all keys that were read from it. */
+    private Section child(String key, Node value) {
+        return children.computeIfAbsent(key, _ -> new Section(complaints, at(key), value, environment));
+    }
+
+    /** The mappings under the keys of a mapping. */
+    Map<String, Section> sectionMap(String key) {
+        var section = section(key);
+        var map = new LinkedHashMap<String, Section>();
+        for (String name : List.copyOf(section.values.keySet())) {
+            map.put(name, section.section(name));
+        }
+        return map;
+    }
+
+    boolean isMapping(String key) {
+        return values.get(key) instanceof MappingNode;
+    }
+
+    /**
+     * Whether the file contains the value itself or a default for it, instead of only a reference to the environment.
+     */
+    boolean isWrittenOut(String key) {
+        if (!(values.get(key) instanceof ScalarNode scalar)) {
+            return false;
+        }
+        var references = FROM_ENVIRONMENT.matcher(scalar.getValue()).results().toList();
+        return references.isEmpty() || references.stream()
+                .anyMatch(reference -> reference.group(2) != null && !reference.group(2).isEmpty());
+    }
+
+    /** The value as it stands in the file, with references to the environment; empty for a mapping. */
+    private String written(String key) {
+        return values.get(key) instanceof ScalarNode scalar ? scalar.getValue() : "";
+    }
+
+    Function<String, Optional<String>> environment() {
+        return environment;
+    }
+
+    /** Reports an error at the value of a key, or at the section if the key is absent. */
+    void complain(String key, String rule) {
+        complaints.add(values.getOrDefault(key, node), at(key), rule);
+    }
+
+    /** Reports keys that were never read, here and in all sections below: they are misspelled or misplaced. */
+    void checkKeys() {
+        values.forEach((key, value) -> {
+            if (!known.contains(key)) {
+                complaints.add(value, at(key), "is not a key here. Allowed: " + String.join(", ", known));
+            }
+        });
+        children.values().forEach(Section::checkKeys);
+    }
+
+    /** For a section with an error that leaves open which keys it may have. */
+    void acceptAllKeys() {
+        known.addAll(values.keySet());
+    }
+}

@@ -1,0 +1,46 @@
+package io.evenkeel.server.config;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.policy.WriteQueue;
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
+import io.evenkeel.probe.http.ClientCertificate;
+import io.evenkeel.probe.http.Login;
+import io.evenkeel.writer.QueuedIndex;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The section {@code writer}.
+ *
+ * @param targets how to write to each cluster of the file
+ */
+public record Writes(List<QueuedIndex> indices, Map<ClusterId, Target> targets, EvenkeelConfig.Metrics metrics) {
+
+    /**
+     * @param login of the writer, which should not be allowed to create an index
+     * @param restoreLogin of {@code evenkeel restore}, which must
+     */
+    public record Target(List<URI> urls, Login login, Login restoreLogin, Optional<Path> caCertificate,
+            Optional<ClientCertificate> clientCertificate) {}
+
+    /** The topics that exist only for queued indices, without those that another program owns. */
+    public List<TopicSpec> topics(Topics topics) {
+        return indices.isEmpty()
+                ? List.of()
+                : Stream.concat(Stream.of(topics.writeCheckpoints()),
+                        indices.stream()
+                                .map(QueuedIndex::topic)
+                                .filter(topic -> topic.name().startsWith(topics.writesPrefix())))
+                        .toList();
+    }
+
+    List<WriteQueue> queuesOf(ServiceId service) {
+        return indices.stream().filter(index -> index.service().equals(service)).map(QueuedIndex::policy).toList();
+    }
+}

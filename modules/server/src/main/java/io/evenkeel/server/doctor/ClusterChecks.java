@@ -1,0 +1,214 @@
+package io.evenkeel.server.doctor;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.actions.CallFailure;
+import io.evenkeel.actions.FailoverRehearsal;
+import io.evenkeel.actions.aws.AwsAdapters;
+import io.evenkeel.actions.aws.AwsAutoScalingGroups;
+import io.evenkeel.channels.Secret;
+import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.probe.http.Login;
+import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.http.ProbeResponse;
+import io.evenkeel.server.config.ChannelConfig;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.config.EvenkeelConfig.Cluster;
+import io.evenkeel.server.run.Rehearsals;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+
+/**
+ * Whether clusters, Auto Scaling groups, Route 53 and channels are as the configuration says, as seen from this
+ * machine.
+ */
+record ClusterChecks(EvenkeelConfig config) {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+    List<Finding> clusters() throws InterruptedException, ExecutionException {
+        var findings = new ArrayList<Finding>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var asked = config.clusters()
+                    .stream()
+                    .map(cluster -> threads.submit((Callable<List<Finding>>) () -> cluster(cluster)))
+                    .toList();
+            for (var answer : asked) {
+                findings.addAll(answer.get());
+            }
+        }
+        return findings;
+    }
+
+    private List<Finding> cluster(Cluster cluster) throws JsonProcessingException {
+        var seed = Stream.concat(cluster.seeds().stream(), cluster.nodes().stream().map(EvenkeelConfig.StaticNode::url))
+                .findFirst()
+                .orElseThrow();
+        try (var http = new ProbeHttp(cluster.credentials(cluster.login()), 1)) {
+            var reached = reached(cluster, seed, http.get(at(seed, "/_cluster/health"), TIMEOUT));
+            var findings = new ArrayList<>(List.of(reached));
+            if (reached.level() == Finding.Level.OK) {
+                findings.add(canary(cluster, seed,
+                        http.get(at(seed, "/" + cluster.canaryIndex() + "/_search?size=1"), TIMEOUT)));
+                var access = new AccessChecks(config, cluster, seed.toString(), TIMEOUT);
+                findings.addAll(access.reads(http));
+                findings.addAll(access.privileges());
+            }
+            return findings;
+        } catch (IllegalArgumentException | IllegalStateException unusable) {
+            return List
+                    .of(Finding.failed(cluster.id() + ": " + unusable.getMessage(), "correct it in the configuration"));
+        }
+    }
+
+    private static URI at(URI seed, String path) {
+        return URI.create(seed.toString().replaceFirst("/+$", "") + path);
+    }
+
+    private static Finding reached(Cluster cluster, URI seed, ProbeResponse answer) {
+        return switch (answer) {
+            case ProbeResponse.Response(var status, _) when status == 401 || status == 403 -> Finding
+                    .failed(cluster.id() + " refuses the login with " + status, "correct apiKey, or user and password");
+            case ProbeResponse.Response _ -> Finding.OK;
+            case ProbeResponse.Failed(var reason, var detail) when reason == FailureReason.TLS ->
+                Finding.failed(cluster.id() + " at " + seed + ": " + detail,
+                        "correct caCertificate, clientCertificate, or the certificate of the node");
+            case ProbeResponse.Failed(_, var detail) -> Finding.warning(
+                    cluster.id() + " can't be reached from here: " + detail, "open " + seed + " to this machine");
+        };
+    }
+
+    private static Finding canary(Cluster cluster, URI seed, ProbeResponse answer) {
+        if (answer instanceof ProbeResponse.Response(var status, _) && status == 403) {
+            return Finding.failed(cluster.id() + " refuses a search of " + cluster.canaryIndex() + " with 403",
+                    "grant read on it to the login of the agents");
+        }
+        boolean missing = answer instanceof ProbeResponse.Response(var status, _) && status == 404;
+        return Finding
+                .failed(cluster.id() + " has no index " + cluster.canaryIndex(),
+                        curl(cluster) + " -X PUT " + seed + "/" + cluster.canaryIndex()
+                                + " -H 'Content-Type: application/json' -d '"
+                                + "{\"settings\": {\"number_of_shards\": 1, \"auto_expand_replicas\": \"0-all\"}}'")
+                .when(missing);
+    }
+
+    /** Evenkeel's own login may not create an index. */
+    private static String curl(Cluster cluster) {
+        return "curl" + cluster.caCertificate().map(file -> " --cacert " + file).orElse("")
+                + cluster.clientCertificate().map(own -> " --cert " + own.chain() + " --key " + own.key()).orElse("")
+                + (cluster.login().equals(Login.NONE) ? "" : " -u elastic");
+    }
+
+    List<Finding> groups() {
+        var clusters = config.clusters().stream().filter(cluster -> !cluster.autoScalingGroups().isEmpty()).toList();
+        if (clusters.isEmpty()) {
+            return List.of(Finding.skipped("no cluster has autoScalingGroups, so no node is replaced"));
+        }
+        try (var aws = AwsAdapters.open(TIMEOUT)) {
+            return clusters.stream().flatMap(cluster -> groups(cluster, aws.in(cluster.aws()))).toList();
+        } catch (RuntimeException refused) {
+            // Also without rights or credentials on this machine: then it is unknown, not wrong.
+            return List.of(Finding.skipped(AwsAdapters.text(refused)));
+        }
+    }
+
+    static Stream<Finding> groups(Cluster cluster, AwsAdapters aws) {
+        var found = aws.autoScalingGroups().states(cluster.autoScalingGroups());
+        var all = Finding.failed(cluster.id() + ": " + found.problem(),
+                "correct autoScalingGroups, aws.region or the rights on AWS").when(!found.problem().isEmpty());
+        return Stream.concat(Stream.concat(Stream.of(all), replacementReads(found, aws).stream()),
+                found.groups()
+                        .entrySet()
+                        .stream()
+                        .map(group -> Finding
+                                .warning(
+                                        group.getKey() + " has suspended processes: "
+                                                + String.join(", ", group.getValue().suspended()),
+                                        "aws autoscaling resume-processes --auto-scaling-group-name " + group.getKey())
+                                .when(!group.getValue().suspended().isEmpty())));
+    }
+
+    /** The reads that only a replacement makes, for one instance. Each process may have a role of its own. */
+    private static List<Finding> replacementReads(AwsAutoScalingGroups.States found, AwsAdapters aws) {
+        var group =
+                found.groups().entrySet().stream().filter(each -> !each.getValue().instances().isEmpty()).findFirst();
+        if (group.isEmpty()) {
+            return List.of();
+        }
+        var problems = new ArrayList<String>();
+        String instance = group.get().getValue().instances().firstKey();
+        if (aws.instanceHealth().read(instance) instanceof CallFailure failure) {
+            problems.add("autoscaling:DescribeAutoScalingInstances: " + failure.detail());
+        }
+        try {
+            var _ = aws.autoScalingGroups().ended(group.get().getKey(), List.of(instance));
+        } catch (RuntimeException refused) {
+            problems.add("autoscaling:DescribeScalingActivities: " + AwsAdapters.text(refused));
+        }
+        return problems.stream().map(text -> Finding.warning(text, "check that the role of 'run' allows it")).toList();
+    }
+
+    List<Finding> traffic() throws InterruptedException {
+        if (config.services().isEmpty()) {
+            return List.of(Finding.skipped("there are no services, so nothing fails over"));
+        }
+        try {
+            return Rehearsals.once(config).stream().flatMap(ClusterChecks::traffic).toList();
+        } catch (IllegalStateException refused) {
+            return List.of(Finding.skipped(String.valueOf(refused.getMessage())));
+        }
+    }
+
+    private static Stream<Finding> traffic(FailoverRehearsal.Result result) {
+        var check = result.check();
+        var problems = check.problems()
+                .stream()
+                .map(problem -> result.readErrors().contains(problem)
+                        ? Finding.skipped(check.service() + ": " + problem)
+                        : Finding.failed(check.service() + ": " + problem, "correct it, then: evenkeel doctor"));
+        var side = check.record().isEmpty() ? Finding.OK : Finding.ok(check.service() + " is on " + check.record());
+        return Stream.concat(Stream.of(side), problems);
+    }
+
+    List<Finding> alerts() {
+        var findings = new ArrayList<Finding>();
+        findings.add(Finding.warning("there is no channel, so nobody is notified", "set alerts.channels")
+                .when(config.alerts().channels().isEmpty()));
+        findings.add(Finding
+                .warning("there is no heartbeat, so nobody notices when Evenkeel is down", "set alerts.heartbeat")
+                .when(config.alerts().policy().heartbeat().isEmpty()));
+        config.alerts()
+                .channels()
+                .forEach((name, channel) -> secrets(channel.config())
+                        .forEach(secret -> findings.add(readable(name, secret))));
+        return findings;
+    }
+
+    private static List<Secret> secrets(ChannelConfig channel) {
+        return switch (channel) {
+            case ChannelConfig.PagerDuty(_, var key) -> List.of(key);
+            case ChannelConfig.Slack(var url) -> List.of(url);
+            case ChannelConfig.Webhook(var url, var secret) -> List.of(url, secret);
+            case ChannelConfig.DeadManSwitch(var url) -> List.of(url);
+            case ChannelConfig.Sns _,
+                    ChannelConfig.EventBridge _,
+                    ChannelConfig.CloudWatch _ -> List.of();
+        };
+    }
+
+    /** The processes may run on other machines, where the secret is. */
+    private static Finding readable(String channel, Secret secret) {
+        try {
+            secret.value();
+            return Finding.OK;
+        } catch (IllegalStateException unreadable) {
+            return Finding.warning("channel " + channel + ": " + unreadable.getMessage(),
+                    "where 'run' runs: evenkeel alerts send-test " + channel);
+        }
+    }
+}

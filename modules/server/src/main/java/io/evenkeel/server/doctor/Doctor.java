@@ -1,0 +1,96 @@
+package io.evenkeel.server.doctor;
+
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.server.config.EvenkeelConfig;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Checks a whole installation, and changes nothing.
+ *
+ * @param isBeforeStart whether to skip the checks that need running processes
+ * @param timeout for all checks together
+ */
+public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration timeout) {
+
+    private static final String KAFKA = "kafka";
+
+    /** Runs all checks at the same time, and returns their findings by group, in the order for a report. */
+    public Map<String, List<Finding>> check() throws InterruptedException {
+        long end = System.nanoTime() + timeout.toNanos();
+        var running = new LinkedHashMap<String, CompletableFuture<List<Finding>>>();
+        groups().forEach((name, check) -> running.put(name, started(check)));
+        var results = new LinkedHashMap<String, List<Finding>>();
+        for (var group : running.entrySet()) {
+            results.put(group.getKey(), result(group.getKey(), group.getValue(), end - System.nanoTime()));
+        }
+        return results;
+    }
+
+    private Map<String, Callable<List<Finding>>> groups() {
+        var topics = new Topics(config.kafka().topicPrefix());
+        var kafka = new KafkaSettings(config.kafka().clientSettings());
+        var platform = new KafkaChecks(config, topics, kafka);
+        var pipeline = new PipelineChecks(config, topics, kafka);
+        var outside = new ClusterChecks(config);
+        var groups = new LinkedHashMap<String, Callable<List<Finding>>>();
+        groups.put("configuration", () -> List.of(Finding.OK));
+        groups.put(KAFKA, platform::brokers);
+        groups.put("schema registry", platform::registry);
+        if (!isBeforeStart) {
+            groups.put("pipeline", () -> pipeline.pipeline(Instant.now()));
+            groups.put("vantages", pipeline::vantages);
+            groups.put("failovers", pipeline::failovers);
+            groups.put("replacements", pipeline::replacements);
+            groups.put("orders", () -> pipeline.orders(Instant.now()));
+            groups.put("deliveries", () -> pipeline.deliveries(Instant.now()));
+            groups.putAll(new WriterChecks(config).groups());
+        }
+        groups.put("clusters", outside::clusters);
+        groups.put("auto scaling", outside::groups);
+        groups.put("route 53", outside::traffic);
+        groups.put("regions", new RegionChecks(config)::services);
+        groups.put("alerts", outside::alerts);
+        return groups;
+    }
+
+    private static CompletableFuture<List<Finding>> started(Callable<List<Finding>> check) {
+        var result = new CompletableFuture<List<Finding>>();
+        // A daemon, since a check that hangs is left behind.
+        Thread.ofPlatform().daemon().start(() -> {
+            try {
+                result.complete(check.call());
+            } catch (Exception | Error failed) {
+                result.completeExceptionally(failed);
+            }
+        });
+        return result;
+    }
+
+    /** What can't be checked is unknown, not well. */
+    private List<Finding> result(String group, CompletableFuture<List<Finding>> running, long nanos)
+            throws InterruptedException {
+        try {
+            return running.get(Math.max(1, nanos), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException late) {
+            String text = "no answer within " + timeout.toSeconds() + " s";
+            // Everything else needs Kafka, so its silence is the failure to repair.
+            return List.of(group.equals(KAFKA)
+                    ? Finding.failed("Kafka at " + config.kafka().bootstrapServers() + ": " + text,
+                            "correct kafka.bootstrapServers, or start Kafka. On a busy machine, add: --timeout 1m")
+                    : Finding.skipped(text));
+        } catch (ExecutionException failed) {
+            return List.of(Finding.skipped(KafkaFailures.text(failed.getCause() == null ? failed : failed.getCause())));
+        }
+    }
+}

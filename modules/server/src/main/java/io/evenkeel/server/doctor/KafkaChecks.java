@@ -1,0 +1,81 @@
+package io.evenkeel.server.doctor;
+
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.TopicReview;
+import io.evenkeel.events.registry.RegistryClient;
+import io.evenkeel.events.registry.RegistryUnavailableException;
+import io.evenkeel.events.registry.SchemaRegistration;
+import io.evenkeel.events.rights.Rights;
+import io.evenkeel.events.rights.RightsCheck;
+import io.evenkeel.events.rights.Role;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.topology.run.Changelogs;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.SerializationException;
+
+/** Whether Kafka and the schema registry are as Evenkeel needs them. */
+record KafkaChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka) {
+
+    List<Finding> brokers() throws InterruptedException {
+        var findings = new ArrayList<Finding>();
+        try (var admin = Admin.create(kafka.admin("evenkeel-doctor"))) {
+            int brokers = admin.describeCluster().nodes().get().size();
+            findings.add(Finding.OK);
+            findings.add(Finding.warning("there are " + brokers + " brokers: the failure of one can stop Evenkeel",
+                    "run at least three brokers in three zones").when(brokers < 3));
+            findings.addAll(topics(admin));
+            findings.add(rights(admin));
+        } catch (KafkaException | ExecutionException failed) {
+            findings.add(Finding.failed(KafkaFailures.text(failed), "correct 'kafka' in the configuration"));
+        }
+        return findings;
+    }
+
+    private List<Finding> topics(Admin admin) throws InterruptedException {
+        var all = Changelogs.withTopics(topics);
+        try {
+            return TopicReview.of(admin, all)
+                    .entrySet()
+                    .stream()
+                    .map(topic -> topic.getValue().equals(TopicReview.MISSING)
+                            ? Finding.failed("topic " + topic.getKey() + " is missing",
+                                    "evenkeel run, or create it: see" + " evenkeel topics")
+                            : Finding.failed("topic " + topic.getKey() + " " + topic.getValue(), "evenkeel topics")
+                                    .when(!topic.getValue().isEmpty()))
+                    .toList();
+        } catch (AuthorizationException refused) {
+            return List.of(Finding.skipped("settings of topics: " + KafkaFailures.text(refused)));
+        }
+    }
+
+    /** Of the person who runs this command. The processes check their own. */
+    private Finding rights(Admin admin) throws InterruptedException {
+        var missing = new RightsCheck(admin, topics.all().stream().map(TopicSpec::name).toList(),
+                List.of(topics.prefix() + "decision")).missing(Rights.of(Role.OPERATOR, topics));
+        return missing.isEmpty()
+                ? Finding.OK
+                : Finding.warning("you lack rights that some commands need",
+                        "evenkeel rights --role operator --principal User:NAME");
+    }
+
+    List<Finding> registry() {
+        try (var registry = RegistryClient.of(config.registry().settings())) {
+            new SchemaRegistration(registry, topics, false).check();
+            return List.of(Finding.OK);
+        } catch (RegistryUnavailableException failed) {
+            return List.of(Finding.failed(String.valueOf(failed.getMessage()),
+                    "correct 'schemaRegistry' in the configuration"));
+        } catch (SerializationException missing) {
+            return List.of(Finding.failed(String.valueOf(missing.getMessage()),
+                    "start one 'evenkeel run' with schemaRegistry.autoRegister: true"));
+        }
+    }
+}

@@ -1,0 +1,237 @@
+package io.evenkeel.server.doctor;
+
+import io.evenkeel.admin.FleetView;
+import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.decision.FailoverCheck;
+import io.evenkeel.core.health.event.HealthProgress;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.text.ReportTimes;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.process.AdminSessions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.jspecify.annotations.Nullable;
+
+/** Whether {@code run} and the agents are at work, and what people have stopped. */
+record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka) {
+
+    private static final Duration FRESH = Duration.ofSeconds(15);
+    private static final Duration FORGOTTEN = Duration.ofDays(1);
+    private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(5);
+    private static final Duration TWO_TICKS = Duration.ofSeconds(2);
+    private static final String START = "evenkeel run --config FILE";
+
+    List<Finding> pipeline(Instant now) throws InterruptedException, ExecutionException {
+        var findings = new ArrayList<Finding>();
+        try (var admin = Admin.create(kafka.admin("evenkeel-doctor")); var session = AdminSessions.open(config)) {
+            // Each process has one stream thread, and so one member.
+            var members = members(admin, topics.prefix() + "health");
+            var hosts = members.stream().map(MemberDescription::host).distinct().toList();
+            findings.add(Finding.failed("no 'evenkeel run' is running", START).when(members.isEmpty()));
+            findings.add(Finding.warning(
+                    "only one 'evenkeel run' is running, on " + String.join("", hosts) + ": if it dies, nothing acts",
+                    "on another host: " + START).when(members.size() == 1));
+            var ahead = ahead(session.fleet(), now);
+            findings.add(Finding
+                    .warning("the clocks of this machine and of Kafka differ by " + ahead.abs().toSeconds() + " s",
+                            "on the machine whose clock is wrong: sudo chronyc makestep")
+                    .when(!ahead.isZero()));
+            findings.add(progress(session.fleet().progress(), now.minus(ahead)));
+            session.fleet().obstacles().forEach(obstacle -> findings.add(Finding.failed(obstacle, "evenkeel alerts")));
+        }
+        return findings;
+    }
+
+    /**
+     * How far the clock of this machine is ahead of Kafka's; zero if they agree. Each {@code run} process writes a
+     * record every second, and Kafka adds its time.
+     */
+    private Duration ahead(FleetView fleet, Instant now) throws InterruptedException {
+        var newest = fleet.newestInputAt();
+        var ahead = Duration.between(newest.orElse(now), now);
+        if (ahead.abs().compareTo(CLOCK_TOLERANCE) < 0) {
+            return Duration.ZERO;
+        }
+        Thread.sleep(TWO_TICKS);
+        // Without a newer record, the clock may be right, and nothing writes.
+        return fleet.newestInputAt().equals(newest) ? Duration.ZERO : ahead;
+    }
+
+    /** The answer of {@code can-failover}, for the services of the policy in force. */
+    List<Finding> failovers() {
+        try (var session = AdminSessions.open(config)) {
+            var present = session.fleet().decision();
+            var findings = new ArrayList<>(List.of(Finding.OK));
+            present.policies().decision().services().forEach(each -> findings.addAll(failover(present.failover(each))));
+            return findings;
+        }
+    }
+
+    /** Lists every reason, so that one repair does not only uncover the next. A dry run is a choice. */
+    private static List<Finding> failover(FailoverCheck check) {
+        String service = check.service().id().value();
+        String no = service + " could not fail over now: ";
+        String fix = CommandLine.of(new Remedy.CheckFailover(new ServiceId(service)));
+        var gates = check.decision()
+                .gates()
+                .stream()
+                .filter(gate -> !gate.isYes())
+                .map(gate -> new Finding(gate.gate().isDryRun() ? Finding.Level.WARNING : Finding.Level.FAILED,
+                        no + gate.gate() + ": " + gate.detail(), fix));
+        var all = Stream.concat(check.problems().stream().map(text -> Finding.failed(no + text, fix)), gates).toList();
+        return all.isEmpty() && !check.isYes() ? List.of(Finding.failed(no + check.decision().reason(), fix)) : all;
+    }
+
+    /** The newest receipt of each channel. */
+    List<Finding> deliveries(Instant now) {
+        var channels = config.alerts().channels().keySet();
+        try (var session = AdminSessions.open(config)) {
+            var newest = session.history().lastDeliveries(channels);
+            return channels.stream().map(name -> delivery(name, newest.get(name), now)).toList();
+        }
+    }
+
+    private static Finding delivery(String channel, @Nullable Delivery newest, Instant now) {
+        String test = "evenkeel alerts send-test " + channel;
+        if (newest == null) {
+            return new Finding(Finding.Level.SKIPPED, "channel " + channel + " has delivered nothing yet", test);
+        }
+        String when = ReportTimes.relative(newest.at(), now);
+        return switch (newest.outcome()) {
+            case DELIVERED, SUPERSEDED, EXPIRED -> Finding.ok(channel + " delivered " + when);
+            case FAILING, HANDED_OVER, REJECTED ->
+                Finding.failed("channel " + channel + " failed " + when + ": " + newest.detail(), test);
+        };
+    }
+
+    private static Finding progress(List<HealthProgress> partitions, Instant now) {
+        long late = partitions.stream().filter(each -> each.evaluatedUpTo().isBefore(now.minus(FRESH))).count()
+                + Topics.SPREAD - partitions.size();
+        return Finding
+                .failed(late + " of " + Topics.SPREAD + " partitions were not evaluated in the last "
+                        + FRESH.toSeconds() + " s: failures there go unnoticed",
+                        "curl http://127.0.0.1:9464/ready, on each host of 'run'")
+                .when(late > 0);
+    }
+
+    /** The data nodes that no failure would get replaced, in clusters that have Auto Scaling groups. */
+    List<Finding> replacements() {
+        var findings = new ArrayList<>(List.of(Finding.OK));
+        try (var session = AdminSessions.open(config)) {
+            var targets = session.fleet().nodeTargets();
+            for (var cluster : config.clusters()
+                    .stream()
+                    .filter(each -> !each.autoScalingGroups().isEmpty())
+                    .toList()) {
+                findings.addAll(unreplaceable(
+                        targets.stream().filter(node -> node.node().cluster().equals(cluster.id())).toList()));
+            }
+        }
+        return findings;
+    }
+
+    static List<Finding> unreplaceable(List<NodeTarget> nodes) {
+        var byFix = new TreeMap<String, List<String>>();
+        for (var node : nodes) {
+            if (node.phase() == NodeTarget.Phase.EXPECTED && node.holdsData()) {
+                fixFor(node).ifPresent(
+                        fix -> byFix.computeIfAbsent(fix, _ -> new ArrayList<>()).add(node.node().toString()));
+            }
+        }
+        return byFix.entrySet()
+                .stream()
+                .map(fix -> Finding.warning("Evenkeel could not replace " + String.join(", ", fix.getValue()),
+                        fix.getKey()))
+                .toList();
+    }
+
+    private static Optional<String> fixFor(NodeTarget node) {
+        if (!node.isWatched()) {
+            return Optional.of("give each an address that the agents can reach");
+        }
+        if (node.whyNeverReplaced().isPresent()) {
+            return Optional.of("use dedicated master nodes, and only roles that Evenkeel knows");
+        }
+        return Optional.of("set node.attr.instance_id on each, and list its group in autoScalingGroups")
+                .filter(_ -> node.autoScalingGroup().isEmpty());
+    }
+
+    List<Finding> vantages() throws InterruptedException, ExecutionException {
+        var findings = new ArrayList<Finding>();
+        try (var admin = Admin.create(kafka.admin("evenkeel-doctor"))) {
+            for (var vantage : config.vantages()) {
+                boolean silent = members(admin, topics.prefix() + "agents." + vantage.name()).isEmpty();
+                findings.add(Finding.failed("no agent of vantage " + vantage.name() + " is running",
+                        "in zone " + vantage.zone() + ": evenkeel agent --config FILE --vantage " + vantage.name())
+                        .when(silent));
+            }
+        }
+        long zones = config.vantages().stream().map(Vantage::zone).distinct().count();
+        findings.add(Finding.warning("the vantages are in " + zones + " zones: one broken zone can mislead them",
+                "use three vantages in three zones").when(zones < 3));
+        return findings;
+    }
+
+    static Collection<MemberDescription> members(Admin admin, String group)
+            throws InterruptedException, ExecutionException {
+        try {
+            return admin.describeConsumerGroups(List.of(group))
+                    .all()
+                    .get()
+                    .values()
+                    .stream()
+                    .flatMap(described -> described.members().stream())
+                    .toList();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof GroupIdNotFoundException) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    List<Finding> orders(Instant now) {
+        try (var session = AdminSessions.open(config)) {
+            var findings = new ArrayList<>(List.of(Finding.OK));
+            session.fleet()
+                    .orders()
+                    .all()
+                    .stream()
+                    .filter(order -> order.activeAt(now))
+                    .forEach(order -> findings.add(finding(order, now)));
+            return findings;
+        }
+    }
+
+    private static Finding finding(StandingOrder order, Instant now) {
+        boolean old = order.kind() != StandingOrder.Kind.ARM && order.setAt().isBefore(now.minus(FORGOTTEN));
+        return order.kind() == StandingOrder.Kind.BRAKE
+                ? Finding.failed(
+                        (order.isTripped()
+                                ? "the brake has tripped, so no node is replaced: "
+                                : "the brake is on, so nothing acts: ") + order.reason(),
+                        "evenkeel alerts, then evenkeel release --brake --by NAME --reason TEXT")
+                : Finding
+                        .warning(order.kind().name().toLowerCase(Locale.ROOT) + " of " + order.subject() + " by "
+                                + order.by() + " is older than a day", "evenkeel orders")
+                        .when(old);
+    }
+}

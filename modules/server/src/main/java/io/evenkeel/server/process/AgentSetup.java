@@ -1,0 +1,66 @@
+package io.evenkeel.server.process;
+
+import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.probe.AgentSettings;
+import io.evenkeel.probe.ClusterSettings;
+import io.evenkeel.probe.discovery.DiscoverySettings;
+import io.evenkeel.probe.discovery.StaticNode;
+import io.evenkeel.probe.endpoint.HealthEndpointSettings;
+import io.evenkeel.probe.http.Credentials;
+import io.evenkeel.server.config.EvenkeelConfig;
+import java.net.URI;
+import java.util.HashSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the configuration into settings of an agent. */
+public final class AgentSetup {
+
+    private AgentSetup() {}
+
+    public static AgentSettings agent(EvenkeelConfig read, Vantage own, @Nullable HealthEndpointSettings endpoint) {
+        return new AgentSettings(own, own.name() + "/" + ProcessHandle.current().pid(), clusters(read),
+                read.agent().discoveryInterval(), endpoint, read.agent().references());
+    }
+
+    public static List<ClusterSettings> clusters(EvenkeelConfig read) {
+        return read.clusters().stream().map(cluster -> cluster(cluster, read)).toList();
+    }
+
+    private static ClusterSettings cluster(EvenkeelConfig.Cluster cluster, EvenkeelConfig read) {
+        var services = read.policies()
+                .decision()
+                .services()
+                .stream()
+                .filter(service -> service.primary().equals(cluster.id()))
+                .toList();
+        var discovery =
+                DiscoverySettings
+                        .of(cluster.seeds().stream().map(URI::toString).toList(),
+                                cluster.nodes()
+                                        .stream()
+                                        .map(node -> new StaticNode(node.name(), node.url().toString(), node.zone(),
+                                                new HashSet<>(node.roles())))
+                                        .toList(),
+                                cluster.autoScalingGroups())
+                        .in(cluster.aws());
+        return new ClusterSettings(cluster.id(), cluster.clusterName(), discovery, cluster.canaryIndex(),
+                cluster.pace(), read.vantages(), access(cluster), services,
+                cluster.endpoint().map(URI::toString).orElse(""));
+    }
+
+    private static Credentials access(EvenkeelConfig.Cluster cluster) {
+        return cluster.credentials(cluster.login());
+    }
+
+    /** The credentials of the cluster that lists the node, or of the only cluster. */
+    public static Credentials accessTo(URI node, EvenkeelConfig read) {
+        return read.clusters()
+                .stream()
+                .filter(cluster -> read.clusters().size() == 1 || cluster.seeds().contains(node)
+                        || cluster.nodes().stream().anyMatch(listed -> listed.url().equals(node)))
+                .findFirst()
+                .map(AgentSetup::access)
+                .orElse(Credentials.NONE);
+    }
+}

@@ -1,0 +1,59 @@
+package io.evenkeel.server.run;
+
+import io.evenkeel.channels.Channel;
+import io.evenkeel.channels.aws.AwsChannels;
+import io.evenkeel.channels.delivery.Deliverer;
+import io.evenkeel.channels.heartbeat.HeartbeatChannel;
+import io.evenkeel.channels.http.HttpPoster;
+import io.evenkeel.channels.pagerduty.PagerDutyChannel;
+import io.evenkeel.channels.slack.SlackChannel;
+import io.evenkeel.channels.webhook.WebhookChannel;
+import io.evenkeel.server.config.Alerts;
+import io.evenkeel.server.config.ChannelConfig;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Creates channels from their configuration. */
+public final class ChannelAdapters {
+
+    /** Longest time of one call, whatever the channel. */
+    public static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
+
+    private ChannelAdapters() {}
+
+    /** All channels by name. */
+    public static Map<String, Deliverer.ConfiguredChannel> all(Alerts alerts) {
+        return alerts.channels()
+                .entrySet()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey,
+                        entry -> new Deliverer.ConfiguredChannel(entry.getValue().terms(),
+                                () -> open(entry.getValue().config()))));
+    }
+
+    /** Opens a channel for one thread, which closes it. */
+    public static Channel open(ChannelConfig config) {
+        return switch (config) {
+            case ChannelConfig.PagerDuty(var url, var key) -> new PagerDutyChannel(url, key, poster());
+            case ChannelConfig.Slack(var url) -> new SlackChannel(url, poster());
+            case ChannelConfig.Webhook(var url, var secret) ->
+                new WebhookChannel(url, secret, poster(), InstantSource.system());
+            case ChannelConfig.Sns(var topic, var role) -> AwsChannels.sns(topic, aws(role));
+            case ChannelConfig.EventBridge(var bus, var role) -> AwsChannels.eventBridge(bus, aws(role));
+            case ChannelConfig.CloudWatch(var metric, var region) -> AwsChannels.cloudWatch(metric, region, aws(""));
+            case ChannelConfig.DeadManSwitch(var url) ->
+                new HeartbeatChannel(url, HeartbeatChannel.Method.POST, poster());
+        };
+    }
+
+    private static HttpPoster poster() {
+        return new HttpPoster(CALL_TIMEOUT, InstantSource.system());
+    }
+
+    private static AwsChannels.Settings aws(String role) {
+        return new AwsChannels.Settings(CALL_TIMEOUT, Optional.empty(), role);
+    }
+}

@@ -1,0 +1,125 @@
+package io.evenkeel.server.run;
+
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.topology.policy.PolicyDifference;
+import io.evenkeel.topology.policy.PolicyJson;
+import io.evenkeel.topology.policy.PolicyPublisher;
+import io.evenkeel.topology.policy.PolicySource;
+import io.evenkeel.topology.policy.PolicyTable;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The policy of this process's configuration file. It comes into force when a {@code run} starts with it for the first
+ * time, unless it would arm what is in dry run, or take protection from a service: only a person does that. An alert
+ * fires while the file differs from the policy in force.
+ */
+final class FilePolicy implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FilePolicy.class);
+    private static final Duration EVERY = Duration.ofSeconds(5);
+    private static final String LEFT_OPEN = "left open";
+
+    private final PolicySet own;
+    private final Path file;
+    private final String host;
+    private final PolicyTable table;
+    private final EventPublisher publisher;
+    private final Topics topics;
+    private final ScheduledExecutorService clock =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("policy").factory());
+    /** The revision in force that the newest alert named; empty while there is none. */
+    private volatile String alerted = "";
+
+    FilePolicy(PolicySet own, Path file, String host, PolicyTable table, EventPublisher publisher, Topics topics) {
+        this.own = own;
+        this.file = file.toAbsolutePath();
+        this.host = host;
+        this.table = table;
+        this.publisher = publisher;
+        this.topics = topics;
+    }
+
+    /** Whether the file may come into force by itself. */
+    static boolean mayReplace(PolicySet file, PolicySet inForce) {
+        return (!file.decision().armed() || inForce.decision().armed()) && file.unprotected(inForce).isEmpty();
+    }
+
+    /** Puts the file in force if it is new and safe. */
+    void start() {
+        boolean safe = table.revision(table.newest().revision()).map(inForce -> mayReplace(own, inForce)).orElse(true);
+        if (!table.knows(own.revision()) && safe) {
+            new PolicyPublisher(publisher, topics).publish(own, "evenkeel run on " + host).join();
+        }
+    }
+
+    /** From then on alerts if the file differs from the policy in force. */
+    void watch() {
+        // A process that was killed may have left its alert open.
+        alerted = LEFT_OPEN;
+        var _ = clock.scheduleWithFixedDelay(this::compare, 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** The policies that this process follows. */
+    PolicySource source() {
+        return own.decision().armed() ? table : PolicySource.disarmed(table);
+    }
+
+    /** An exception would end the schedule. */
+    private void compare() {
+        try {
+            String inForce = table.newest().revision();
+            if (inForce.equals(own.revision())) {
+                if (!alerted.isEmpty()) {
+                    alerted = "";
+                    resolve("The policy of the file is in force");
+                }
+            } else if (!inForce.equals(alerted)) {
+                alerted = inForce;
+                table.revision(inForce).ifPresent(this::alert);
+            }
+        } catch (RuntimeException failed) {
+            LOG.atWarn().addKeyValue("error", failed.toString()).log("failed to compare the file with the policy");
+        }
+    }
+
+    private void alert(PolicySet inForce) {
+        String difference = PolicyDifference.between(own, inForce);
+        var settle = new Remedy.PublishPolicy(file.toString());
+        LOG.atWarn()
+                .addKeyValue("file", file)
+                .addKeyValue("difference", difference)
+                .addKeyValue("settle", settle)
+                .log("the configuration file differs from the policy in force");
+        var _ = publisher.send(topics.problems(), RunProblems.policyDiffers(problemSource(), host, difference, settle));
+    }
+
+    private void resolve(String reason) {
+        var _ = publisher.send(topics.problems(),
+                ProblemReported.resolved(AlertName.POLICY_DIFFERS, problemSource(), reason));
+    }
+
+    /** The same after a restart, so that a new process resolves the alert of the old one. */
+    private String problemSource() {
+        return host + "-" + PolicyJson.hash(file.toString());
+    }
+
+    @Override
+    public void close() {
+        clock.shutdownNow();
+        if (!alerted.isEmpty()) {
+            resolve("The process has stopped");
+        }
+    }
+}

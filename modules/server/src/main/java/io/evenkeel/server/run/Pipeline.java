@@ -1,0 +1,384 @@
+package io.evenkeel.server.run;
+
+import io.evenkeel.actions.ActionConsumer;
+import io.evenkeel.actions.ActionHandlers;
+import io.evenkeel.actions.ClusterTasks;
+import io.evenkeel.actions.FailoverRehearsal;
+import io.evenkeel.actions.MetricPublishers;
+import io.evenkeel.actions.PreflightCheck;
+import io.evenkeel.actions.RehearsalLoop;
+import io.evenkeel.actions.TrafficSwitch;
+import io.evenkeel.actions.aws.AwsAdapters;
+import io.evenkeel.actions.elasticsearch.AdminAccess;
+import io.evenkeel.actions.elasticsearch.ElasticsearchTasks;
+import io.evenkeel.channels.delivery.Deliverer;
+import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.core.cluster.AwsPlace;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.gate.StopSignals;
+import io.evenkeel.core.facts.PreflightProbe;
+import io.evenkeel.core.facts.QueueProbe;
+import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.events.Tick;
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.RestartingWorker;
+import io.evenkeel.events.kafka.TopicBootstrap;
+import io.evenkeel.events.rights.Rights;
+import io.evenkeel.events.rights.Role;
+import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.probe.ElasticsearchPreflight;
+import io.evenkeel.probe.http.TlsTrust;
+import io.evenkeel.server.config.ConfigException;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.process.AccessWatch;
+import io.evenkeel.server.process.AdminSessions;
+import io.evenkeel.server.process.AgentSetup;
+import io.evenkeel.server.process.Groups;
+import io.evenkeel.server.process.MetricsEndpoint;
+import io.evenkeel.server.process.Readiness;
+import io.evenkeel.server.process.Schemas;
+import io.evenkeel.server.process.ShutdownSignal;
+import io.evenkeel.server.writer.WriterSetup;
+import io.evenkeel.topology.alert.AlertTopology;
+import io.evenkeel.topology.decision.DecisionTopology;
+import io.evenkeel.topology.health.HealthTopology;
+import io.evenkeel.topology.metrics.TopologyMeters;
+import io.evenkeel.topology.policy.PolicyTable;
+import io.evenkeel.topology.run.Changelogs;
+import io.evenkeel.topology.run.StreamsRunner;
+import io.evenkeel.topology.run.StreamsSettings;
+import io.evenkeel.topology.run.TickWriter;
+import io.evenkeel.writer.lag.QueueWatch;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.streams.Topology;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts the parts of {@code evenkeel run} in the order in which they need each other, and stops them in reverse. */
+public final class Pipeline implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Pipeline.class);
+    private static final Duration KAFKA_WITHIN = Duration.ofMinutes(2);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final String TOPICS = "topics";
+
+    private final EvenkeelConfig config;
+    private final Path file;
+    private final ShutdownSignal signal;
+    private final Topics topics;
+    private final KafkaSettings kafka;
+    private final EventSerdes serdes;
+    private final Readiness readiness = new Readiness();
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final TopologyMeters meters = new TopologyMeters(registry);
+    private final Deque<AutoCloseable> started = new ArrayDeque<>();
+    private final AtomicInteger exitCode = new AtomicInteger();
+    private volatile @Nullable Watchdog watchdog;
+    private final String instance = ProcessHandle.current().pid() + "-" + UUID.randomUUID();
+
+    /** @param file that the configuration was read from */
+    public Pipeline(EvenkeelConfig config, Path file, ShutdownSignal signal) {
+        this.config = config;
+        this.file = file;
+        this.signal = signal;
+        topics = new Topics(config.kafka().topicPrefix());
+        kafka = new KafkaSettings(config.kafka().clientSettings());
+        serdes = started(new EventSerdes(config.registry().settings()));
+    }
+
+    private <T extends AutoCloseable> T started(T part) {
+        started.push(part);
+        return part;
+    }
+
+    public void start() throws InterruptedException {
+        var aws = openAws(config.actions().times().callTimeout());
+        serveMetrics();
+        var timeout = config.actions().times().callTimeout();
+        var probe =
+                started(new ElasticsearchPreflight(AgentSetup.clusters(config), started(Groups.over(aws, timeout))));
+        var rehearsals =
+                config.services().stream().map(service -> Rehearsals.of(service, aws, probe, timeout)).toList();
+        var metrics = started(new MetricPublishers(rehearsals, config.policies().decision().armed()));
+        var rules = startRules();
+        metrics.follow(kafka, topics, serdes, "evenkeel-services-" + instance);
+        followTargets(probe);
+        startActions(rules.policies(), aws, probe, watchQueues(rules.publisher()), rehearsals);
+        if (!rehearsals.isEmpty()) {
+            started(new RestartingWorker("traffic-checks",
+                    () -> new RehearsalLoop(kafka, topics, rules.publisher(), serdes.deserializer(), rehearsals)))
+                    .start();
+        }
+        finishStart(rules);
+    }
+
+    /** Evaluates, decides and alerts. It has no client of AWS, and nothing that could carry out a request. */
+    public void startWithoutActions() throws InterruptedException {
+        finishStart(startRules());
+    }
+
+    /** What the other parts need of HEALTH, DECISION and ALERT. */
+    private record Rules(AccessWatch access, EventPublisher publisher, PolicyTable policies, FilePolicy own,
+            Watchdog watchdog) {}
+
+    private Rules startRules() throws InterruptedException {
+        var access = watchAccess();
+        createTopics();
+        Schemas.await(config, serdes, topics, topics.all(), readiness);
+        var publisher = started(new EventPublisher(kafka, "evenkeel-run-" + instance, serdes.serializer()));
+        var policies =
+                started(PolicyTable.start(kafka, "evenkeel-policies-" + instance, topics, serdes, config.policies()));
+        var own = policies(publisher, policies);
+        var watchdog = started(new Watchdog(config, publisher, host()));
+        this.watchdog = watchdog;
+        var applications = applications(policies, own);
+        watchdog.restore(policies.initial(), applications);
+        var ticks = started(new TickWriter(publisher, List.of(topics.probeResults(), topics.decisionInputs()),
+                "run-" + instance, policies::newest));
+        ticks.start();
+        applications.forEach(application -> stream(application.name(), application.topology()));
+        return new Rules(access, publisher, policies, own, watchdog);
+    }
+
+    private void finishStart(Rules rules) {
+        startChannels();
+        rules.own().watch();
+        rules.watchdog().start();
+        rules.access().report(grants -> {
+            var _ = rules.publisher().send(topics.problems(), RunProblems.rights(host(), grants));
+        });
+        readiness.started();
+        LOG.atInfo()
+                .addKeyValue("revision", rules.policies().newest().revision())
+                .addKeyValue("armed", config.policies().decision().armed())
+                .addKeyValue("clusters", config.clusters().size())
+                .addKeyValue("kafka", config.kafka().bootstrapServers())
+                .log("pipeline runs");
+    }
+
+    private List<Application> applications(PolicyTable policies, FilePolicy own) {
+        return List.of(
+                new Application("health", new HealthTopology(topics, serdes, policies, meters).get(),
+                        Changelogs.health(topics)),
+                new Application(DecisionTopology.NAME, new DecisionTopology(topics, serdes, own.source()).get(),
+                        Changelogs.decision(topics)),
+                new Application("alert", new AlertTopology(topics, serdes, config.alerts().policy()).get(),
+                        Changelogs.alert(topics)));
+    }
+
+    /** Before anything else, so that a process that waits for Kafka can be monitored. */
+    private void serveMetrics() {
+        if (config.metrics().enabled()) {
+            MetricsEndpoint.open(config.metrics(), registry, readiness).ifPresent(this::started);
+        }
+    }
+
+    private void createTopics() throws InterruptedException {
+        try (var admin = Admin.create(kafka.admin("evenkeel-bootstrap-" + instance))) {
+            var needed = new ArrayList<>(Changelogs.withTopics(topics));
+            if (!config.writes().indices().isEmpty()) {
+                needed.add(topics.writeCheckpoints());
+            }
+            TopicBootstrap.ensure(admin, needed, (short) config.kafka().replicationFactor(), TopicBootstrap.NO_LIMIT,
+                    line -> readiness.set(TOPICS, line));
+        }
+        readiness.clear(TOPICS);
+    }
+
+    private FilePolicy policies(EventPublisher publisher, PolicyTable table) throws InterruptedException {
+        awaitRead(topics.policies(), () -> table.awaitCaughtUp(KAFKA_WITHIN));
+        var own = started(new FilePolicy(config.policies(), file, host(), table, publisher, topics));
+        publish(() -> {
+            // Before the policy, so that no process ever sees it armed without this order.
+            if (table.newest().equals(Tick.PolicyPointer.NONE) && config.policies().decision().armed()) {
+                try (var session = AdminSessions.open(config)) {
+                    session.recovery(publisher).disarm("the topics are new, or have lost their records");
+                }
+            }
+            own.start();
+        });
+        awaitRead(topics.policies(), () -> table.awaitCaughtUp(KAFKA_WITHIN));
+        return own;
+    }
+
+    private static String host() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException _) {
+            return "unknown-host";
+        }
+    }
+
+    /** Tries again until Kafka takes it. */
+    private void publish(Runnable publishing) throws InterruptedException {
+        while (true) {
+            try {
+                publishing.run();
+                readiness.clear(TOPICS);
+                return;
+            } catch (CompletionException failed) {
+                if (!KafkaFailures.isOutage(failed)) {
+                    throw failed;
+                }
+                readiness.set(TOPICS, KafkaFailures.text(failed));
+                Thread.sleep(PAUSE);
+            }
+        }
+    }
+
+    private interface Reading {
+
+        boolean isComplete() throws InterruptedException;
+    }
+
+    /** Waits as long as it takes. */
+    private void awaitRead(TopicSpec topic, Reading reading) throws InterruptedException {
+        while (!reading.isComplete()) {
+            readiness.set(TOPICS, "topic " + topic.name() + " can't be read yet");
+            Thread.sleep(PAUSE);
+        }
+        readiness.clear(TOPICS);
+    }
+
+    private AccessWatch watchAccess() {
+        var groups = new ArrayList<>(List.of("health", DecisionTopology.NAME, "alert", "actions"));
+        config.alerts().channels().keySet().forEach(name -> groups.add("channel-" + name));
+        return started(new AccessWatch(kafka, Rights.of(Role.RUN, topics),
+                Changelogs.withTopics(topics).stream().map(TopicSpec::name).toList(),
+                groups.stream().map(name -> topics.prefix() + name).toList(), readiness)).start();
+    }
+
+    private void stream(String name, Topology topology) {
+        var settings = new StreamsSettings(config.kafka().topicPrefix() + name,
+                config.kafka().stateFolder().resolve(instance).toString(), config.kafka().replicationFactor(),
+                config.kafka().clientSettings(), topics.deadLetters(), meters);
+        var runner = started(new StreamsRunner(topology, settings, this::fail));
+        readiness.check(name, runner::problem);
+        (config.metrics().enabled() ? runner.measuredBy(registry) : runner).start();
+    }
+
+    /** Called before anything else, so that a missing Region is reported at once. */
+    private static AwsAdapters openAws(Duration callTimeout) {
+        try {
+            return AwsAdapters.open(callTimeout);
+        } catch (RuntimeException failed) {
+            throw new ConfigException(List.of(AwsAdapters.text(failed)));
+        }
+    }
+
+    private void startActions(PolicyTable policies, AwsAdapters aws, PreflightProbe probe, QueueProbe queues,
+            List<FailoverRehearsal> rehearsals) {
+        var times = config.actions().times();
+        var traffic = new HashMap<ServiceId, TrafficSwitch>();
+        rehearsals.forEach(rehearsal -> traffic.put(rehearsal.service().id(), rehearsal.traffic()));
+        var preflight = new PreflightCheck(probe, queues,
+                revision -> policies.revision(revision).map(policy -> policy.decision().safety().facts()));
+        var signals = new StopSignals(System::nanoTime, config.policies().decision().armed());
+        var consumer =
+                started(new ActionConsumer(
+                        kafka, topics, serdes, new ActionHandlers(cluster -> aws.in(place(cluster)).instanceHealth(),
+                                traffic, preflight, clusterTasks(policies, queues)),
+                        times, config.actions().home(), signals));
+        consumer.start();
+        readiness.check("actions",
+                () -> signals.nowForClaims().isPresent()
+                        ? ""
+                        : "no action starts, because the newest orders can't be read");
+    }
+
+    private QueueProbe watchQueues(EventPublisher publisher) {
+        return config.writes().indices().isEmpty()
+                ? QueueProbe.NONE
+                : started(new QueueWatch(WriterSetup.forReading(config), publisher)).probe();
+    }
+
+    private ClusterTasks clusterTasks(PolicyTable policies, QueueProbe queues) {
+        var clusters = config.clusters().stream().map(cluster -> {
+            var credentials = cluster.credentials(cluster.admin());
+            return new AdminAccess(cluster.id(), cluster.urls(), cluster.admin()::header,
+                    TlsTrust.context(credentials));
+        }).toList();
+        return new ElasticsearchTasks(clusters, queues,
+                revision -> policies.revision(revision).map(PolicySet::decision),
+                config.actions().times().callTimeout());
+    }
+
+    private void startChannels() {
+        if (!config.alerts().channels().isEmpty()) {
+            started(new Deliverer(kafka, topics, serdes, ChannelAdapters.all(config.alerts()),
+                    ChannelAdapters.CALL_TIMEOUT)).start();
+        }
+    }
+
+    /** Pre-flight checks need the addresses of nodes, so this waits for them. */
+    private void followTargets(ElasticsearchPreflight probe) throws InterruptedException {
+        probe.followTargets(kafka, topics, serdes, "evenkeel-targets-" + instance);
+        awaitRead(topics.targets(), () -> probe.awaitTargets(KAFKA_WITHIN));
+    }
+
+    private AwsPlace place(ClusterId id) {
+        return config.clusters()
+                .stream()
+                .filter(cluster -> cluster.id().equals(id))
+                .findFirst()
+                .map(EvenkeelConfig.Cluster::aws)
+                .orElse(AwsPlace.OWN);
+    }
+
+    /** Whether topics or schema ids have changed under its clients. A new pipeline then restores what was lost. */
+    public boolean mustRestart() {
+        var watching = watchdog;
+        return serdes.registry().wasRebuilt() || (watching != null && watching.isOutdated());
+    }
+
+    private void fail(Throwable error) {
+        var watching = watchdog;
+        if (watching != null && watching.findsOutdated()) {
+            return;
+        }
+        LOG.atError().addKeyValue("error", error.toString()).log("pipeline failed");
+        exitCode.set(1);
+        signal.raise();
+    }
+
+    /** 1 after a failure, otherwise 0. */
+    public int exitCode() {
+        return exitCode.get();
+    }
+
+    @Override
+    public void close() {
+        LOG.info("pipeline stops");
+        while (!started.isEmpty()) {
+            var part = started.pop();
+            try {
+                part.close();
+            } catch (Exception failed) {
+                LOG.atWarn()
+                        .addKeyValue("part", part.getClass().getSimpleName())
+                        .addKeyValue("error", failed.toString())
+                        .log("failed to stop a part cleanly");
+            }
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package io.evenkeel.server.run;
+
+import io.evenkeel.actions.BrakeFile;
+import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.TopicWatch;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.process.AdminSessions;
+import io.evenkeel.topology.run.Changelogs;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks again and again what a {@code run} process would otherwise learn only once: its topics, its brake file, and
+ * whether all parts still have their state. A check that fails is repeated, and never stops the process.
+ */
+final class Watchdog implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration OFTEN = Duration.ofSeconds(5);
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    /** After the start, HEALTH needs this long to judge what it has been given again. */
+    private static final Duration FIRST_COMPARISON = Duration.ofSeconds(20);
+    /** A comparison reads all state. A loss usually restarts the pipeline, which compares at once. */
+    private static final Duration RARELY = Duration.ofMinutes(10);
+    /** Checks in a row, so 20 s. Kafka ends the transaction of a killed {@code run} within 14 s. */
+    private static final int STUCK_AFTER = 4;
+
+    private final EvenkeelConfig config;
+    private final Topics topics;
+    private final KafkaSettings kafka;
+    private final EventPublisher publisher;
+    private final String host;
+    private final TopicWatch watch;
+    private final ScheduledExecutorService clock =
+            Executors.newScheduledThreadPool(3, Thread.ofPlatform().daemon().name("watchdog-", 0).factory());
+    private final Map<String, ProblemReported> reported = new ConcurrentHashMap<>();
+    private Map<Map.Entry<TopicPartition, Long>, Integer> open = Map.of();
+    private volatile boolean outdated;
+
+    private interface Check {
+        void run() throws InterruptedException;
+    }
+
+    Watchdog(EvenkeelConfig config, EventPublisher publisher, String host) {
+        this.config = config;
+        this.topics = new Topics(config.kafka().topicPrefix());
+        this.kafka = new KafkaSettings(config.kafka().clientSettings());
+        this.publisher = publisher;
+        this.host = host;
+        this.watch = new TopicWatch(kafka, "evenkeel-watchdog");
+    }
+
+    /** Call this before the rules run. */
+    void restore(PolicySet policies, List<Application> applications) {
+        attempt(this::checkTopics);
+        try (var session = AdminSessions.open(config);
+                var changelog = new EventPublisher(kafka, "evenkeel-recovery", (_, bytes) -> (byte[]) bytes)) {
+            var recovery = session.recovery(publisher);
+            attempt(() -> resumeGroups(applications, session.fleet().age().asOf()));
+            attempt(recovery::checkOrders);
+            attempt(() -> recovery.restoreDecision(policies, changelog));
+            attempt(recovery::repeatTargets);
+        }
+    }
+
+    /** @param stoppedAt when HEALTH last made progress; null if it never has */
+    private void resumeGroups(List<Application> applications, @Nullable Instant stoppedAt) throws InterruptedException {
+        if (stoppedAt == null) {
+            return;
+        }
+        for (var group : applications) {
+            if (watch.resume(topics.prefix() + group.name(), group.changelog(), group.inputs(topics), stoppedAt)) {
+                LOG.atWarn()
+                        .addKeyValue("group", group.name())
+                        .addKeyValue("from", stoppedAt)
+                        .log("consumer group was lost, it continues where the pipeline stopped");
+            }
+        }
+    }
+
+    void start() {
+        every(Duration.ZERO, SECOND, () -> reportBrakeFile(BrakeFile.in(config.actions().home()).isPresent()));
+        every(OFTEN, OFTEN, this::checkTopics);
+        every(OFTEN, OFTEN, this::checkTransactions);
+        every(Duration.ZERO, MINUTE,
+                () -> report(RunProblems.wrongTopics(watch.losingRecords(Changelogs.withTopics(topics)))));
+        compareAfter(FIRST_COMPARISON, MINUTE);
+    }
+
+    /** Whether a topic was deleted or recreated, so that all clients must start again. */
+    boolean isOutdated() {
+        return outdated;
+    }
+
+    /** The same, but asks Kafka now. */
+    boolean findsOutdated() {
+        attempt(this::checkTopics);
+        return outdated;
+    }
+
+    private void checkTopics() throws InterruptedException {
+        var replaced = watch.replaced(Changelogs.withTopics(topics));
+        if (!replaced.isEmpty() && !outdated) {
+            LOG.atWarn().addKeyValue("topics", replaced).log("topics were deleted or recreated");
+            outdated = true;
+        }
+    }
+
+    /** Of the topics that other processes write. */
+    private void checkTransactions() throws InterruptedException {
+        var next = new HashMap<Map.Entry<TopicPartition, Long>, Integer>();
+        watch.openTransactions(List.of(topics.probeResults(), topics.targets(), topics.clusterFacts(),
+                topics.dataComparisons(), topics.oneTimeOrders()))
+                .forEach((partition, offset) -> next.put(Map.entry(partition, offset),
+                        open.getOrDefault(Map.entry(partition, offset), 0) + 1));
+        open = next;
+        report(RunProblems.openTransactions(next.entrySet()
+                .stream()
+                .filter(seen -> seen.getValue() > STUCK_AFTER)
+                .map(seen -> seen.getKey().getKey().toString())
+                .sorted()
+                .toList()));
+    }
+
+    private void compareAfter(Duration delay, Duration next) {
+        var _ = clock.schedule(() -> {
+            boolean done = attempt(this::compare);
+            compareAfter(done ? next : FIRST_COMPARISON, done ? RARELY : next);
+        }, delay.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void compare() {
+        try (var session = AdminSessions.open(config)) {
+            var recovery = session.recovery(publisher);
+            recovery.checkOrders();
+            recovery.repeatTargets();
+            recovery.repeatStates();
+        }
+    }
+
+    private void reportBrakeFile(boolean exists) {
+        report(RunProblems.brakeFile(host,
+                BrakeFile.in(config.actions().home()).path().toAbsolutePath().normalize().toString(), exists));
+    }
+
+    /** Publishes each change, and again if Kafka did not take it. */
+    private void report(ProblemReported problem) {
+        if (!problem.equals(reported.put(problem.key(), problem))) {
+            var _ = publisher.send(topics.problems(), problem).whenComplete((_, failure) -> {
+                if (failure != null) {
+                    reported.remove(problem.key());
+                }
+            });
+        }
+    }
+
+    private void every(Duration first, Duration period, Check check) {
+        var _ = clock.scheduleWithFixedDelay(() -> attempt(check), first.toMillis(), period.toMillis(),
+                TimeUnit.MILLISECONDS);
+    }
+
+    /** An outage of Kafka and a missing right are reported elsewhere. */
+    private static boolean attempt(Check check) {
+        try {
+            check.run();
+            return true;
+        } catch (RuntimeException failed) {
+            LOG.atInfo()
+                    .addKeyValue("error", failed.toString())
+                    .log("a check of the watchdog failed, and is repeated later");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
+    }
+
+    @Override
+    public void close() {
+        clock.shutdownNow();
+        watch.close();
+        if (BrakeFile.in(config.actions().home()).isPresent()) {
+            reportBrakeFile(false);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.evenkeel.server.watch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.probe.discovery.DiscoverySettings;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Where the voters and the shard copies of a cluster are. The facts of an agent only name the last copies of single
+ * nodes, which says nothing about a zone.
+ *
+ * @param voters ids of the nodes in the voting configuration
+ * @param shards ids of the nodes with a started copy, by {@code index[shard]}
+ * @param onKnownInstance ids of the nodes that say which EC2 instance they run on
+ */
+public record ClusterLayout(Set<String> voters, SortedMap<String, Set<String>> shards, Set<String> onKnownInstance) {
+
+    /** Needs only the cluster privilege {@code monitor}. */
+    static final String PATH = "/_cluster/state/nodes,metadata,routing_table?local=true&filter_path="
+            + "nodes.*.name,nodes.*.attributes," + "metadata.cluster_coordination.last_committed_config,"
+            + "routing_table.indices.*.shards.*.state,routing_table.indices.*.shards.*.node";
+
+    private static final Set<String> STARTED = Set.of("STARTED", "RELOCATING");
+
+    public static ClusterLayout of(JsonNode state) {
+        var shards = new TreeMap<String, Set<String>>();
+        for (var index : state.at("/routing_table/indices").properties()) {
+            for (var shard : index.getValue().path("shards").properties()) {
+                shards.put(index.getKey() + "[" + shard.getKey() + "]",
+                        shard.getValue()
+                                .valueStream()
+                                .filter(copy -> STARTED.contains(copy.path("state").asText()))
+                                .map(copy -> copy.path("node").asText())
+                                .collect(Collectors.toSet()));
+            }
+        }
+        return new ClusterLayout(
+                state.at("/metadata/cluster_coordination/last_committed_config")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .collect(Collectors.toSet()),
+                shards,
+                state.path("nodes")
+                        .propertyStream()
+                        .filter(node -> namesInstance(node.getValue()))
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet()));
+    }
+
+    private static boolean namesInstance(JsonNode node) {
+        return node.path("attributes").has(DiscoverySettings.INSTANCE_ATTRIBUTE)
+                || node.path("name").asText().matches("i-[0-9a-f]+");
+    }
+
+    /**
+     * What would break if these nodes failed together; empty if nothing would.
+     *
+     * @param lost ids of nodes
+     * @param members ids of all nodes that run now
+     */
+    List<String> damage(Set<String> lost, Set<String> members) {
+        var damage = new ArrayList<String>();
+        var left = new HashSet<>(voters);
+        left.retainAll(members);
+        boolean losesVoter = left.removeAll(lost);
+        var quorum = Voters.of(voters.size(), left.size());
+        if (losesVoter && quorum.up() < quorum.needed()) {
+            damage.add("no master could be elected: " + quorum);
+        }
+        var gone = lastCopies(lost);
+        if (!gone.isEmpty()) {
+            damage.add(gone.size() == 1
+                    ? "it has the last copy of the shard " + gone.getFirst()
+                    : "it has the last copy of " + gone.size() + " shards, such as " + gone.getFirst());
+        }
+        return damage;
+    }
+
+    /** The shards that have copies only on these nodes. */
+    List<String> lastCopies(Set<String> nodes) {
+        return shards.entrySet()
+                .stream()
+                .filter(shard -> !shard.getValue().isEmpty() && nodes.containsAll(shard.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

@@ -1,0 +1,119 @@
+package io.evenkeel.server.watch;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.evenkeel.server.watch.NamedCluster.Login;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Writes configurations. They name where each secret is, and contain none. */
+public final class ConfigText {
+
+    /** A pattern that matches no index is no error. So the nodes are still asked, and the cluster is not DEGRADED. */
+    private static final String NO_INDEX = NamedCluster.CANARY + "*";
+    private static final List<String> EXAMPLE_ZONES = List.of("us-east-1a", "us-east-1b", "us-east-1c");
+
+    private ConfigText() {}
+
+    static String forOneRequest(NamedCluster cluster) {
+        return forWatch(List.of(cluster), "127.0.0.1:1", URI.create("http://127.0.0.1:1"), Path.of("."));
+    }
+
+    /** With one vantage and short times, because a person waits. */
+    static String forWatch(List<NamedCluster> clusters, String kafka, URI registry, Path folder) {
+        String items = clusters.stream()
+                .map(cluster -> cluster(cluster, false) + """
+                        canaryIndex: %s
+                        probe: {interval: 4s, timeout: 3s}
+                        health: {recoveryThreshold: 1, minimumHealthy: 0s, startupGrace: 0s}
+                        """.formatted(quoted(cluster.index().isEmpty() ? NO_INDEX : cluster.index())).indent(4))
+                .collect(Collectors.joining());
+        return """
+                kafka: {bootstrapServers: "%s", replicationFactor: 1, stateFolder: %s}
+                schemaRegistry: {url: "%s", autoRegister: true}
+                vantages: [{name: this-machine, zone: this-machine}]
+                metrics: {enabled: false}
+                clusters:
+                %s%s""".formatted(kafka, quoted(folder.resolve("state")), registry, items, service(clusters));
+    }
+
+    /** @param findings in the order of the clusters */
+    public static String forInstallation(List<NamedCluster> clusters, List<Findings> findings) {
+        var text = new StringBuilder("""
+                # Written by evenkeel watch. Fill in each line that says CHANGE, then run: evenkeel check-config
+                # This is a dry run: Evenkeel records what it would do, and changes nothing.
+                kafka: {bootstrapServers: "kafka-1:9092,kafka-2:9092,kafka-3:9092"}  # CHANGE
+                schemaRegistry: {url: "http://registry:8081", autoRegister: true}    # CHANGE
+                vantages:  # Start one agent for each.
+                """);
+        text.append(vantages(findings.getFirst())).append("clusters:\n");
+        for (int i = 0; i < clusters.size(); i++) {
+            text.append(cluster(clusters.get(i), true)).append(details(clusters.get(i), findings.get(i)).indent(4));
+        }
+        return text.append(service(clusters)).append("actions: {home: /var/lib/evenkeel}\n").toString();
+    }
+
+    private static String vantages(Findings primary) {
+        var zones = primary.nodes()
+                .stream()
+                .map(Findings.Node::zone)
+                .filter(zone -> zone.matches("[\\w.-]+"))
+                .distinct()
+                .sorted()
+                .limit(EXAMPLE_ZONES.size())
+                .toList();
+        boolean enough = zones.size() == EXAMPLE_ZONES.size();
+        return (enough ? zones : EXAMPLE_ZONES).stream()
+                .map(zone -> "  - {name: %1$s, zone: %1$s}%2$s\n".formatted(zone, enough ? "" : "  # CHANGE"))
+                .collect(Collectors.joining());
+    }
+
+    /** @param installed whether it is for services, which read their password from a file */
+    private static String cluster(NamedCluster cluster, boolean installed) {
+        var lines = new ArrayList<>(List.of("id: " + cluster.id(), "seeds: [" + quoted(cluster.url()) + "]"));
+        cluster.ca().ifPresent(file -> lines.add("caCertificate: " + quoted(file.toAbsolutePath())));
+        lines.addAll(switch (cluster.login()) {
+            case Login.None _ -> List.of();
+            case Login.ApiKey(var file) -> List.of("apiKey: {file: " + quoted(file) + "}");
+            case Login.Password(var user, var variable) -> List.of("user: " + quoted(user),
+                    installed
+                            ? "password: {file: /etc/evenkeel/" + cluster.id()
+                                    + "-password}  # CHANGE: create this file"
+                            : "password: {env: " + variable + "}");
+        });
+        return "  - " + String.join("\n    ", lines) + "\n";
+    }
+
+    private static String details(NamedCluster cluster, Findings findings) {
+        var lines = new ArrayList<>(List.of("clusterName: " + quoted(cluster.name()),
+                cluster.index().isEmpty()
+                        ? "canaryIndex: " + NamedCluster.CANARY + "  # CHANGE: create it, see docs/start/first-steps.md"
+                        : "canaryIndex: " + quoted(cluster.index()),
+                "autoScalingGroups: []  # CHANGE: without them, no node is replaced"));
+        var masters = findings.nodes().stream().filter(node -> node.masterEligible() && !node.url().isEmpty()).toList();
+        if (!masters.isEmpty()) {
+            lines.add("nodes:  # The masters, so that Evenkeel knows from the start how many there should be.");
+            masters.forEach(
+                    node -> lines.add("  - {name: " + quoted(node.name()) + ", url: " + quoted(node.url()) + "}"));
+        }
+        return String.join("\n", lines);
+    }
+
+    private static String service(List<NamedCluster> clusters) {
+        return clusters.size() == 1 ? "" : """
+                services:
+                  - name: search
+                    primary: primary
+                    standby: standby
+                    # CHANGE: docs/operate/route53.md helps you to choose the strategy
+                    dns: {strategy: health-check, healthCheckId: ID, hostedZoneId: ID, recordName: NAME}
+                """;
+    }
+
+    /** As a JSON string, which YAML reads too. */
+    private static String quoted(Object value) {
+        return TextNode.valueOf(value.toString()).toString();
+    }
+}

@@ -1,0 +1,114 @@
+package io.evenkeel.server.watch;
+
+import io.evenkeel.admin.status.ClusterRow;
+import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.NodeState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What {@code watch} has found out about one cluster.
+ *
+ * @param reason for its state
+ * @param couldNotLose empty if it survives the loss of any one node or zone
+ * @param notChecked one sentence each
+ */
+public record Findings(String id, String clusterName, ClusterState state, String reason, List<Node> nodes,
+        List<Loss> couldNotLose, List<String> notChecked) {
+
+    /** @param obstacles why Evenkeel could not replace it; empty if it could */
+    public record Node(String name, String url, NodeState state, String zone, List<String> roles,
+            boolean masterEligible, List<String> obstacles) {}
+
+    /** @param subject {@code node NAME} or {@code zone NAME} */
+    public record Loss(String subject, List<String> damage) {}
+
+    /** Whether the pipeline has seen results for the cluster and all of its nodes. */
+    public static boolean isJudged(ClusterRow row) {
+        return row.state() != ClusterState.UNKNOWN && !row.nodes().isEmpty()
+                && row.nodes().stream().allMatch(node -> node.since() != null && node.state() != NodeState.JOINING);
+    }
+
+    /** @param allTargets may include those of other clusters */
+    public static Findings of(NamedCluster cluster, ClusterRow row, List<NodeTarget> allTargets,
+            Optional<ClusterLayout> layout) {
+        var targets = allTargets.stream()
+                .filter(target -> target.node().cluster().value().equals(cluster.id()))
+                .filter(target -> target.phase() == NodeTarget.Phase.EXPECTED)
+                .toList();
+        var nodes = targets.stream()
+                .map(target -> new Node(target.node().name(), target.url(), state(row, target), target.zone(),
+                        target.roles(), target.masterEligible(), obstacles(target, layout)))
+                .toList();
+        return new Findings(cluster.id(), cluster.name(), row.state(), row.reason(), nodes,
+                layout.map(known -> losses(targets, known)).orElse(List.of()), notChecked(cluster, targets, layout));
+    }
+
+    private static NodeState state(ClusterRow row, NodeTarget target) {
+        return row.nodes()
+                .stream()
+                .filter(node -> node.name().equals(target.node().name()))
+                .map(ClusterRow.Node::state)
+                .findFirst()
+                .orElse(NodeState.UNKNOWN);
+    }
+
+    private static List<String> obstacles(NodeTarget target, Optional<ClusterLayout> layout) {
+        var obstacles = new ArrayList<String>();
+        target.whyNeverReplaced()
+                .map(why -> target.masterEligible() && target.holdsData() ? why + ": use dedicated masters" : why)
+                .ifPresent(obstacles::add);
+        if (!target.isWatched()) {
+            obstacles.add("it cannot be probed: " + target.member().problem());
+        }
+        if (layout.filter(known -> known.onKnownInstance().contains(target.member().id())).isEmpty()) {
+            obstacles.add("its EC2 instance is unknown: set node.attr.instance_id in its configuration");
+        }
+        if (layout.filter(known -> !known.lastCopies(Set.of(target.member().id())).isEmpty()).isPresent()) {
+            obstacles.add("it has the last copy of a shard: give each index a replica");
+        }
+        return obstacles;
+    }
+
+    private static List<Loss> losses(List<NodeTarget> targets, ClusterLayout layout) {
+        var groups = new TreeMap<String, List<NodeTarget>>();
+        for (var target : targets) {
+            groups.put("node " + target.node().name(), List.of(target));
+            if (!target.zone().isEmpty()) {
+                groups.computeIfAbsent("zone " + target.zone(), _ -> new ArrayList<>()).add(target);
+            }
+        }
+        var members = ids(targets);
+        return groups.entrySet()
+                .stream()
+                .map(group -> new Loss(group.getKey(), layout.damage(ids(group.getValue()), members)))
+                .filter(loss -> !loss.damage().isEmpty())
+                .toList();
+    }
+
+    private static Set<String> ids(List<NodeTarget> targets) {
+        return targets.stream().map(target -> target.member().id()).collect(Collectors.toSet());
+    }
+
+    private static List<String> notChecked(NamedCluster cluster, List<NodeTarget> targets,
+            Optional<ClusterLayout> layout) {
+        var lines = new ArrayList<String>();
+        if (cluster.index().isEmpty()) {
+            lines.add("Whether searches find data. This login finds no index " + NamedCluster.CANARY
+                    + ": name another one with --canary-index.");
+        }
+        if (layout.isEmpty() || targets.isEmpty()) {
+            lines.add("What the cluster could lose. It did not list its nodes and shards.");
+        }
+        if (targets.stream().anyMatch(target -> target.zone().isEmpty())) {
+            lines.add("The loss of a zone, for nodes without one: set node.attr.zone in their configuration.");
+        }
+        lines.add("Whether an Auto Scaling group owns each node. That needs AWS.");
+        return lines;
+    }
+}

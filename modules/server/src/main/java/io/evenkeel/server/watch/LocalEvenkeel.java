@@ -1,0 +1,138 @@
+package io.evenkeel.server.watch;
+
+import io.evenkeel.admin.AdminSession;
+import io.evenkeel.admin.FleetView;
+import io.evenkeel.admin.status.ClusterRow;
+import io.evenkeel.dashboard.api.ApiPorts;
+import io.evenkeel.dashboard.api.ApiServer;
+import io.evenkeel.dashboard.api.ApiSettings;
+import io.evenkeel.dashboard.api.Permission;
+import io.evenkeel.dashboard.api.Token;
+import io.evenkeel.dashboard.api.Tokens;
+import io.evenkeel.embedded.kafka.EmbeddedBroker;
+import io.evenkeel.embedded.registry.SchemaRegistry;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.probe.ProbeAgent;
+import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.process.AdminSessions;
+import io.evenkeel.server.process.AgentSetup;
+import io.evenkeel.server.process.Groups;
+import io.evenkeel.server.process.ShutdownSignal;
+import io.evenkeel.server.run.Pipeline;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A broker, a schema registry, the pipeline without ACTIONS, one agent and the dashboard. All of them are threads of
+ * this process, so none can outlive it. Their files are in a temporary folder, which {@link #close} removes.
+ */
+public final class LocalEvenkeel implements AutoCloseable {
+
+    private final ShutdownSignal signal;
+    private final Deque<AutoCloseable> started = new ArrayDeque<>();
+    private @Nullable Running running;
+
+    private record Running(EvenkeelConfig config, Pipeline pipeline, AdminSession session) {}
+
+    /** @param signal is raised if the pipeline fails */
+    public LocalEvenkeel(ShutdownSignal signal) {
+        this.signal = signal;
+    }
+
+    public void start(List<NamedCluster> clusters, Function<String, Optional<String>> environment)
+            throws IOException, InterruptedException {
+        var folder = Files.createTempDirectory("evenkeel-watch-");
+        started.push(() -> delete(folder));
+        var broker = started(EmbeddedBroker.startAlone(folder.resolve("kafka")));
+        var registry = started(new SchemaRegistry(folder.resolve("schemas.json")));
+        registry.start();
+        String text = ConfigText.forWatch(clusters, broker.bootstrapServers(), registry.url(), folder);
+        var file = Files.writeString(folder.resolve("evenkeel.yaml"), text);
+        var config = ConfigFile.parse(file.toString(), text, environment);
+        var pipeline = started(new Pipeline(config, file, signal));
+        pipeline.startWithoutActions();
+        var kafka = new KafkaSettings(config.kafka().clientSettings());
+        var serdes = started(new EventSerdes(config.registry().settings()));
+        var topics = new Topics();
+        var agent = AgentSetup.agent(config, config.vantages().getFirst(), null);
+        started(new ProbeAgent(agent, kafka, serdes, topics, started(Groups.of(config)))).start();
+        for (var service : config.services()) {
+            started(new AssumedTraffic(service,
+                    started(new EventPublisher(kafka, "evenkeel-watch", serdes.serializer())), topics));
+        }
+        running = new Running(config, pipeline, started(AdminSessions.open(config)));
+    }
+
+    private <T extends AutoCloseable> T started(T part) {
+        started.push(part);
+        return part;
+    }
+
+    private Running running() {
+        return Objects.requireNonNull(running, "it was not started");
+    }
+
+    /** Starts the dashboard, and returns a link that signs in as a reader. */
+    public String serve(int port) {
+        var session = running().session();
+        var interval = running().config().clusters().getFirst().pace().interval();
+        String token = UUID.randomUUID().toString();
+        try {
+            var server = started(ApiServer.start(new ApiSettings("127.0.0.1", port, Optional.empty()),
+                    new Tokens(List.of(new Token("watch", "this process", Permission.READ, () -> token))),
+                    new ApiPorts(session.fleet(), session.history(), session.orders(), _ -> interval, List::of)));
+            return "http://127.0.0.1:" + server.port() + "/ui/#token=" + token;
+        } catch (UncheckedIOException | IllegalArgumentException taken) {
+            throw NamedCluster.refused("The dashboard cannot listen on port " + port + ": choose another with --port.");
+        }
+    }
+
+    public FleetView fleet() {
+        return running().session().fleet();
+    }
+
+    /** The primary first. */
+    public List<ClusterRow> clusters() {
+        return ClusterRow.list(fleet());
+    }
+
+    /** 1 if the pipeline has failed, otherwise 0. */
+    public int exitCode() {
+        return running().pipeline().exitCode();
+    }
+
+    @Override
+    public void close() {
+        while (!started.isEmpty()) {
+            try {
+                started.pop().close();
+            } catch (Exception failed) {
+                LoggerFactory.getLogger(LocalEvenkeel.class).atError().setCause(failed).log("failed to stop a part");
+            }
+        }
+    }
+
+    private static void delete(Path folder) throws IOException {
+        try (var files = Files.walk(folder)) {
+            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.evenkeel.server.watch;
+
+import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.probe.http.Elasticsearch;
+import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.http.ProbeResponse;
+import io.evenkeel.server.config.ConfigException;
+import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.server.process.AgentSetup;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * A cluster that the user has named.
+ *
+ * @param id {@code primary} or {@code standby}
+ * @param index for test searches; after {@link #connect}, empty if there is none
+ * @param name its {@code cluster.name}; empty before {@link #connect}
+ */
+public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, String index, String name) {
+
+    static final String CANARY = "evenkeel-canary";
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    public sealed interface Login {
+        record None() implements Login {}
+
+        record ApiKey(Path file) implements Login {}
+
+        /** @param variable of the environment, with the password */
+        record Password(String user, String variable) implements Login {}
+    }
+
+    /**
+     * Learns the name of the cluster, and whether it has an index to search.
+     *
+     * @throws ConfigException with one sentence that says what to correct
+     */
+    public NamedCluster connect(Function<String, Optional<String>> environment) {
+        try (var http = open(environment)) {
+            String found = Json.tree(read(http, "/_cluster/health?local=true")).path("cluster_name").asText();
+            if (found.isEmpty()) {
+                throw refused(url + " answers, but it is not Elasticsearch or OpenSearch.");
+            }
+            return new NamedCluster(id, url, login, ca, searchable(http), found);
+        } catch (IllegalArgumentException | IllegalStateException unusable) {
+            throw refused("Can't connect to " + url + ": " + unusable.getMessage());
+        }
+    }
+
+    private String searchable(ProbeHttp http) {
+        String wanted = index.isEmpty() ? CANARY : index;
+        var answer = get(http, "/" + URLEncoder.encode(wanted, StandardCharsets.UTF_8) + "/_search?size=0");
+        boolean unusable =
+                answer instanceof ProbeResponse.Response(int status, _) && status / 100 == 4 && status != 429;
+        if (unusable && !index.isEmpty()) {
+            throw refused("Can't search " + index + " at " + url + " (" + Elasticsearch.problem(answer)
+                    + "): name an index that this login may read with --canary-index.");
+        }
+        return unusable ? "" : wanted;
+    }
+
+    /** Empty if the cluster does not answer now. */
+    public Optional<ClusterLayout> readLayout(Function<String, Optional<String>> environment) {
+        try (var http = open(environment)) {
+            return get(http, ClusterLayout.PATH) instanceof ProbeResponse.Response(int status, String body)
+                    && status == 200 ? Optional.of(ClusterLayout.of(Json.tree(body))) : Optional.empty();
+        }
+    }
+
+    /** Goes through the configuration, so that it connects exactly as the agent will. */
+    private ProbeHttp open(Function<String, Optional<String>> environment) {
+        var config = ConfigFile.parse("the command line", ConfigText.forOneRequest(this), environment);
+        return new ProbeHttp(AgentSetup.accessTo(url, config), 1);
+    }
+
+    private ProbeResponse get(ProbeHttp http, String path) {
+        return http.get(Elasticsearch.uri(url.toString(), path), TIMEOUT);
+    }
+
+    private String read(ProbeHttp http, String path) {
+        var answer = get(http, path);
+        return switch (answer) {
+            case ProbeResponse.Response(int status, String body) when status == 200 && body.startsWith("{") -> body;
+            case ProbeResponse.Response(int status, _) -> throw refused(advice(status, answer));
+            case ProbeResponse.Failed(var reason, var detail) -> throw refused(advice(reason, detail));
+        };
+    }
+
+    private String advice(int status, ProbeResponse answer) {
+        return switch (status) {
+            case 401 -> login instanceof Login.None
+                    ? url + " needs a login: add --user NAME or " + option("api-key-file") + " FILE."
+                    : url + " refuses the login: check the "
+                            + (login instanceof Login.ApiKey(var file) ? "API key in " + file : "name and the password")
+                            + ".";
+            case 403 -> url + " accepts the login, but it lacks the cluster privilege 'monitor'.";
+            default -> url + " answers with " + Elasticsearch.problem(answer) + ": check the address and the port.";
+        };
+    }
+
+    private String advice(FailureReason reason, String detail) {
+        boolean secure = url.getScheme().equals("https");
+        if (reason == FailureReason.TLS && detail.matches("(?i).*(certification path|PKIX|trust).*")) {
+            return "The certificate of " + url + " is not from a trusted CA: name the CA's PEM file with "
+                    + option("ca-certificate") + ".";
+        }
+        String other = secure ? "http" : "https";
+        return "Can't connect to " + url + " (" + detail + "): " + switch (reason) {
+            case TLS -> secure
+                    ? "use a host name that its certificate has, or http:// if it has no TLS."
+                    : "try https:// instead.";
+            case RESET, BODY_MISMATCH -> "try " + other + ":// instead.";
+            default -> "check the address and the port.";
+        };
+    }
+
+    private String option(String option) {
+        return (id.equals("standby") ? "--standby-" : "--") + option;
+    }
+
+    public static ConfigException refused(String sentence) {
+        return new ConfigException(List.of(sentence));
+    }
+}

@@ -1,0 +1,83 @@
+package io.evenkeel.server.writer;
+
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.kafka.TopicBootstrap;
+import io.evenkeel.events.kafka.TopicMismatchException;
+import io.evenkeel.events.rights.Rights;
+import io.evenkeel.events.rights.Role;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.process.AccessWatch;
+import io.evenkeel.server.process.MetricsEndpoint;
+import io.evenkeel.server.process.Readiness;
+import io.evenkeel.server.process.ShutdownSignal;
+import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.WriterSettings;
+import io.evenkeel.writer.apply.CopyStatus;
+import io.evenkeel.writer.apply.QueueWriter;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
+
+/** The writer with its metrics, its readiness and its alerts. */
+public final class WriterProcess {
+
+    private WriterProcess() {}
+
+    /** Runs until the process is asked to end. */
+    public static void run(EvenkeelConfig config, WriterSettings settings) throws InterruptedException {
+        var topics = new ArrayList<>(config.writes().topics(settings.topics()));
+        topics.addAll(List.of(settings.topics().deadLetters(), settings.topics().problems()));
+        var copies = settings.ownCopies().stream().map(copy -> new CopyStatus(copy, InstantSource.system())).toList();
+        var readiness = new Readiness();
+        copies.forEach(status -> readiness.check(status.copy().id(), status::whyNotReady));
+        try (var signal = new ShutdownSignal();
+                var _ = serveMetrics(config, copies, readiness);
+                var _ = watchAccess(settings, topics, readiness)) {
+            awaitTopics(settings, topics, (short) config.kafka().replicationFactor(), readiness);
+            try (var _ = new QueueWriter(settings, copies);
+                    var _ = new WriterAlerts(config, settings, copies, readiness)) {
+                readiness.started();
+                signal.await();
+            }
+        }
+    }
+
+    private static @Nullable MetricsEndpoint serveMetrics(EvenkeelConfig config, List<CopyStatus> copies,
+            Readiness readiness) {
+        if (!config.writes().metrics().enabled()) {
+            return null;
+        }
+        var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        copies.forEach(status -> WriterMeters.register(registry, status));
+        return MetricsEndpoint.open(config.writes().metrics(), registry, readiness).orElse(null);
+    }
+
+    private static AccessWatch watchAccess(WriterSettings settings, List<TopicSpec> topics, Readiness readiness) {
+        return new AccessWatch(settings.kafka(), Rights.of(Role.WRITER, settings.topics()),
+                topics.stream().map(TopicSpec::name).toList(),
+                settings.ownCopies().stream().map(IndexCopy::group).toList(), readiness).start();
+    }
+
+    /** Waits as long as it takes. */
+    private static void awaitTopics(WriterSettings settings, List<TopicSpec> topics, short replicas,
+            Readiness readiness) throws InterruptedException {
+        try (var admin = Admin.create(settings.kafka().admin("evenkeel-writer-bootstrap"))) {
+            for (var topic : topics) {
+                try {
+                    TopicBootstrap.ensure(admin, List.of(topic), replicas, TopicBootstrap.NO_LIMIT,
+                            line -> readiness.set("topics", line));
+                } catch (TopicMismatchException mismatch) {
+                    // A wrong topic of writes stops only its own index, with a page.
+                    if (settings.indices().stream().noneMatch(index -> index.topic().equals(topic))) {
+                        throw mismatch;
+                    }
+                }
+            }
+        }
+        readiness.clear("topics");
+    }
+}

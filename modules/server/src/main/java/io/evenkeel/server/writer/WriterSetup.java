@@ -1,0 +1,67 @@
+package io.evenkeel.server.writer;
+
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.probe.http.Credentials;
+import io.evenkeel.probe.http.Login;
+import io.evenkeel.probe.http.TlsTrust;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.config.Writes;
+import io.evenkeel.writer.ClusterAccess;
+import io.evenkeel.writer.WriterSettings;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Turns the configuration into the settings of the module {@code writer}. */
+public final class WriterSetup {
+
+    private WriterSetup() {}
+
+    public static WriterSettings forWriter(EvenkeelConfig config) {
+        return settings(config, Set.of(), id -> access(target(config, id), Writes.Target::login));
+    }
+
+    /** With the logins of the agents, so that a machine that only runs {@code run} needs no right to write. */
+    public static WriterSettings forReading(EvenkeelConfig config) {
+        return settings(config, Set.of(), id -> {
+            var cluster = config.clusters().stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
+            return access(cluster.urls(), cluster.credentials(cluster.login()));
+        });
+    }
+
+    public static WriterSettings forRestore(EvenkeelConfig config, ClusterId cluster) {
+        return settings(config, Set.of(cluster), id -> access(target(config, id), Writes.Target::restoreLogin));
+    }
+
+    private static Writes.Target target(EvenkeelConfig config, ClusterId id) {
+        return requireNonNull(config.writes().targets().get(id));
+    }
+
+    private static ClusterAccess access(Writes.Target target, Function<Writes.Target, Login> login) {
+        return access(target.urls(), new Credentials(login.apply(target), target.caCertificate().orElse(null),
+                target.clientCertificate().orElse(null)));
+    }
+
+    private static ClusterAccess access(List<URI> urls, Credentials credentials) {
+        return new ClusterAccess(urls, credentials.login()::header, TlsTrust.context(credentials));
+    }
+
+    /** Leaves out clusters that are not used, because their certificates may not be on this machine. */
+    private static WriterSettings settings(EvenkeelConfig config, Set<ClusterId> extra,
+            Function<ClusterId, ClusterAccess> access) {
+        var used = new HashSet<>(extra);
+        config.writes().indices().forEach(index -> used.addAll(List.of(index.primary(), index.standby())));
+        var clusters = new HashMap<ClusterId, ClusterAccess>();
+        used.forEach(id -> clusters.put(id, access.apply(id)));
+        return new WriterSettings(new KafkaSettings(config.kafka().clientSettings()),
+                new Topics(config.kafka().topicPrefix()), config.writes().indices(), clusters,
+                WriterSettings.CHECKPOINT_INTERVAL);
+    }
+}

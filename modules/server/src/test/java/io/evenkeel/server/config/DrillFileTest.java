@@ -1,0 +1,39 @@
+package io.evenkeel.server.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.drills.load.WriteKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class DrillFileTest {
+
+    @Test
+    void everyDrillThatShipsOrIsComparedIsValid() throws IOException {
+        try (var files = Files.list(Path.of("../../deploy/comparison"))) {
+            var compared = files.map(Path::toString).filter(name -> name.endsWith(".yaml"));
+
+            assertThat(Stream.concat(DrillFile.SHIPPED.stream(), compared).map(DrillFile::read)).hasSize(12)
+                    .allMatch(drill -> drill.rto().isPositive()
+                            && Duration.ZERO.equals(drill.rpo().get(WriteKind.QUEUED)));
+        }
+    }
+
+    @Test
+    void allErrorsAreReportedWithTheirPlace() {
+        assertThatThrownBy(
+                () -> DrillFile.parse("my.yaml", "my", "fault: {name: stop-node, lasts: soon}\nobjective: {rto: 1m}"))
+                .hasMessageContainingAll("my.yaml:1:33", "fault.lasts", "objectives.rto", "objective",
+                        "is not a key here");
+    }
+
+    @Test
+    void anUnknownNameListsTheDrills() {
+        assertThatThrownBy(() -> DrillFile.read("stop-nodes")).hasMessageContaining("stop-node, freeze-node");
+    }
+}

@@ -1,0 +1,176 @@
+package io.evenkeel.server.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.evenkeel.actions.aws.AwsAdapters;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.testkit.aws.AutoScalingGroupSpec;
+import io.evenkeel.testkit.aws.AwsEndpoint;
+import io.evenkeel.testkit.aws.AwsEndpointSettings;
+import io.evenkeel.testkit.aws.InstancesWithoutProcess;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code doctor} finds each request that would be refused on the day. */
+class ClusterChecksTest {
+
+    private static final String FILE =
+            """
+                    kafka: {bootstrapServers: "127.0.0.1:1"}
+                    schemaRegistry: {url: "http://127.0.0.1:1"}
+                    vantages: [{name: a, zone: a}]
+                    clusters:
+                      - {id: a, seeds: ["URL"], autoScalingGroups: [hot], apiKey: "${agent}", admin: {apiKey: "${admin}"}}
+                      - {id: b, seeds: ["http://127.0.0.1:1"]}
+                    services:
+                      - {name: search, primary: a, standby: b, dns: {strategy: health-check, healthCheckId: h, checkRecords: false},
+                         catchUp: {indices: [orders], timeField: time}}
+                    writer:
+                      indices: [{service: search, name: products}]
+                      clusters: {a: {apiKey: "${writer}"}}
+                    """;
+
+    private final List<String> methods = new CopyOnWriteArrayList<>();
+    private HttpServer cluster;
+    private volatile String refusedPath = "none";
+    private volatile int refusal = 403;
+    /** Login, index and privilege. */
+    private volatile String lacking = "";
+
+    @BeforeEach
+    void start() throws IOException {
+        cluster = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        cluster.createContext("/", this::answer);
+        cluster.start();
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.stop(0);
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            methods.add(exchange.getRequestMethod());
+            String path = exchange.getRequestURI().getPath();
+            Object body = path.endsWith("_has_privileges")
+                    ? privileges(exchange)
+                    : Map.of("master_node", "m", "timed_out", false);
+            byte[] bytes = Json.bytes(body);
+            exchange.sendResponseHeaders(path.startsWith(refusedPath) ? refusal : 200, bytes.length);
+            exchange.getResponseBody().write(bytes);
+        }
+    }
+
+    private Map<String, Object> privileges(HttpExchange exchange) {
+        String login = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")).replace("ApiKey ", "");
+        var asked = Json.tree(exchange.getRequestURI().getQuery().replaceFirst(".*source=", ""));
+        var onCluster = new HashMap<String, Boolean>();
+        asked.path("cluster")
+                .forEach(name -> onCluster.put(name.asText(), !lacking.equals(login + " cluster " + name.asText())));
+        var onIndices = new HashMap<String, Map<String, Boolean>>();
+        for (var entry : asked.path("index")) {
+            for (var index : entry.path("names")) {
+                entry.path("privileges")
+                        .forEach(name -> onIndices.computeIfAbsent(index.asText(), _ -> new HashMap<>())
+                                .put(name.asText(),
+                                        !lacking.equals(login + " " + index.asText() + " " + name.asText())));
+            }
+        }
+        return Map.of("cluster", onCluster, "index", onIndices);
+    }
+
+    private EvenkeelConfig config(String file) {
+        return ConfigFile.parse("test.yaml", file.replace("URL", "http://127.0.0.1:" + cluster.getAddress().getPort()),
+                Optional::of);
+    }
+
+    /** Without the cluster that cannot be reached. */
+    private List<Finding> problems(String file) throws Exception {
+        return new ClusterChecks(config(file)).clusters()
+                .stream()
+                .filter(finding -> finding.level() != Finding.Level.OK && !finding.text().startsWith("b can't"))
+                .toList();
+    }
+
+    @Test
+    void aClusterThatAllowsEverythingPassesAndIsOnlyRead() throws Exception {
+        assertThat(problems(FILE)).isEmpty();
+        assertThat(methods).containsOnly("GET");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/evenkeel-canary/_search", "/_cluster/state", "/_nodes", "/orders/_search",
+            "/orders/_settings"})
+    void aRefusedReadOfTheAgentsFails(String path) throws Exception {
+        refusedPath = path;
+
+        assertThat(problems(FILE)).isNotEmpty()
+                .allMatch(finding -> finding.level() == Finding.Level.FAILED && finding.text().contains("403"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"agent cluster monitor_snapshot, the login of the agents lacks monitor_snapshot on the cluster",
+            "agent products monitor, the login of the agents lacks monitor on products",
+            "admin cluster manage, the admin login lacks manage on the cluster",
+            "admin * monitor, the admin login lacks monitor on *",
+            "admin orders manage, the admin login lacks manage on orders",
+            "admin products maintenance, the admin login lacks maintenance on products",
+            "writer products write, the login of the writer lacks write on products"})
+    void aMissingPrivilegeIsNamed(String privilege, String text) throws Exception {
+        lacking = privilege;
+
+        assertThat(problems(FILE)).extracting(Finding::text).containsExactly("a: " + text);
+    }
+
+    @Test
+    void privilegesAreUnknownWhereTheClusterCannotListThem() throws Exception {
+        refusedPath = "/_security";
+        refusal = 400;
+
+        assertThat(problems(FILE)).extracting(Finding::level).hasSize(3).containsOnly(Finding.Level.SKIPPED);
+    }
+
+    @Test
+    void aSecuredClusterWithoutAnAdminLoginIsAWarning() throws Exception {
+        assertThat(problems(FILE.replace(", admin: {apiKey: \"${admin}\"}", ""))).extracting(Finding::level)
+                .containsExactly(Finding.Level.WARNING);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DescribeAutoScalingInstances", "DescribeScalingActivities"})
+    void aRefusedReadOfAReplacementIsNamed(String action) throws Exception {
+        var login = Map.of("aws.region", "us-east-1", "aws.accessKeyId", "test", "aws.secretAccessKey", "test");
+        login.forEach(System::setProperty);
+        try (var endpoint = AwsEndpoint.start(AwsEndpointSettings.defaults(), new InstancesWithoutProcess());
+                var aws = AwsAdapters.open(Duration.ofSeconds(30), endpoint.uri())) {
+            endpoint.defineGroup(new AutoScalingGroupSpec("hot", 1, 1, 1, List.of("z1"), Duration.ZERO, Map.of()))
+                    .get();
+            var hot = config(FILE).clusters().getFirst();
+            assertThat(ClusterChecks.groups(hot, aws)).containsOnly(Finding.OK);
+
+            List.of("hot", endpoint.instances("hot").getFirst().id()).forEach(id -> endpoint.faults().deny(action, id));
+
+            assertThat(ClusterChecks.groups(hot, aws)).anyMatch(finding -> finding.text().contains(action));
+        } finally {
+            login.keySet().forEach(System::clearProperty);
+        }
+    }
+}

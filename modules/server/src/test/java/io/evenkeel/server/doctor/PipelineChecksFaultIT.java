@@ -1,0 +1,112 @@
+package io.evenkeel.server.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.alert.Delivery.Outcome;
+import io.evenkeel.embedded.registry.SchemaRegistry;
+import io.evenkeel.events.Tick;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.TopicBootstrap;
+import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.topology.run.TickWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class PipelineChecksFaultIT {
+
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
+
+    @TempDir
+    private Path folder;
+
+    private final KafkaSettings kafka = new KafkaSettings(Map.of("bootstrap.servers", SharedKafka.bootstrapServers()));
+    private SchemaRegistry registry;
+    private EventSerdes serdes;
+    private EventPublisher publisher;
+    private PipelineChecks checks;
+
+    @BeforeEach
+    void start() throws InterruptedException {
+        registry = new SchemaRegistry(folder.resolve("registry.json"));
+        registry.start();
+        serdes = new EventSerdes(
+                Map.of("schema.registry.url", registry.url().toString(), "auto.register.schemas", "true"));
+        publisher = new EventPublisher(kafka, "test", serdes.serializer());
+        try (var admin = Admin.create(kafka.admin("test"))) {
+            TopicBootstrap.ensure(admin, TOPICS.all(), (short) 1);
+        }
+        checks = new PipelineChecks(ConfigFile.parse("test.yaml", """
+                kafka: {bootstrapServers: "%s", topicPrefix: %s}
+                schemaRegistry: {url: "%s"}
+                vantages: [{name: a, zone: a}]
+                clusters: [{id: primary, seeds: ["http://127.0.0.1:1"]}]
+                alerts:
+                  route: {channels: [pager]}
+                  channels:
+                    pager: {type: pagerduty, routingKey: {file: none}}
+                    chat: {type: slack, url: {file: none}}
+                    new: {type: slack, url: {file: none}}
+                """.formatted(kafka.bootstrapServers(), TOPICS.prefix(), registry.url())), TOPICS, kafka);
+    }
+
+    @AfterEach
+    void stop() {
+        publisher.close();
+        serdes.close();
+        registry.close();
+        SharedKafka.delete(name -> name.startsWith(TOPICS.prefix()));
+    }
+
+    private void publish(String channel, Instant at, Outcome outcome, String detail) throws Exception {
+        publisher
+                .send(TOPICS.alertDeliveries(),
+                        new Delivery("primary@1795341720000000", 1, channel, channel, outcome, 1, "", detail, at))
+                .toCompletableFuture()
+                .get(30, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void theLastDeliveryOfEachChannelCountsAlsoForOneIncident() throws Exception {
+        var now = Instant.parse("2026-11-22T10:00:00Z");
+        publish("chat", now.minus(Duration.ofHours(3)), Outcome.REJECTED, "404 no_team");
+        publish("chat", now.minus(Duration.ofHours(2)), Outcome.DELIVERED, "ok");
+        publish("pager", now.minus(Duration.ofHours(5)), Outcome.DELIVERED, "ok");
+        publish("pager", now.minus(Duration.ofHours(4)), Outcome.FAILING, "401 invalid key");
+        assertThat(checks.deliveries(now)).containsExactlyInAnyOrder(Finding.ok("chat delivered 2 h ago"),
+                Finding.failed("channel pager failed 4 h ago: 401 invalid key", "evenkeel alerts send-test pager"),
+                new Finding(Finding.Level.SKIPPED, "channel new has delivered nothing yet",
+                        "evenkeel alerts send-test new"));
+    }
+
+    @Test
+    void aWrongClockIsNamedWhileAProcessWritesTheTime() throws Exception {
+        var later = Duration.ofMinutes(10);
+        assertThat(checks.pipeline(Instant.now().plus(later))).noneMatch(finding -> finding.text().contains("clock"));
+        try (var ticks =
+                new TickWriter(publisher, List.of(TOPICS.decisionInputs()), "run-1", () -> Tick.PolicyPointer.NONE)) {
+            ticks.start();
+            publisher.send(TOPICS.decisionInputs(), "run-2", 0, new Tick("run-2", 1))
+                    .toCompletableFuture()
+                    .get(30, TimeUnit.SECONDS);
+            assertThat(checks.pipeline(Instant.now())).noneMatch(finding -> finding.text().contains("clock"));
+            for (var wrong : List.of(Instant.now().plus(later), Instant.now().minus(later))) {
+                assertThat(checks.pipeline(wrong)).anyMatch(
+                        finding -> finding.text().startsWith("the clocks of this machine and of Kafka differ"));
+            }
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.evenkeel.server.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.MetricPolicy;
+import io.evenkeel.core.decision.policy.Placement;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.topology.policy.PolicySource;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class FilePolicyTest {
+
+    private static PolicySet policy(boolean armed) {
+        return new PolicySet(HealthPolicy.defaults(""), new TreeMap<>(),
+                DecisionPolicy.defaults("", List.of()).withArmed(armed));
+    }
+
+    @Test
+    void aNewFileNeverArmsWhatIsInDryRun() {
+        assertThat(FilePolicy.mayReplace(policy(true), policy(false))).isFalse();
+        assertThat(FilePolicy.mayReplace(policy(true), policy(true))).isTrue();
+        assertThat(FilePolicy.mayReplace(policy(false), policy(true))).isTrue();
+    }
+
+    @Test
+    void aFileThatIsNotArmedDisarmsItsProcessWhateverPolicyIsInForce() {
+        assertThat(PolicySource.disarmed(PolicySource.fixed(policy(true))).initial().decision().armed()).isFalse();
+    }
+
+    @Test
+    void aNewFileNeverDropsAService() {
+        var service = new DecisionPolicy.Service(new ServiceId("search"), new ClusterId("a"), new ClusterId("b"));
+        var protecting = new PolicySet(HealthPolicy.defaults(""), new TreeMap<>(),
+                DecisionPolicy.defaults("", List.of(service)));
+
+        assertThat(FilePolicy.mayReplace(policy(false), protecting)).isFalse();
+        assertThat(FilePolicy.mayReplace(protecting, policy(false))).isTrue();
+    }
+
+    @Test
+    void aNewFileNeverLeavesThePrimaryOrEndsADataCheckOrTheFallback() {
+        var catchUp = new CatchUp(List.of("orders"), "time", CatchUp.MAX_LAG);
+        var inForce = serving("a", "b", catchUp, true);
+
+        assertThat(List.of(serving("c", "b", catchUp, true), serving("a", "b", null, true),
+                serving("a", "b", catchUp, false))).noneMatch(file -> FilePolicy.mayReplace(file, inForce));
+        assertThat(List.of(serving("a", "c", catchUp, true), serving("b", "a", catchUp, true)))
+                .allMatch(file -> FilePolicy.mayReplace(file, inForce));
+        assertThat(FilePolicy.mayReplace(inForce, serving("a", "b", null, false))).isTrue();
+    }
+
+    private static PolicySet serving(String primary, String standby, @Nullable CatchUp catchUp, boolean fallback) {
+        var service =
+                new DecisionPolicy.Service(new ServiceId("search"), new ClusterId(primary), new ClusterId(standby),
+                        catchUp, Placement.UNKNOWN, new MetricPolicy("us-west-2", MetricPolicy.PERIOD, fallback));
+        return new PolicySet(HealthPolicy.defaults(""), new TreeMap<>(), DecisionPolicy.defaults("", List.of(service)));
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * The deterministic simulator: runs the rules of core in worlds with random faults, in virtual time. Start with
- * {@link io.evenkeel.simulator.Simulation}. docs/reference/simulator.md lists what is simulated.
- */
-@NullMarked
-package io.evenkeel.simulator;
-
-import org.jspecify.annotations.NullMarked;

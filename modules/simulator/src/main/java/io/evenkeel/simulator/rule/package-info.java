@@ -1,5 +1,0 @@
-/** The safety rules as invariants that are checked after each event of a simulation. */
-@NullMarked
-package io.evenkeel.simulator.rule;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The simulated world and its true state: virtual time, random numbers, clusters, the network and AWS. */
-@NullMarked
-package io.evenkeel.simulator.world;
-
-import org.jspecify.annotations.NullMarked;

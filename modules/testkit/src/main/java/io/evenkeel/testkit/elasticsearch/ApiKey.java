@@ -1,0 +1,42 @@
+package io.evenkeel.testkit.elasticsearch;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.evenkeel.testkit.process.LabException;
+import java.net.URI;
+
+/** The API keys of a secured cluster, each with no more than the privileges that the documentation lists for it. */
+public enum ApiKey {
+    /** From first-steps.md, standby.md and writes.md. */
+    AGENT("""
+            {"cluster": ["monitor", "monitor_snapshot"], "indices": [{"names": ["evenkeel-canary"], "privileges": ["read"]},
+              {"names": ["orders", "evenkeel-drill"], "privileges": ["read", "view_index_metadata"]},
+              {"names": ["products*", "evenkeel-drill-queued"], "privileges": ["monitor", "view_index_metadata"]}]}"""),
+    /** From switch.md. */
+    ADMIN("""
+            {"cluster": ["manage"], "indices": [{"names": ["*"], "privileges": ["monitor"]},
+              {"names": ["orders", "evenkeel-drill"], "privileges": ["manage", "read"]},
+              {"names": ["products*", "evenkeel-drill-queued"], "privileges": ["maintenance"]}]}"""),
+    /** From writes.md. */
+    WRITER("""
+            {"indices": [{"names": ["products*", "evenkeel-drill-queued"],
+              "privileges": ["write", "monitor", "view_index_metadata", "maintenance"]}]}""");
+
+    private final String role;
+
+    ApiKey(String role) {
+        this.role = role;
+    }
+
+    /** Returns a new key, as Evenkeel reads it from a file. */
+    public String create(URI node) {
+        String request = "{\"name\": \"evenkeel\", \"role_descriptors\": {\"evenkeel\": " + role + "}}";
+        try {
+            return new ObjectMapper().readTree(Indices.call(node, "POST", "/_security/api_key", request))
+                    .required("encoded")
+                    .asText();
+        } catch (JsonProcessingException failed) {
+            throw new LabException(node + " did not answer with an API key", failed);
+        }
+    }
+}

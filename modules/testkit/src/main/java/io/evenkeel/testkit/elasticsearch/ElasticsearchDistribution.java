@@ -1,0 +1,164 @@
+package io.evenkeel.testkit.elasticsearch;
+
+import io.evenkeel.testkit.process.LabException;
+import io.evenkeel.testkit.process.ServerCertificate;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.Objects;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Elasticsearch server of a lab: the distribution for integration tests and our plugin, taken from the folder that
+ * {@link #FOLDER_PROPERTY} names (the build puts them there) and unpacked once below the lab's folder, shared by its
+ * nodes. All users may read it, since nodes of a lab that runs as root run as another user.
+ */
+public final class ElasticsearchDistribution {
+
+    /** The system property that the launcher and Maven set. */
+    public static final String FOLDER_PROPERTY = "evenkeel.elasticsearch";
+
+    private static final String PLUGIN = "evenkeel-rest-root";
+    private static final String DESCRIPTOR = "plugin-descriptor.properties";
+
+    private final Engine engine;
+    private final Path server;
+    private final Path nodes;
+    private final NodeUser user;
+    private final Path jdk;
+    private final @Nullable ServerCertificate certificate;
+
+    private ElasticsearchDistribution(Engine engine, Path folder, List<String> hosts) throws IOException {
+        this.engine = engine;
+        server = folder.resolve("server");
+        nodes = readable(Files.createDirectories(folder.resolve("nodes")), true);
+        user = NodeUser.of(folder);
+        user.checkCanReach(folder);
+        jdk = user.checkJdk(EngineFiles.jdk(engine));
+        certificate = engine.isSecured() ? new ServerCertificate(folder.resolve("tls"), hosts) : null;
+    }
+
+    /** Unpacks the default engine. */
+    public static ElasticsearchDistribution unpack(Path labFolder) {
+        return unpack(labFolder, Engine.ELASTICSEARCH_9, List.of());
+    }
+
+    /**
+     * Unpacks the server, 110 MB in about a second. Maven fetches each engine but the default one.
+     *
+     * @param labFolder the lab's folder; must exist
+     * @param hosts the addresses and names in the certificate of a secured engine
+     * @throws LabException if a file is missing or, as root, the server could not run as another user
+     */
+    public static ElasticsearchDistribution unpack(Path labFolder, Engine engine, List<String> hosts) {
+        var builtIn = required("elasticsearch.zip");
+        var plugin = required("evenkeel-lab-plugin.jar");
+        try {
+            var above = readable(labFolder.toAbsolutePath().normalize(), true);
+            var folder = readable(Files.createDirectories(above.resolve("elasticsearch")), true);
+            var made = new ElasticsearchDistribution(engine, folder, hosts);
+            unzip(engine == Engine.ELASTICSEARCH_9 ? builtIn : EngineFiles.fetch(engine, folder), made.server);
+            if (!engine.isOpenSearch()) {
+                install(plugin, made.server.resolve("plugins").resolve(PLUGIN), engine);
+            }
+            return made;
+        } catch (IOException e) {
+            throw new LabException("can't unpack " + engine + " below " + labFolder + ": " + e.getMessage(), e);
+        }
+    }
+
+    public Engine engine() {
+        return engine;
+    }
+
+    /** What clients of a secured engine must trust, as PEM. All nodes share it. */
+    public Path certificate() {
+        return tls().pem();
+    }
+
+    ServerCertificate tls() {
+        return Objects.requireNonNull(certificate, () -> engine + " has no TLS");
+    }
+
+    Path jdk() {
+        return jdk;
+    }
+
+    /** The server's own home. */
+    Path server() {
+        return server;
+    }
+
+    /** Holds a folder for each node. */
+    Path nodes() {
+        return nodes;
+    }
+
+    NodeUser user() {
+        return user;
+    }
+
+    private static Path required(String name) {
+        var file = Path.of(System.getProperty(FOLDER_PROPERTY, "modules/testkit/target/elasticsearch"), name);
+        if (!Files.isRegularFile(file)) {
+            throw new LabException(file.toAbsolutePath() + " is missing; build the project first: mvn package");
+        }
+        return file;
+    }
+
+    /** Leaves out the first folder of each name, which carries the version. */
+    private static void unzip(Path archive, Path target) throws IOException {
+        try (var zip = new ZipFile(archive.toFile())) {
+            for (Enumeration<? extends ZipEntry> entries = zip.entries(); entries.hasMoreElements();) {
+                var entry = entries.nextElement();
+                var name = entry.getName().substring(entry.getName().indexOf('/') + 1);
+                var path = target.resolve(name).normalize();
+                if (!path.startsWith(target)) {
+                    throw new IOException(archive + " holds a name that leads out of it: " + entry.getName());
+                }
+                if (entry.isDirectory()) {
+                    readable(Files.createDirectories(path), true);
+                } else {
+                    try (var content = zip.getInputStream(entry)) {
+                        Files.copy(content, path, StandardCopyOption.REPLACE_EXISTING);
+                    }
+                    readable(path, name.startsWith("bin/"));
+                }
+            }
+        }
+    }
+
+    private static void install(Path jar, Path folder, Engine engine) throws IOException {
+        readable(Files.createDirectories(folder), true);
+        readable(Files.copy(jar, folder.resolve(PLUGIN + ".jar"), StandardCopyOption.REPLACE_EXISTING), false);
+        try (var zip = new ZipFile(jar.toFile())) {
+            var entry = zip.getEntry(DESCRIPTOR);
+            if (entry == null) {
+                throw new IOException(jar + " holds no " + DESCRIPTOR);
+            }
+            try (var content = zip.getInputStream(entry)) {
+                // A server refuses a plugin of another version, although this one fits both.
+                Files.writeString(folder.resolve(DESCRIPTOR), new String(content.readAllBytes(), StandardCharsets.UTF_8)
+                        .replaceFirst("elasticsearch.version=.*", "elasticsearch.version=" + engine.version()));
+            }
+            readable(folder.resolve(DESCRIPTOR), false);
+        }
+    }
+
+    private static Path readable(Path path, boolean executable) {
+        try {
+            return Files.setPosixFilePermissions(path,
+                    PosixFilePermissions.fromString(executable ? "rwxr-xr-x" : "rw-r--r--"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

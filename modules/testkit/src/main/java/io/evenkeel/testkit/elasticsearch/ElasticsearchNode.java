@@ -1,0 +1,185 @@
+package io.evenkeel.testkit.elasticsearch;
+
+import io.evenkeel.testkit.process.ChildCommand;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.LabException;
+import io.evenkeel.testkit.process.LabProcesses;
+import io.evenkeel.testkit.process.Signals;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One real Elasticsearch node: a launcher process, child of the lab, and the server, child of the launcher. The
+ * launcher of OpenSearch becomes the server. A node may be started again after it ended, with the data it had.
+ * Thread-safe.
+ */
+public final class ElasticsearchNode {
+
+    /** A node ends 0.5 s after TERM (measured), a busy one later. */
+    private static final Duration GRACE = Duration.ofSeconds(15);
+
+    private final ElasticsearchNodeSpec spec;
+    private final ElasticsearchDistribution distribution;
+    private final LabProcesses processes;
+    private final NodeFiles files;
+    private @Nullable ChildProcess launcher;
+    private @Nullable ProcessHandle server;
+
+    public ElasticsearchNode(ElasticsearchNodeSpec spec, ElasticsearchDistribution distribution,
+            LabProcesses processes) {
+        this.spec = spec;
+        this.distribution = distribution;
+        this.processes = processes;
+        this.files = new NodeFiles(distribution.nodes().resolve(spec.name()), distribution.engine());
+    }
+
+    public ElasticsearchNodeSpec spec() {
+        return spec;
+    }
+
+    public Engine engine() {
+        return distribution.engine();
+    }
+
+    /** The address of its REST API. */
+    public URI url() {
+        return URI.create(engine().scheme() + "://" + spec.host() + ":" + spec.httpPort());
+    }
+
+    /** The log of the launcher and the server. */
+    public Path log() {
+        return files.log();
+    }
+
+    /**
+     * Starts the processes and returns at once; {@link ElasticsearchHealth} waits for the cluster.
+     *
+     * @throws LabException if this machine can't run the server
+     * @throws IllegalStateException if it is already running
+     */
+    public synchronized void start() {
+        if (isAlive()) {
+            throw new IllegalStateException(spec.name() + " is already running");
+        }
+        try {
+            files.write(spec);
+            if (engine().isSecured()) {
+                files.writeSecurity(distribution.tls());
+            }
+            distribution.user().own(files.folder());
+        } catch (IOException e) {
+            throw new LabException("can't write the configuration of " + spec.name() + ": " + e.getMessage(), e);
+        }
+        var command = new ArrayList<>(distribution.user().prefix());
+        command.addAll(List.of(distribution.server().resolve("bin/" + engine().product()).toString(), "-p",
+                files.pidFile().toString()));
+        server = null;
+        var started = processes
+                .start(new ChildCommand(spec.name(), command, environment(), distribution.server(), files.log()));
+        launcher = started;
+        Thread.ofVirtual().name("pid-of-" + spec.name()).start(() -> guardServer(started));
+    }
+
+    private Map<String, String> environment() {
+        return Map.of(engine().variable("JAVA_HOME"), distribution.jdk().toString(), engine().variable("PATH_CONF"),
+                files.config().toString(), engine().variable("TMPDIR"), files.temporary().toString(),
+                // The launcher's JVM: it only starts the server and waits.
+                "CLI_JAVA_OPTS", "-XX:TieredStopAtLevel=1",
+                // Ignore the user's settings for other Elasticsearch servers.
+                engine().variable("JAVA_OPTS"), "");
+    }
+
+    /** If only the launcher is killed, the reaper still ends the server. */
+    private void guardServer(ChildProcess started) {
+        while (started.isAlive()) {
+            var pid = serverPid();
+            if (pid.isPresent()) {
+                processes.guard(pid.getAsLong());
+                return;
+            }
+            if (started.await(Duration.ofMillis(200))) {
+                return;
+            }
+        }
+    }
+
+    /** The pid of the server's JVM; empty until it has written its pid file, some seconds after the start. */
+    public OptionalLong serverPid() {
+        return server().map(handle -> OptionalLong.of(handle.pid())).orElse(OptionalLong.empty());
+    }
+
+    private synchronized Optional<ProcessHandle> server() {
+        var known = server;
+        if (known == null && launcher != null && launcher.isAlive()) {
+            known = readPid().flatMap(ProcessHandle::of).orElse(null);
+            server = known;
+        }
+        return Optional.ofNullable(known);
+    }
+
+    private Optional<Long> readPid() {
+        try {
+            var text = Files.readString(files.pidFile()).strip();
+            return text.isEmpty() ? Optional.empty() : Optional.of(Long.valueOf(text));
+        } catch (IOException notYetWritten) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether both its processes run. A paused node is alive. */
+    public boolean isAlive() {
+        var child = child();
+        return child.isPresent() && child.get().isAlive() && server().map(Signals::isAlive).orElse(true);
+    }
+
+    private synchronized Optional<ChildProcess> child() {
+        return Optional.ofNullable(launcher);
+    }
+
+    /** SIGKILL to the server and to its launcher. */
+    public void kill9() {
+        child().ifPresent(child -> {
+            // Kill the server first. Its launcher ends by itself then.
+            server().filter(Signals::isAlive).ifPresent(handle -> {
+                Signals.kill9(handle.pid());
+                child.await(Duration.ofSeconds(2));
+            });
+            child.kill9Group();
+        });
+    }
+
+    /** Kills the node, and deletes its data. */
+    public void loseDisk() {
+        kill9();
+        try {
+            files.deleteData();
+        } catch (IOException e) {
+            throw new LabException("can't delete the data of " + spec.name() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** SIGSTOP: the kernel accepts connections, but the node does not answer. */
+    public void pause() {
+        server().filter(Signals::isAlive).ifPresent(handle -> Signals.pause(handle.pid()));
+    }
+
+    /** SIGCONT. */
+    public void resume() {
+        server().filter(Signals::isAlive).ifPresent(handle -> Signals.resume(handle.pid()));
+    }
+
+    /** Shuts the node down. Kills it after 15 s. */
+    public void stop() {
+        resume();
+        child().ifPresent(child -> child.stop(GRACE));
+    }
+}

@@ -1,0 +1,60 @@
+package io.evenkeel.testkit.elasticsearch;
+
+import java.util.Locale;
+
+/** The servers that the lab can run. Each is the distribution for integration tests from Maven Central. */
+public enum Engine {
+    /** The build provides it. */
+    ELASTICSEARCH_9("elasticsearch", "9.2.0"),
+    /** With TLS and logins, as it is installed by default. */
+    ELASTICSEARCH_8("elasticsearch", "8.19.0"),
+    OPENSEARCH_2("opensearch", "2.19.3"),
+    OPENSEARCH_3("opensearch", "3.2.0");
+
+    private final String product;
+    private final String version;
+
+    Engine(String product, String version) {
+        this.product = product;
+        this.version = version;
+    }
+
+    /** In lower case, as in the names of its program and its configuration file. */
+    String product() {
+        return product;
+    }
+
+    String version() {
+        return version;
+    }
+
+    boolean isOpenSearch() {
+        return product.equals("opensearch");
+    }
+
+    /** Whether it requires TLS and a login. {@link NodeLogin} has both. */
+    public boolean isSecured() {
+        return this == ELASTICSEARCH_8;
+    }
+
+    /** Of its REST API. */
+    public String scheme() {
+        return isSecured() ? "https" : "http";
+    }
+
+    /** Its word for a master, in roles, settings and parameters. */
+    String master() {
+        return isOpenSearch() ? "cluster_manager" : "master";
+    }
+
+    /** The full name of one of its environment variables, such as {@code JAVA_HOME}. */
+    String variable(String name) {
+        return (isOpenSearch() ? "OPENSEARCH_" : "ES_") + name;
+    }
+
+    /** As on the command line. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

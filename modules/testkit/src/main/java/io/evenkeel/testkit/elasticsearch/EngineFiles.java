@@ -1,0 +1,60 @@
+package io.evenkeel.testkit.elasticsearch;
+
+import io.evenkeel.testkit.process.LabException;
+import io.evenkeel.testkit.process.LogTail;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/** Finds what an engine needs and the build does not provide. */
+final class EngineFiles {
+
+    private static final String COPY = "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy";
+    private static final String OLD_JDK = "OPENSEARCH_JAVA_HOME";
+    private static final Pattern OLD_RELEASE = Pattern.compile("JAVA_VERSION=\"(17|21)\\D");
+
+    private EngineFiles() {}
+
+    /** Copies the zip into the folder. Maven downloads it once, about 100 MB, and keeps it in its local repository. */
+    static Path fetch(Engine engine, Path folder) throws IOException {
+        String artifact =
+                "org.%1$s.distribution.integ-test-zip:%1$s:%2$s:zip".formatted(engine.product(), engine.version());
+        var log = folder.resolve("maven.log");
+        var maven = new ProcessBuilder("mvn", "-B", COPY, "-Dartifact=" + artifact, "-DoutputDirectory=" + folder)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        if (maven.onExit().join().exitValue() != 0) {
+            throw new LabException("Maven can't download " + artifact + ": "
+                    + Files.readAllLines(log)
+                            .stream()
+                            .filter(line -> line.contains("ERROR"))
+                            .findFirst()
+                            .orElseGet(() -> LogTail.of(log)));
+        }
+        return folder.resolve(engine.product() + "-" + engine.version() + ".zip");
+    }
+
+    /** The lab's own JDK. But OpenSearch 2 needs the security manager, which JDK 24 has removed. */
+    static Path jdk(Engine engine) throws IOException {
+        var own = Path.of(System.getProperty("java.home")).toAbsolutePath();
+        if (engine != Engine.OPENSEARCH_2) {
+            return own;
+        }
+        String chosen = System.getenv(OLD_JDK);
+        if (chosen != null) {
+            return Path.of(chosen);
+        }
+        try (var beside = Files.newDirectoryStream(own.resolve(".."))) {
+            for (var home : beside) {
+                var release = home.resolve("release");
+                if (Files.isReadable(release) && OLD_RELEASE.matcher(Files.readString(release)).find()) {
+                    return home.normalize();
+                }
+            }
+        }
+        throw new LabException(engine + " needs a JDK 17 or 21. Install one, and set " + OLD_JDK + " to its folder");
+    }
+}

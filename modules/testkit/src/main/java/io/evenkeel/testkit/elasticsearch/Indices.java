@@ -1,0 +1,110 @@
+package io.evenkeel.testkit.elasticsearch;
+
+import io.evenkeel.testkit.process.LabException;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** The indices in test clusters. */
+public final class Indices {
+
+    public static final String CANARY_INDEX = "evenkeel-canary";
+    /** The index of {@code catchUp}. Applications write it directly. */
+    public static final String ORDERS_INDEX = "orders";
+    /** The queued index. */
+    public static final String PRODUCTS_INDEX = "products";
+    /** The indices of drills: for direct writes, and for queued ones. */
+    public static final String DRILL_INDEX = "evenkeel-drill";
+    public static final String QUEUED_DRILL_INDEX = "evenkeel-drill-queued";
+    public static final String REPOSITORY = "backups";
+    public static final String TIME_FIELD = "at";
+
+    private static final List<String> ALL =
+            List.of(CANARY_INDEX, PRODUCTS_INDEX, ORDERS_INDEX, DRILL_INDEX, QUEUED_DRILL_INDEX);
+    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
+
+    private Indices() {}
+
+    /** The canary index, a few products to search for, and a first order. */
+    public static void fill(URI node, int replicas) {
+        ALL.forEach(index -> create(node, index, replicas));
+        call(node, "PUT", "/" + CANARY_INDEX + "/_doc/1?refresh=true", "{\"canary\": true}");
+        writeOrder(node, "first", Instant.parse("2026-01-01T00:00:00Z"));
+        for (int i = 1; i <= 5; i++) {
+            call(node, "PUT", "/products/_doc/" + i + "?refresh=true", "{\"name\": \"product " + i + "\"}");
+        }
+    }
+
+    public static void create(URI node, String index, int replicas) {
+        // Allocate the shards of a lost node at once. The default waits a minute for the node to return.
+        call(node, "PUT", "/" + index, """
+                {"settings": {"number_of_shards": 1, "number_of_replicas": %d,
+                              "index.unassigned.node_left.delayed_timeout": "1s"},
+                 "mappings": {"properties": {"%s": {"type": "date"}}}}""".formatted(replicas, TIME_FIELD));
+    }
+
+    /** Gives a cluster the lab's snapshot repository. */
+    public static void registerRepository(URI node) {
+        call(node, "PUT", "/_snapshot/" + REPOSITORY + "?verify=false",
+                "{\"type\": \"fs\", \"settings\": {\"location\": \"lab\"}}");
+    }
+
+    /** Returns when the snapshot is complete. */
+    public static void takeSnapshot(URI node) {
+        registerRepository(node);
+        call(node, "PUT",
+                "/_snapshot/" + REPOSITORY + "/at-" + Instant.now().getEpochSecond() + "?wait_for_completion=true",
+                "{\"indices\": \"" + String.join(",", ALL) + "\", \"include_global_state\": false}");
+    }
+
+    /** Returns when the order can be searched. */
+    public static void writeOrder(URI node, String id, Instant at) {
+        call(node, "PUT", "/" + ORDERS_INDEX + "/_doc/" + id + "?refresh=true",
+                "{\"%s\": \"%s\"}".formatted(TIME_FIELD, at));
+    }
+
+    /** Puts a copy of each shard on every data node. */
+    public static void spread(URI node) {
+        ALL.forEach(
+                index -> call(node, "PUT", "/" + index + "/_settings", "{\"index.auto_expand_replicas\": \"0-all\"}"));
+    }
+
+    /** Creates an index whose shard can't be allocated. The cluster turns red, but everything else works. */
+    public static void createUnassignable(URI node, String index) {
+        call(node, "PUT", "/" + index + "?wait_for_active_shards=0", """
+                {"settings": {"number_of_shards": 1, "number_of_replicas": 0,
+                 "index.routing.allocation.require._name": "nowhere"}}""");
+    }
+
+    public static void delete(URI node, String index) {
+        call(node, "DELETE", "/" + index, "");
+    }
+
+    /** Returns the body of the response. */
+    public static String call(URI node, String method, String path, String body) {
+        try (var http = NodeLogin.http().build()) {
+            var request = HttpRequest.newBuilder(node.resolve(path))
+                    .timeout(ANSWER_WITHIN)
+                    .header("Authorization", NodeLogin.HEADER)
+                    .header("Content-Type", "application/json")
+                    .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
+                    .build();
+            var response = http.send(request, BodyHandlers.ofString());
+            if (response.statusCode() / 100 != 2) {
+                throw new LabException(
+                        method + " " + path + " on " + node + ": " + response.statusCode() + " " + response.body());
+            }
+            return response.body();
+        } catch (IOException failed) {
+            throw new LabException(method + " " + path + " on " + node + ": " + failed, failed);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new LabException("interrupted", interrupted);
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package io.evenkeel.testkit.kafka;
+
+import io.evenkeel.embedded.kafka.BrokerSettings;
+import io.evenkeel.testkit.process.ChildCommand;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabException;
+import io.evenkeel.testkit.process.LabProcesses;
+import io.evenkeel.testkit.process.LogTail;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A real Kafka broker that is a KRaft controller too, as a child process on loopback. It keeps its ports and its data
+ * over restarts. Thread-safe.
+ */
+public final class KafkaBroker {
+
+    /** 3.7 s on a quiet machine, 80 s for three brokers on two cores with a load of 35 (measured). */
+    private static final Duration START_LIMIT = Duration.ofMinutes(3);
+
+    /** 0.3 to 0.7 s (measured). */
+    private static final Duration GRACE = Duration.ofSeconds(15);
+
+    private final Path folder;
+    private final LabProcesses processes;
+    private final int port;
+    private final int id;
+    private final List<Integer> controllerPorts;
+    private final Map<String, String> extraSettings;
+    private final String moreListeners;
+    private @Nullable ChildProcess child;
+
+    /**
+     * Chooses free ports; starts nothing.
+     *
+     * @param processes owns the process; the broker's files go to "kafka/1" in its folder
+     */
+    public KafkaBroker(LabProcesses processes) {
+        this(processes, Map.of());
+    }
+
+    /**
+     * As above.
+     *
+     * @param extraSettings broker settings that override the lab's
+     */
+    public KafkaBroker(LabProcesses processes, Map<String, String> extraSettings) {
+        this(processes, extraSettings, "", 1, List.of(FreePorts.find()));
+    }
+
+    /**
+     * One of several brokers, with a second listener for clients that log in.
+     *
+     * @param id from 1
+     * @param controllerPorts of all brokers
+     */
+    KafkaBroker(LabProcesses processes, SecuredListener secured, int id, List<Integer> controllerPorts) {
+        this(processes, secured.brokerSettings(), secured.listener(id), id, controllerPorts);
+    }
+
+    private KafkaBroker(LabProcesses processes, Map<String, String> extraSettings, String moreListeners, int id,
+            List<Integer> controllerPorts) {
+        this.folder = processes.folder().resolve("kafka").resolve(Integer.toString(id));
+        this.processes = processes;
+        this.port = FreePorts.find();
+        this.id = id;
+        this.controllerPorts = List.copyOf(controllerPorts);
+        this.extraSettings = Map.copyOf(extraSettings);
+        this.moreListeners = moreListeners;
+    }
+
+    /** For a client's {@code bootstrap.servers}. */
+    public String bootstrapServers() {
+        return "127.0.0.1:" + port;
+    }
+
+    /** The broker's log. */
+    public Path log() {
+        return folder.resolve("broker.log");
+    }
+
+    public synchronized boolean isAlive() {
+        return child != null && child.isAlive();
+    }
+
+    /** Empty while it isn't running. */
+    public synchronized OptionalLong pid() {
+        return child != null && child.isAlive() ? OptionalLong.of(child.pid()) : OptionalLong.empty();
+    }
+
+    /**
+     * Starts the broker and returns when it answers.
+     *
+     * @throws LabException if it ends or doesn't answer within 3 minutes
+     * @throws IllegalStateException if it is already running
+     */
+    public synchronized void start() {
+        if (isAlive()) {
+            throw new IllegalStateException("the broker is already running");
+        }
+        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        var command = List.of(java, "-Xms64m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+                "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-Dlogback.configurationFile=io/evenkeel/testkit/kafka/logback-broker.xml", "-cp", classPath(),
+                BrokerMain.class.getName(), writeSettings().toString());
+        var started = processes.start(new ChildCommand("kafka-" + id, command, Map.of(), folder, log()));
+        child = started;
+        awaitAnswer(started);
+    }
+
+    /** The lab's own; absolute, for the broker runs in another folder. */
+    private static String classPath() {
+        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .map(entry -> Path.of(entry).toAbsolutePath().toString())
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** SIGKILL. */
+    public synchronized void kill9() {
+        if (child != null) {
+            child.kill9();
+        }
+    }
+
+    /** Shuts the broker down. Kills it after 15 s. */
+    public synchronized void stop() {
+        if (child != null) {
+            child.stop(GRACE);
+        }
+    }
+
+    /** Stops the broker if it is running, and starts it with the same ports and data. */
+    public synchronized void restart() {
+        stop();
+        start();
+    }
+
+    private Path writeSettings() {
+        var settings = new TreeMap<>(
+                new BrokerSettings(id, port, controllerPorts, moreListeners, folder.resolve("data")).asMap());
+        settings.putAll(extraSettings);
+        try {
+            Files.createDirectories(folder);
+            var text = settings.entrySet()
+                    .stream()
+                    .map(e -> e.getKey() + "=" + e.getValue().replace("\\", "\\\\") + "\n")
+                    .collect(Collectors.joining());
+            return Files.writeString(folder.resolve("broker.properties"), text);
+        } catch (IOException e) {
+            throw new LabException("can't write the broker's settings: " + e.getMessage(), e);
+        }
+    }
+
+    private void awaitAnswer(ChildProcess started) {
+        var deadline = System.nanoTime() + START_LIMIT.toNanos();
+        Map<String, Object> client = Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers(),
+                AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, 1000, AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
+                1000, AdminClientConfig.RECONNECT_BACKOFF_MS_CONFIG, 50,
+                AdminClientConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, 200);
+        while (System.nanoTime() < deadline) {
+            if (!started.isAlive()) {
+                throw new LabException(
+                        "the Kafka broker ended during its start. Its last log line: " + LogTail.of(log()));
+            }
+            // Wait until the port is open. The client would log a warning for each refused connection.
+            if ((FreePorts.isListening(port) && answers(client)) || Thread.currentThread().isInterrupted()) {
+                return;
+            }
+            started.await(Duration.ofMillis(100));
+        }
+        throw new LabException("the Kafka broker did not answer within " + START_LIMIT.toSeconds()
+                + " s. Its last log line: " + LogTail.of(log()));
+    }
+
+    private static boolean answers(Map<String, Object> client) {
+        try (var admin = Admin.create(client)) {
+            return !admin.describeCluster().nodes().get().isEmpty();
+        } catch (ExecutionException notYet) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}

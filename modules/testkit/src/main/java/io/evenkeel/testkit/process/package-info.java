@@ -1,0 +1,5 @@
+/** The lab's child processes. They end with the lab, even if it crashes. */
+@NullMarked
+package io.evenkeel.testkit.process;
+
+import org.jspecify.annotations.NullMarked;

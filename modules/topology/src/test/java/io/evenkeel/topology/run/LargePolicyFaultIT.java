@@ -1,0 +1,61 @@
+package io.evenkeel.topology.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.health.policy.ClusterPolicy;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.events.testing.RealParts;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.topology.policy.PolicyJson;
+import io.evenkeel.topology.policy.PolicyPublisher;
+import io.evenkeel.topology.policy.PolicyTable;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A policy for a large fleet, on a broker with its default limit of 1 MiB for a record. */
+final class LargePolicyFaultIT {
+
+    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    @TempDir
+    Path folder;
+
+    /** Each cluster has other settings: the worst case. */
+    private static PolicySet fleet(int clusters) {
+        var usual = HealthPolicy.defaults("");
+        var health = new TreeMap<String, HealthPolicy>();
+        for (int i = 0; i < clusters; i++) {
+            health.put("tenant-%04d".formatted(i),
+                    new HealthPolicy("", usual.node(), new ClusterPolicy(3, 2, Duration.ofSeconds(60 + i))));
+        }
+        return PolicyJson.revised(new PolicySet(usual, health, DecisionPolicy.defaults("", List.of())));
+    }
+
+    @Test
+    void aThousandClustersWithDifferentSettingsArePublishedAndRead() throws Exception {
+        var fleet = fleet(1_000);
+        assertThat(PolicyJson.records(fleet, "test")).hasSizeGreaterThan(4);
+        try (var parts = RealParts.start(folder.resolve("parts"))) {
+            parts.createTopics(List.of(TOPICS.policies()));
+            try (var publisher = new EventPublisher(parts.kafka(), "test", parts.serdes().serializer());
+                    var table = PolicyTable.start(parts.kafka(), "test-policies", TOPICS, parts.serdes(), fleet(1))) {
+                new PolicyPublisher(publisher, TOPICS).publish(fleet(2), "test").join();
+                new PolicyPublisher(publisher, TOPICS).publish(fleet, "test").join();
+                assertThat(table.awaitCaughtUp(LIMIT)).isTrue();
+                assertThat(table.find(table.newest())).hasValue(fleet);
+                assertThat(table.initial().of(new ClusterId("tenant-0999")).cluster().minimumHealthy())
+                        .isEqualTo(Duration.ofSeconds(1_059));
+            }
+        }
+    }
+}
