@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class TakeOverFaultIT {
 
     private static final Duration START = Duration.ofSeconds(90);
-    /** Far above what {@code evenkeel bench takeover} measures, so that a busy machine does not fail the test. */
+    /** Far above the usual 7 to 10 s, so that a busy machine does not fail the test. */
     private static final Duration TAKEN_OVER = Duration.ofSeconds(30);
     /** .ci/full kills more often than every CI run does. */
     private static final int ROUNDS = System.getenv("EVENKEEL_FULL_TESTS") == null ? 3 : 20;

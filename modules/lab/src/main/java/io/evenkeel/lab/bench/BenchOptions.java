@@ -8,20 +8,14 @@ import java.util.function.Consumer;
  *
  * @param rounds number of rounds; 0 for the benchmark's default
  * @param quick small and within a minute: shows that the bench works, not how fast Evenkeel is
- * @param targets number of targets, if the benchmark supports that; 0 for its default
- * @param tls whether targets use https, if the benchmark supports that
  * @param progress receives lines for the user
  * @param evenkeel the command that starts Evenkeel, without a subcommand
  */
-public record BenchOptions(int rounds, boolean quick, int targets, boolean tls, Consumer<String> progress,
-        List<String> evenkeel) {
+public record BenchOptions(int rounds, boolean quick, Consumer<String> progress, List<String> evenkeel) {
 
     public BenchOptions {
         if (rounds < 0) {
             throw new IllegalArgumentException("--rounds must be 0 or more, was " + rounds);
-        }
-        if (targets < 0) {
-            throw new IllegalArgumentException("--targets must be 0 or more, was " + targets);
         }
         evenkeel = List.copyOf(evenkeel);
     }
@@ -30,14 +24,6 @@ public record BenchOptions(int rounds, boolean quick, int targets, boolean tls, 
     public int roundsOr(int usual, int whenQuick) {
         if (rounds > 0) {
             return rounds;
-        }
-        return quick ? whenQuick : usual;
-    }
-
-    /** The requested number of targets, or the default. */
-    public int targetsOr(int usual, int whenQuick) {
-        if (targets > 0) {
-            return targets;
         }
         return quick ? whenQuick : usual;
     }

@@ -25,9 +25,4 @@ public final class Rounds {
         int index = (int) Math.ceil(share * sorted.length) - 1;
         return sorted[Math.max(0, Math.min(index, sorted.length - 1))];
     }
-
-    /** The median of what the rounds have for a quantile. */
-    public static double median(Collection<? extends Collection<Double>> rounds, double share) {
-        return median(rounds.stream().map(round -> quantile(round, share)).toList());
-    }
 }

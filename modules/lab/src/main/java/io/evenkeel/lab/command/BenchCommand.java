@@ -4,12 +4,7 @@ import io.evenkeel.cli.OutputOption;
 import io.evenkeel.lab.bench.Bench;
 import io.evenkeel.lab.bench.BenchOptions;
 import io.evenkeel.lab.bench.Report;
-import io.evenkeel.lab.bench.kafka.AgentBench;
-import io.evenkeel.lab.bench.kafka.AlertsBench;
 import io.evenkeel.lab.bench.kafka.DetectionBench;
-import io.evenkeel.lab.bench.kafka.IdleBench;
-import io.evenkeel.lab.bench.kafka.MemoryBench;
-import io.evenkeel.lab.bench.kafka.TakeoverBench;
 import io.evenkeel.lab.bench.kafka.TopologyBench;
 import io.evenkeel.lab.bench.kafka.WritesBench;
 import java.util.Iterator;
@@ -27,12 +22,10 @@ import picocli.CommandLine.Spec;
 @Command(name = "bench", header = "Measure Evenkeel on this machine, and compare it", description = """
         With --check, it fails if a result is wrong, or a figure is worse by half than documented.""", footer = """
         evenkeel bench detection --quick
-        evenkeel bench agent --targets 5000 --tls
-        evenkeel bench idle --check""")
+        evenkeel bench writes --check""")
 public final class BenchCommand implements Callable<Integer> {
 
-    private static final List<Bench> BENCHES = List.of(new MemoryBench(), new TopologyBench(), new TakeoverBench(),
-            new DetectionBench(), new AgentBench(), new AlertsBench(), new IdleBench(), new WritesBench());
+    private static final List<Bench> BENCHES = List.of(new DetectionBench(), new TopologyBench(), new WritesBench());
 
     @Spec
     private CommandSpec spec;
@@ -44,11 +37,6 @@ public final class BenchCommand implements Callable<Integer> {
     private int rounds;
     @Option(names = "--quick", description = "a short run that shows that the bench works, not how fast Evenkeel is")
     private boolean quick;
-    @Option(names = "--targets", paramLabel = "N", defaultValue = "0",
-            description = "bench agent: number of targets; default: 2000")
-    private int targets;
-    @Option(names = "--tls", description = "bench agent: probe over https")
-    private boolean tls;
     @Option(names = "--check", description = "exit with 1 if a goal is missed")
     private boolean check;
     @Mixin
@@ -70,7 +58,7 @@ public final class BenchCommand implements Callable<Integer> {
                 .orElseThrow(() -> new ParameterException(spec.commandLine(), "there is no bench '" + name
                         + "'. There are: " + BENCHES.stream().map(Bench::name).collect(Collectors.joining(", "))));
         var err = spec.commandLine().getErr();
-        var options = new BenchOptions(rounds, quick, targets, tls, line -> {
+        var options = new BenchOptions(rounds, quick, line -> {
             err.println(line);
             err.flush();
         }, OwnCommandLine.serverWords());

@@ -11,14 +11,12 @@ import io.evenkeel.lab.bench.Rounds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
  * Measures the time from kill -9 of a process to DOWN on the public topic, with probes every 30 s, and the same for a
- * whole cluster to FAILED. The references are probes every second without confirmation, and Prometheus with
- * Alertmanager on the same nodes. Then checks that a pause of 400 ms and a reset of idle connections do not make a node
- * DOWN.
+ * whole cluster to FAILED. The reference is probes every second without confirmation. Then checks that a pause of 400
+ * ms and a reset of idle connections do not make a node DOWN.
  */
 public final class DetectionBench implements Bench {
 
@@ -34,7 +32,6 @@ public final class DetectionBench implements Bench {
     private final List<Double> confirmed = new ArrayList<>();
     private final List<Double> whole = new ArrayList<>();
     private final List<Double> plain = new ArrayList<>();
-    private final List<Double> alerted = new ArrayList<>();
 
     @Override
     public String name() {
@@ -46,20 +43,13 @@ public final class DetectionBench implements Bench {
         int kills = options.roundsOr(30, 5);
         int plainKills = Math.max(2, kills / 3);
         try (var kafka = KafkaWorld.start(options);
-                var world = new DetectionWorld(options, kafka, kills + SURVIVORS, plainKills + SURVIVORS, plainKills);
-                var hook = new AlertHook("instance")) {
-            var missing = Prometheus.missing();
-            missing.ifPresent(options::log);
-            if (missing.isEmpty()) {
-                Prometheus.alerting(kafka, world.plain().stream().map(WatchedNode::url).toList(),
-                        DetectionWorld.PLAIN_INTERVAL, DetectionWorld.PLAIN_TIMEOUT, hook.url());
-            }
+                var world = new DetectionWorld(options, kafka, kills + SURVIVORS, plainKills + SURVIVORS, plainKills)) {
             options.log("waiting until both vantages watch each node, 30 s at most");
             world.awaitWatched();
             for (int kill = 0; kill < kills; kill++) {
                 kill(options, world, kill);
                 if (kill < plainKills) {
-                    killPlain(options, world, kill, missing.isEmpty() ? Optional.of(hook) : Optional.empty());
+                    killPlain(options, world, kill);
                 }
             }
             world.awaitHealthy();
@@ -68,7 +58,7 @@ public final class DetectionBench implements Bench {
             }
             int afterPause = changes(world, world.pause(HANGS));
             int afterReset = changes(world, world.reset());
-            return figures(afterPause, afterReset, missing);
+            return figures(afterPause, afterReset);
         }
     }
 
@@ -93,20 +83,13 @@ public final class DetectionBench implements Bench {
         options.log("  whole cluster, kill %d: FAILED after %.0f ms".formatted(cluster + 1, whole.getLast()));
     }
 
-    private void killPlain(BenchOptions options, DetectionWorld world, int kill, Optional<AlertHook> hook)
-            throws Exception {
+    private void killPlain(BenchOptions options, DetectionWorld world, int kill) throws Exception {
         var node = world.plain().get(kill);
         long before = System.nanoTime();
         node.process().kill9();
         plain.add((await(world, node, now -> now.to() == NodeState.DOWN).nanos() - before) / 1e6);
-        String beside = "";
-        if (hook.isPresent()) {
-            Traffic.await(LIMIT, "the alert for " + node.url(), () -> hook.get().firedAt(node.url()).isPresent());
-            alerted.add((hook.get().firedAt(node.url()).orElseThrow() - before) / 1e6);
-            beside = ", Prometheus after %.0f ms".formatted(alerted.getLast());
-        }
-        options.log("  without confirmation, interval 1 s, kill %d: DOWN after %.0f ms%s".formatted(kill + 1,
-                plain.getLast(), beside));
+        options.log("  without confirmation, interval 1 s, kill %d: DOWN after %.0f ms".formatted(kill + 1,
+                plain.getLast()));
     }
 
     private static Transitions.Seen await(DetectionWorld world, WatchedNode node, Predicate<NodeTransition> wanted)
@@ -122,7 +105,7 @@ public final class DetectionBench implements Bench {
         return (int) world.transitions().of(node).stream().filter(now -> now.to() != NodeState.UP).count();
     }
 
-    private List<Figure> figures(int afterPause, int afterReset, Optional<String> missing) {
+    private List<Figure> figures(int afterPause, int afterReset) {
         String n = ", n = " + confirmed.size();
         double slowArithmetic = arithmetic(DetectionWorld.SLOW_INTERVAL);
         var figures = new ArrayList<Figure>();
@@ -144,12 +127,6 @@ public final class DetectionBench implements Bench {
                 most));
         figures.add(Figure.of("not UP after a pause of 400 ms", "events", afterPause, Goal.atMost(0)));
         figures.add(Figure.of("not UP after the reset of its idle connections", "events", afterReset, Goal.atMost(0)));
-        if (missing.isEmpty()) {
-            figures.add(Figure.beside("1 s, no confirmation, p50, beside Prometheus to webhook", "ms",
-                    Rounds.median(plain), Rounds.median(alerted)));
-            figures.add(Figure.beside("30 s, confirmed, p50, beside Prometheus at 1 s", "ms", Rounds.median(confirmed),
-                    Rounds.median(alerted)));
-        }
         return figures;
     }
 

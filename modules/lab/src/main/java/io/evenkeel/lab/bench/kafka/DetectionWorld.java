@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,7 +29,7 @@ final class DetectionWorld implements AutoCloseable {
     static final String PLAIN = "plain";
     static final Duration SLOW_INTERVAL = Duration.ofSeconds(30);
     static final Duration PLAIN_INTERVAL = Duration.ofSeconds(1);
-    static final Duration PLAIN_TIMEOUT = Duration.ofMillis(900);
+    private static final Duration PLAIN_TIMEOUT = Duration.ofMillis(900);
     static final int THRESHOLD = 3;
     private static final int NODES_OF_WHOLE = 3;
 
@@ -63,8 +62,8 @@ final class DetectionWorld implements AutoCloseable {
         reset = new NodeFarm(SLOW, port, number, 1);
         firstOfWhole = number + 1;
         for (int i = 0; i < wholeClusters; i++) {
-            whole.add(world.program(whole(i), NodeFarm.command(whole(i), port, firstOfWhole + i * NODES_OF_WHOLE,
-                    NODES_OF_WHOLE, Optional.empty())));
+            whole.add(world.program(whole(i),
+                    NodeFarm.command(whole(i), port, firstOfWhole + i * NODES_OF_WHOLE, NODES_OF_WHOLE)));
         }
         for (String url : urls().toList()) {
             Traffic.await(START, "the start of " + url, () -> headerOf(url) >= 0);
@@ -148,7 +147,7 @@ final class DetectionWorld implements AutoCloseable {
     }
 
     private String configuration() {
-        return world.connections("run", "{}") + """
+        return world.connections("run") + """
                 vantages: [{name: %s, zone: zone-1}, {name: %s, zone: zone-2}]
                 agent: {health: {enabled: false}, metrics: {enabled: false}}
                 decision: {armed: false}

@@ -1,7 +1,5 @@
 package io.evenkeel.lab.bench.kafka;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
@@ -27,7 +25,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 
 /** A broker, a schema registry and processes for one benchmark. {@link #close} ends and deletes them. */
@@ -36,8 +33,6 @@ final class KafkaWorld implements AutoCloseable {
     static final Topics TOPICS = new Topics();
     /** The topic of the references, with as many partitions as the topics of HEALTH. */
     static final TopicSpec REFERENCE = topic("bench-reference");
-    /** The output of {@link CommitFloor}. */
-    static final TopicSpec FLOOR = topic("bench-floor");
     /** The output of {@link PassThrough}. */
     static final TopicSpec PASSED = topic("bench-passed");
 
@@ -73,7 +68,7 @@ final class KafkaWorld implements AutoCloseable {
             world.broker.start();
             try (var admin = Admin.create(world.kafka.admin("bench"))) {
                 var topics = new ArrayList<>(TOPICS.all());
-                topics.addAll(List.of(REFERENCE, FLOOR, PASSED));
+                topics.addAll(List.of(REFERENCE, PASSED));
                 TopicBootstrap.ensure(admin, topics, (short) 1);
             }
             return world;
@@ -104,10 +99,6 @@ final class KafkaWorld implements AutoCloseable {
         return node.url();
     }
 
-    long brokerPid() {
-        return broker.pid().orElseThrow(() -> new IllegalStateException("the broker has ended, see " + broker.log()));
-    }
-
     /** Starts a program. Its output goes to {@code <name>.log} in the folder. */
     ChildProcess program(String name, List<String> command) {
         return processes.start(new ChildCommand(name, command, Map.of(), folder, folder.resolve(name + ".log")));
@@ -123,32 +114,6 @@ final class KafkaWorld implements AutoCloseable {
     /** A producer and readers that share this world's broker. */
     Traffic traffic() {
         return new Traffic(this);
-    }
-
-    /**
-     * Starts {@code evenkeel run} in dry run.
-     *
-     * @param more further lines of the configuration, after the list of clusters; may be empty
-     */
-    ChildProcess run(String name, List<String> jvmOptions, String more) throws IOException {
-        return run(name, jvmOptions, "{}", more);
-    }
-
-    /** @param properties the value of {@code kafka.properties} */
-    ChildProcess run(String name, List<String> jvmOptions, String properties, String more) throws IOException {
-        var config = Files.writeString(folder.resolve(name + ".yaml"), configuration(name, properties) + more, UTF_8);
-        return evenkeel(name, jvmOptions, List.of("run", "--config", config.toString()));
-    }
-
-    /**
-     * Lines of the configuration for more clusters.
-     *
-     * @param health the value of {@code clusters[].health}
-     */
-    static String clusters(List<String> ids, String health) {
-        return ids.stream().map(id -> """
-                  - {id: %s, seeds: ["http://127.0.0.1:1"], health: %s}
-                """.formatted(id, health)).collect(Collectors.joining());
     }
 
     /** @param config path of the configuration file */
@@ -170,26 +135,13 @@ final class KafkaWorld implements AutoCloseable {
     }
 
     /** The lines that each configuration needs: where the broker, the registry and the files of a process are. */
-    String connections(String name, String properties) {
+    String connections(String name) {
         return """
-                kafka: {bootstrapServers: "%s", replicationFactor: 1, stateFolder: %s, properties: %s}
+                kafka: {bootstrapServers: "%s", replicationFactor: 1, stateFolder: %s}
                 schemaRegistry: {url: "%s", autoRegister: true}
                 actions: {home: %s}
-                """.formatted(broker.bootstrapServers(), folder.resolve("state-" + name), properties,
+                """.formatted(broker.bootstrapServers(), folder.resolve("state-" + name),
                 wire.settings().get("schema.registry.url"), folder);
-    }
-
-    private String configuration(String name, String properties) {
-        return connections(name, properties) + """
-                vantages:
-                  - {name: vantage-a, zone: eu-west-1a}
-                  - {name: vantage-b, zone: eu-west-1b}
-                  - {name: vantage-c, zone: eu-west-1c}
-                decision: {armed: false}
-                metrics: {enabled: false}
-                clusters:
-                  - {id: unused, seeds: ["http://127.0.0.1:1"]}
-                """;
     }
 
     /**

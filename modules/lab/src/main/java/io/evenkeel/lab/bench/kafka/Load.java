@@ -3,26 +3,14 @@ package io.evenkeel.lab.bench.kafka;
 import io.evenkeel.lab.bench.Fleet;
 import java.util.concurrent.locks.LockSupport;
 
-/** Sends healthy results of a fleet at a fixed rate until it is closed. */
-final class Load implements AutoCloseable {
+/** Sends the targets of a fleet, and healthy results of them. */
+final class Load {
 
     private static final long SLICE_NANOS = 5_000_000;
     /** Nodes a second during the start. A broker on two shared cores can't handle more. */
     private static final int COMING_UP_PER_SECOND = 40_000;
 
-    private final Fleet fleet;
-    private final Traffic traffic;
-    private final int perSecond;
-    private final Thread thread;
-    private volatile boolean ended;
-
-    /** Send the fleet's targets first. */
-    Load(Fleet fleet, Traffic traffic, int perSecond) {
-        this.fleet = fleet;
-        this.traffic = traffic;
-        this.perSecond = perSecond;
-        thread = Thread.ofPlatform().daemon().name("bench-load").start(this::run);
-    }
+    private Load() {}
 
     static void expect(Fleet fleet, Traffic traffic) {
         var pace = new RateLimit(COMING_UP_PER_SECOND);
@@ -62,29 +50,6 @@ final class Load implements AutoCloseable {
             if (early > SLICE_NANOS) {
                 LockSupport.parkNanos(early);
             }
-        }
-    }
-
-    private void run() {
-        long begin = System.nanoTime();
-        long all = (long) fleet.targets() * Fleet.vantages();
-        long sent = 0;
-        while (!ended) {
-            long due = (System.nanoTime() - begin) * perSecond / 1_000_000_000;
-            for (; sent < due && !ended; sent++) {
-                send(fleet, traffic, sent % all, 1_000 + sent / all);
-            }
-            LockSupport.parkNanos(SLICE_NANOS);
-        }
-    }
-
-    @Override
-    public void close() {
-        ended = true;
-        try {
-            thread.join();
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
         }
     }
 }

@@ -33,26 +33,13 @@ record SoloNode(int number) {
         return List.of(found);
     }
 
-    static List<String> clustersByPartition() {
-        return CLUSTER_OF_PARTITION;
-    }
-
     NodeId node() {
         return new NodeId(new ClusterId(CLUSTER_OF_PARTITION.get(number % Topics.SPREAD)), "node-" + number);
     }
 
     NodeTarget target() {
-        return target(NodeTarget.Phase.EXPECTED);
-    }
-
-    /** The target of a node that is retired. */
-    NodeTarget retired() {
-        return target(NodeTarget.Phase.RETIRED);
-    }
-
-    private NodeTarget target(NodeTarget.Phase phase) {
         return new NodeTarget(node(), "i-1", "http://127.0.0.1:1", VANTAGE.zone(), List.of("data"), "",
-                List.of(VANTAGE), phase);
+                List.of(VANTAGE), NodeTarget.Phase.EXPECTED);
     }
 
     ProbeResult healthy(long counter) {

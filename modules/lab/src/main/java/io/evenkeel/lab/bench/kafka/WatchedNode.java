@@ -8,7 +8,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * A process that simulates one node.
@@ -20,7 +19,7 @@ record WatchedNode(String cluster, String name, int port, ChildProcess process) 
     static WatchedNode start(KafkaWorld world, String cluster, int number, int port) {
         String name = NodeFarm.address(number);
         return new WatchedNode(cluster, name, port,
-                world.program(cluster + "-" + name, NodeFarm.command(cluster, port, number, 1, Optional.empty())));
+                world.program(cluster + "-" + name, NodeFarm.command(cluster, port, number, 1)));
     }
 
     String url() {

@@ -21,6 +21,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +73,7 @@ public final class WritesBench implements Bench {
                 }
                 var writer = round.startWriter();
                 own.add(round.awaitApplied(round.topic().name() + ".primary", () -> KafkaWorld.requireAlive(writer)));
-                resident = Math.max(resident, ProcessUse.residentMebibytes(writer));
+                resident = Math.max(resident, residentMebibytes(writer));
                 writer.kill9();
                 round.countAndDelete();
                 if (number % 2 == 1) {
@@ -121,7 +122,7 @@ public final class WritesBench implements Bench {
         ChildProcess startWriter() throws IOException {
             createIndex();
             var config = Files.writeString(world.folder().resolve(index + ".yaml"),
-                    world.connections(index, "{}")
+                    world.connections(index)
                             + """
                                     vantages: [{name: a, zone: a}]
                                     clusters: [{id: primary, seeds: ["%s"]}, {id: standby, seeds: ["http://127.0.0.1:1"]}]
@@ -214,5 +215,15 @@ public final class WritesBench implements Bench {
             }
             Indices.delete(cluster, index);
         }
+    }
+
+    /** Reads /proc, so it needs Linux. */
+    private static double residentMebibytes(ChildProcess process) throws IOException {
+        return Files.readAllLines(Path.of("/proc", Long.toString(process.pid()), "status"))
+                .stream()
+                .filter(line -> line.startsWith("VmRSS:"))
+                .findFirst()
+                .map(line -> Double.parseDouble(line.replaceAll("\\D", "")) / 1024)
+                .orElseThrow();
     }
 }

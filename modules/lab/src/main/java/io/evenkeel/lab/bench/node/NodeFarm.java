@@ -11,72 +11,43 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
-import javax.net.ssl.SSLContext;
 
 /**
  * Simulates the nodes of a cluster. Each address 127.0.x.y is a node with that name, and all use the same port.
- * Responds to every request like a healthy node, and keeps connections open. The headers {@link #WAITING} and
- * {@link #REQUESTS} of each response have counters of the farm.
+ * Responds to every request like a healthy node, and keeps connections open.
  */
 public final class NodeFarm implements AutoCloseable {
 
     /** Header with the number of idle connections. */
     public static final String WAITING = "X-Farm-Waiting";
-    /** Header with the number of requests, including this one. */
-    public static final String REQUESTS = "X-Farm-Requests";
 
     /** Nodes whose addresses differ only in the last number. */
-    static final int BLOCK = 250;
+    private static final int BLOCK = 250;
     /** 127.0.1.1 to 127.0.255.250. */
     private static final int MOST = 255 * BLOCK;
 
     private final String cluster;
-    private final Optional<FarmTls> tls;
-    private final Map<Integer, SSLContext> contexts = new HashMap<>();
     private final List<ServerSocket> listeners = new ArrayList<>();
     private final Set<Socket> waiting = ConcurrentHashMap.newKeySet();
-    private final LongAdder requests = new LongAdder();
 
     /**
-     * Starts to serve, without TLS.
+     * Starts to serve.
      *
      * @param first number of the first node, from 0
      * @param count number of nodes
      * @throws IOException when an address or the port is in use
      */
     public NodeFarm(String cluster, int port, int first, int count) throws IOException {
-        this(cluster, port, first, count, Optional.empty());
-    }
-
-    private NodeFarm(String cluster, int port, int first, int count, Optional<FarmTls> tls) throws IOException {
         this.cluster = cluster;
-        this.tls = tls;
         for (int node = first; node < first + count; node++) {
             var listener = new ServerSocket();
             listeners.add(listener);
             listener.bind(new InetSocketAddress(InetAddress.ofLiteral(address(node)), port), 512);
-            var context = context(node);
-            Thread.ofVirtual().start(() -> accept(listener, context));
+            Thread.ofVirtual().start(() -> accept(listener));
         }
-    }
-
-    private Optional<SSLContext> context(int node) throws IOException {
-        if (tls.isEmpty()) {
-            return Optional.empty();
-        }
-        var made = contexts.get(node / BLOCK);
-        if (made == null) {
-            made = tls.get().serving(node);
-            contexts.put(node / BLOCK, made);
-        }
-        return Optional.of(made);
     }
 
     /** Address and name of a node. */
@@ -87,26 +58,17 @@ public final class NodeFarm implements AutoCloseable {
         return "127.0." + (1 + node / BLOCK) + "." + (1 + node % BLOCK);
     }
 
-    /**
-     * The command line of a farm in a process of its own.
-     *
-     * @param tls certificates for https; empty for http
-     */
-    public static List<String> command(String cluster, int port, int first, int count, Optional<FarmTls> tls) {
-        // A connection with TLS takes 40 kB.
-        int megabytes = 32 + count / (tls.isPresent() ? 15 : 50);
-        var words = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx" + megabytes + "m", "-cp",
-                System.getProperty("java.class.path"), NodeFarm.class.getName(), cluster, Integer.toString(port),
-                Integer.toString(first), Integer.toString(count)));
-        tls.ifPresent(made -> words.add(made.folder().toString()));
-        return words;
+    /** The command line of a farm in a process of its own. */
+    public static List<String> command(String cluster, int port, int first, int count) {
+        return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1", "-Xmx32m", "-cp", System.getProperty("java.class.path"),
+                NodeFarm.class.getName(), cluster, Integer.toString(port), Integer.toString(first),
+                Integer.toString(count));
     }
 
     public static void main(String[] arguments) throws Exception {
-        var tls = arguments.length > 4 ? Optional.of(new FarmTls(Path.of(arguments[4]))) : Optional.<FarmTls>empty();
         try (var _ = new NodeFarm(arguments[0], Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]),
-                Integer.parseInt(arguments[3]), tls)) {
+                Integer.parseInt(arguments[3]))) {
             Thread.currentThread().join();
         }
     }
@@ -122,34 +84,20 @@ public final class NodeFarm implements AutoCloseable {
         return reset;
     }
 
-    private void accept(ServerSocket listener, Optional<SSLContext> context) {
+    private void accept(ServerSocket listener) {
         try {
             while (true) {
                 var connection = listener.accept();
-                Thread.ofVirtual().start(() -> serve(connection, context));
+                Thread.ofVirtual().start(() -> serve(connection));
             }
         } catch (IOException _) {
             // The farm was closed.
         }
     }
 
-    private void serve(Socket accepted, Optional<SSLContext> context) {
-        try (accepted; var connection = secured(accepted, context)) {
+    private void serve(Socket connection) {
+        try (connection) {
             connection.setTcpNoDelay(true);
-            serve(connection);
-        } catch (IOException _) {
-            // The client has closed it.
-        }
-    }
-
-    private static Socket secured(Socket accepted, Optional<SSLContext> context) throws IOException {
-        return context.isEmpty()
-                ? accepted
-                : context.get().getSocketFactory().createSocket(accepted, InputStream.nullInputStream(), true);
-    }
-
-    private void serve(Socket connection) throws IOException {
-        try {
             String body = "{\"cluster_name\":\"" + cluster + "\",\"nodes\":{\"x\":{\"name\":\""
                     + connection.getLocalAddress().getHostAddress() + "\"}},\"status\":\"green\",\"timed_out\":false,"
                     + "\"_shards\":{\"failed\":0}}";
@@ -158,13 +106,14 @@ public final class NodeFarm implements AutoCloseable {
                 // The probe of a cluster needs a master. Discovery would believe that this node is the only member.
                 String content = path.startsWith("/_cluster/state/version") ? "{\"master_node\":\"x\"}" : body;
                 waiting.remove(connection);
-                requests.increment();
                 String answer = "HTTP/1.1 200 OK\r\nX-elastic-product: Elasticsearch\r\n"
                         + "content-type: application/json\r\ncontent-length: " + content.length() + "\r\n" + WAITING
-                        + ": " + waiting.size() + "\r\n" + REQUESTS + ": " + requests.sum() + "\r\n\r\n" + content;
+                        + ": " + waiting.size() + "\r\n\r\n" + content;
                 connection.getOutputStream().write(answer.getBytes(US_ASCII));
                 waiting.add(connection);
             }
+        } catch (IOException _) {
+            // The client has closed it.
         } finally {
             waiting.remove(connection);
         }
