@@ -170,11 +170,12 @@ final class EvenkeelProcesses {
     private ChildProcess start(String name, Role role, List<String> jvm, List<String> arguments) {
         var command = new ArrayList<>(evenkeel);
         command.addAll(1, jvm);
+        // A killed JVM leaves the native libraries that it has unpacked. The last value of a property counts.
+        command.add(command.indexOf("-cp"), "-Djava.io.tmpdir=" + processes.folder());
         command.addAll(arguments);
         command.addAll(List.of("--config", config.toString()));
-        var folder = processes.folder();
-        return processes.start(new ChildCommand(name, command, environment(role), folder,
-                folder.resolve("logs").resolve(name + ".log")));
+        return processes
+                .start(new ChildCommand(name, command, environment(role), processes.folder(), processes.log(name)));
     }
 
     /** With the variables by which the AWS SDK finds the lab's endpoint. */

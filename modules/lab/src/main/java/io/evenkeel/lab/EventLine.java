@@ -6,6 +6,7 @@ import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.notification.Notification;
@@ -20,6 +21,18 @@ public final class EventLine {
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS").withZone(ZoneId.systemDefault());
 
     private EventLine() {}
+
+    /** Comparisons, heartbeats and notifications for programs. In a log, they would hide everything else. */
+    static boolean isRoutine(LabEvents.Seen seen) {
+        return switch (seen.event()) {
+            case Notification notification ->
+                notification.kind() == Notification.Kind.HEARTBEAT || notification.kind() == Notification.Kind.EVENT;
+            case Delivery delivery -> delivery.incident().equals(Notification.HEARTBEATS)
+                    || delivery.incident().startsWith(Notification.EVENTS);
+            case DataComparison _ -> true;
+            default -> false;
+        };
+    }
 
     public static String of(LabEvents.Seen seen) {
         return switch (seen.event()) {

@@ -1,13 +1,6 @@
 package io.evenkeel.lab;
 
-import io.evenkeel.core.alert.Delivery;
-import io.evenkeel.core.facts.DataComparison;
-import io.evenkeel.core.notification.Notification;
 import io.evenkeel.embedded.registry.SchemaRegistry;
-import io.evenkeel.events.Topics;
-import io.evenkeel.events.kafka.TopicBootstrap;
-import io.evenkeel.events.rights.Rights;
-import io.evenkeel.events.rights.Role;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.testkit.aws.AutoScalingGroupSpec;
 import io.evenkeel.testkit.aws.AutoScalingInstance;
@@ -22,7 +15,6 @@ import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
 import io.evenkeel.testkit.elasticsearch.Engine;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.kafka.KafkaBroker;
-import io.evenkeel.testkit.kafka.SecuredKafka;
 import io.evenkeel.testkit.process.ChildProcess;
 import io.evenkeel.testkit.process.FreePorts;
 import io.evenkeel.testkit.process.LabException;
@@ -43,7 +35,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.admin.Admin;
 
 /**
  * A running lab. {@link #start} returns when both clusters are green and Evenkeel reports them as HEALTHY.
@@ -52,8 +43,6 @@ import org.apache.kafka.clients.admin.Admin;
 public final class Lab implements AutoCloseable {
 
     static final String STANDBY_NAME = "lab-standby";
-    /** Of a secured Kafka. */
-    private static final int BROKERS = 3;
     private static final Duration GREEN_WITHIN = Duration.ofMinutes(5);
     private static final Duration HEALTHY_WITHIN = Duration.ofMinutes(5);
 
@@ -64,8 +53,6 @@ public final class Lab implements AutoCloseable {
     private final PrimaryCluster.Ports ports;
     private final PrimaryCluster primary;
     private final ElasticsearchNode standby;
-    /** Without a login. */
-    private final String bootstrapServers;
     private final SchemaRegistry registry;
     private final LabReceiver receiver;
     private final AwsEndpoint aws;
@@ -80,16 +67,17 @@ public final class Lab implements AutoCloseable {
     private final LoadBalancer balancer;
     private final Copier copier;
     private final LabRegions regions;
-    private final KafkaBroker broker;
+    private final LabKafka kafka;
     private final LabDashboard dashboard = LabDashboard.choose();
 
     private Lab(LabOptions options) {
         this.options = options;
-        folder = LabFolder.create();
-        processes = started(LabProcesses.over(folder));
+        folder = options.folder();
+        processes = LabProcesses.over(folder);
+        started.push(processes::kill9);
         boolean complete = false;
         try {
-            options.progress().accept("unpacking " + options.engine() + " into " + folder);
+            options.progress().accept("starting Kafka, a simulated AWS, and two clusters of " + options.engine());
             var distribution = ElasticsearchDistribution.unpack(folder, options.engine(), LabPlan.certifiedHosts());
             var access = new ClusterAccess(distribution, folder);
             ports = PrimaryCluster.Ports.free(options.layout());
@@ -97,13 +85,8 @@ public final class Lab implements AutoCloseable {
             primary = new PrimaryCluster(distribution, processes, ports);
             standby = new ElasticsearchNode(ElasticsearchNodeSpec.alone("standby-1", STANDBY_NAME,
                     LabPlan.standbyHost(), ports.http(), ports.transport(), "us-west-2a"), distribution, processes);
-            options.progress().accept("starting Kafka, a schema registry, 3 masters, 2 data nodes and a standby");
             primary.masters().forEach(ElasticsearchNode::start);
             standby.start();
-            broker = new KafkaBroker(processes);
-            var secured = options.secured() ? started(new SecuredKafka(processes, BROKERS)) : null;
-            bootstrapServers = secured == null ? startBroker() : secured.bootstrapServers();
-            var kafka = secured == null ? Map.of("bootstrap.servers", bootstrapServers) : logins(secured);
             registry = started(new SchemaRegistry(folder.resolve("schema-registry.json")));
             registry.start();
             receiver = started(new LabReceiver());
@@ -111,12 +94,14 @@ public final class Lab implements AutoCloseable {
             dns = started(DnsServer.start(aws.publishedZones(), 0));
             var instances = aws.defineGroup(new AutoScalingGroupSpec(LabPlan.DATA_GROUP, 2, 4, 2,
                     LabPlan.ZONES.subList(0, 2), Duration.ZERO, Map.of("evenkeel-cluster", LabPlan.PRIMARY.value())));
+            // All six nodes start in the background, while this thread starts the rest.
+            kafka = started(new LabKafka(processes, options.secured()));
+            options.progress().accept("Kafka is up");
             provision = new AwsProvision(aws.uri(), options.layout().home(), ports.health(), options.realTimes());
             made = provision.make(options.strategy(), receiver.snsEndpoint());
             balancer =
                     started(new LoadBalancer(LabPlan.balancerHost(), ports.http(), this::livingUrls, network::drops));
-            config = writeConfig(kafka, access);
-            options.progress().accept("configuration of the pipeline: " + config);
+            config = writeConfig(access);
             own = new EvenkeelProcesses(options.evenkeel(), processes, config, aws.uri(), options.layout().home());
             regions = new LabRegions(options.layout(), primary, network, own, aws.faults());
             boolean startsLate = access.isSecured() || usesAlarm();
@@ -141,18 +126,21 @@ public final class Lab implements AutoCloseable {
             copier = startCopier(LabPlan.DNS_NAME, Indices.ORDERS_INDEX, Indices.DRILL_INDEX);
             started(new LabFaults(primary, regions, processes));
             serdes = started(new EventSerdes(Map.of("schema.registry.url", registry.url().toString())));
-            events = started(followEvents());
+            events = started(kafka.followEvents(serdes, this::log));
             view = new LabView(events);
-            own.arm();
-            own.startWriter();
+            options.progress().accept("starting Evenkeel's agents in three zones");
             startAgents();
-            options.progress().accept("waiting for the pipeline to see 6 nodes up and 2 clusters healthy");
+            own.startWriter();
+            Indices.takeSnapshot(primaryUrl());
+            own.arm();
+            options.progress().accept("Evenkeel is armed; waiting until it reports both clusters as healthy");
             awaitInOrder();
             complete = true;
         } catch (IOException failed) {
             throw new LabException("can't write below " + folder + ": " + failed.getMessage(), failed);
         } finally {
             if (!complete) {
+                keepLogs();
                 close();
             }
         }
@@ -213,80 +201,33 @@ public final class Lab implements AutoCloseable {
         }
     }
 
-    private String startBroker() {
-        broker.start();
-        return broker.bootstrapServers();
-    }
-
-    /** Creates a user for each role, and returns the settings of their clients. */
-    private static Map<String, String> logins(SecuredKafka secured) {
-        try {
-            for (var role : List.of(Role.RUN, Role.AGENT, Role.WRITER, Role.SERVE, Role.OPERATOR)) {
-                secured.users()
-                        .addUser(EvenkeelProcesses.user(role), "lab-secret",
-                                Rights.acls(EvenkeelProcesses.user(role), role, new Topics()));
-            }
-            // A drill queues writes.
-            for (var right : Rights.of(Role.PRODUCER, new Topics())) {
-                secured.users().grant(right.acls(EvenkeelProcesses.user(Role.OPERATOR)));
-            }
-        } catch (Exception failed) {
-            throw new LabException("can't create a user on Kafka: " + failed.getMessage(), failed);
-        }
-        return secured.listener()
-                .clientSettings("${" + EvenkeelProcesses.USER + ":-" + EvenkeelProcesses.user(Role.OPERATOR) + "}",
-                        "lab-secret");
-    }
-
-    private int replicas() {
-        return options.secured() ? BROKERS : 1;
-    }
-
-    private Path writeConfig(Map<String, String> kafka, ClusterAccess access) throws IOException {
-        return new LabConfig(kafka, replicas(), registry.url(), ports.http(), options.strategy(), options.layout(),
-                made, dns.address().getHostString() + ":" + dns.address().getPort(), receiver, folder, access,
-                dashboard, aws.uri(), options.realTimes()).write();
+    private Path writeConfig(ClusterAccess access) throws IOException {
+        return new LabConfig(kafka.clientSettings(), kafka.replicas(), registry.url(), ports.http(), options.strategy(),
+                options.layout(), made, dns.address().getHostString() + ":" + dns.address().getPort(), receiver, folder,
+                access, dashboard, aws.uri(), options.realTimes()).write();
     }
 
     private void awaitGreen(CompletableFuture<Void> instances) {
         try {
             instances.get(GREEN_WITHIN.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException failed) {
-            throw new LabException("the data nodes did not start within " + GREEN_WITHIN.toSeconds() + " s; see "
-                    + folder.resolve("elasticsearch"), failed);
+            throw new LabException(
+                    "the data nodes did not start within " + GREEN_WITHIN.toSeconds() + " s; see " + logs(), failed);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new LabException("interrupted", interrupted);
         }
-        var took = ElasticsearchHealth.awaitGreen(primary.all(), GREEN_WITHIN, _ -> {});
+        ElasticsearchHealth.awaitGreen(primary.all(), GREEN_WITHIN, _ -> {});
         ElasticsearchHealth.awaitGreen(List.of(standby), GREEN_WITHIN, _ -> {});
-        options.progress().accept("both clusters are green (the last took " + took.toSeconds() + " s more)");
-        Indices.fill(primary.masters().getFirst().url(), 1);
-        Indices.fill(standby.url(), 0);
-        Indices.takeSnapshot(primaryUrl());
+        options.progress().accept("both clusters are green: a primary with five nodes, and a standby with one");
+        Map.of(primaryUrl(), 1, standby.url(), 0)
+                .entrySet()
+                .parallelStream()
+                .forEach(cluster -> Indices.fill(cluster.getKey(), cluster.getValue()));
     }
 
-    private LabEvents followEvents() {
-        try (var admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers))) {
-            TopicBootstrap.ensure(admin, new Topics().all(), (short) replicas());
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new LabException("interrupted", interrupted);
-        }
-        return new LabEvents(bootstrapServers, serdes, this::log);
-    }
-
-    /** Hides comparisons, heartbeats and notifications for programs, since they would hide everything else. */
     private void log(LabEvents.Seen seen) {
-        boolean noise = switch (seen.event()) {
-            case Notification notification ->
-                notification.kind() == Notification.Kind.HEARTBEAT || notification.kind() == Notification.Kind.EVENT;
-            case Delivery delivery -> delivery.incident().equals(Notification.HEARTBEATS)
-                    || delivery.incident().startsWith(Notification.EVENTS);
-            case DataComparison _ -> true;
-            default -> false;
-        };
-        if (!noise) {
+        if (!EventLine.isRoutine(seen)) {
             options.log().accept(EventLine.of(seen));
         }
     }
@@ -308,7 +249,7 @@ public final class Lab implements AutoCloseable {
                 own.requireAlive();
                 if (System.nanoTime() > deadline) {
                     throw new LabException(failure + " within " + limit.toSeconds() + " s: " + String.join(", ", still)
-                            + "; see " + folder.resolve("logs"));
+                            + "; see " + logs());
                 }
                 Thread.sleep(Duration.ofMillis(200));
             }
@@ -390,7 +331,7 @@ public final class Lab implements AutoCloseable {
 
     /** It does not run in a lab with a secured Kafka. */
     public KafkaBroker broker() {
-        return broker;
+        return kafka.broker();
     }
 
     /** @param there false if AWS cannot launch any data node from now on */
@@ -524,10 +465,20 @@ public final class Lab implements AutoCloseable {
 
     /** The addresses of all parts, also as environment variables. */
     public LabAddresses addresses() {
-        return new LabAddresses(ProcessHandle.current().pid(), folder.toString(), bootstrapServers,
+        return new LabAddresses(ProcessHandle.current().pid(), folder.toString(), kafka.bootstrapServers(),
                 registry.url().toString(), primary.masters().stream().map(node -> node.url().toString()).toList(),
                 List.of(standby.url().toString()), aws.uri().toString(), "127.0.0.1:" + dns.address().getPort(),
                 LabPlan.DNS_NAME + ":" + ports.http(), own.healthUrls(), config.toString(), dashboard.signInUrl());
+    }
+
+    /** The folder with the log of each process. */
+    public Path logs() {
+        return LabProcesses.logs(folder);
+    }
+
+    /** Lets {@link #logs} outlive the lab. */
+    public void keepLogs() {
+        processes.keepLogs();
     }
 
     @Override

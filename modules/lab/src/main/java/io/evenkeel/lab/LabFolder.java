@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** The temporary folder with all files of a lab. It is deleted when the lab ends. */
-final class LabFolder {
+/** The temporary folder with all files of a lab. It is deleted when the lab ends. After a failure, its logs stay. */
+public final class LabFolder {
 
     private static final long DISK_NEEDED_BYTES = 2L << 30;
 
@@ -18,7 +18,7 @@ final class LabFolder {
      *
      * @throws LabException if that fails or the disk is nearly full
      */
-    static Path create() {
+    public static Path create() {
         try {
             // Elasticsearch runs as another user when the lab runs as root: it must be able to reach its files.
             var folder = Files.createTempDirectory("evenkeel-lab-",

@@ -1,12 +1,14 @@
 package io.evenkeel.lab;
 
 import io.evenkeel.testkit.elasticsearch.Engine;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
  * Options for the start of a lab.
  *
+ * @param folder from {@link LabFolder#create}
  * @param evenkeel the command that starts Evenkeel, without a subcommand
  * @param strategy how a failover moves the service's DNS name
  * @param layout the Regions of Evenkeel and its agents
@@ -16,7 +18,7 @@ import java.util.function.Consumer;
  * @param progress receives a line for each step of the start
  * @param log receives a line for each event after the start
  */
-public record LabOptions(List<String> evenkeel, LabDnsStrategy strategy, LabLayout layout, Engine engine,
+public record LabOptions(Path folder, List<String> evenkeel, LabDnsStrategy strategy, LabLayout layout, Engine engine,
         boolean secured, boolean realTimes, Consumer<String> progress, Consumer<String> log) {
     public LabOptions {
         evenkeel = List.copyOf(evenkeel);

@@ -2,6 +2,7 @@ package io.evenkeel.lab.command;
 
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.lab.Lab;
+import io.evenkeel.lab.LabFolder;
 import io.evenkeel.server.process.ShutdownSignal;
 import io.evenkeel.testkit.process.LabException;
 import java.io.IOException;
@@ -67,7 +68,10 @@ public final class LabCommand implements Callable<Integer> {
                 flushed(out).accept(line);
             }
         };
-        try (var signal = new ShutdownSignal(); var lab = flags.start(flushed(out), log)) {
+        var folder = LabFolder.create();
+        try (var signal = new ShutdownSignal();
+                var _ = flags.openLog(folder);
+                var lab = flags.start(folder, flushed(out), log)) {
             lab.startDashboard();
             RunningLab.remember(lab.addresses());
             describe(out, lab);

@@ -6,6 +6,9 @@ import io.evenkeel.lab.LabLayout;
 import io.evenkeel.lab.LabOptions;
 import io.evenkeel.lab.scenario.Scenario;
 import io.evenkeel.testkit.elasticsearch.Engine;
+import io.evenkeel.testkit.process.LabProcesses;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,8 @@ final class LabFlags {
     @Option(names = "--real-times",
             description = "use the default times of Evenkeel and Route 53, for drills that measure them")
     private boolean realTimes;
+    @Option(names = "--verbose", description = "also print the lab's log, with each message to the pager and the chat")
+    private boolean verbose;
 
     private LabDnsStrategy strategy() {
         return strategy == null ? LabDnsStrategy.HEALTH_CHECK : strategy;
@@ -64,16 +69,21 @@ final class LabFlags {
     /** The same options for another process. */
     List<String> words() {
         return List.of("--dns-strategy=" + strategy(), "--regions=" + layout(), "--engine=" + engine,
-                "--secured=" + secured, "--real-times=" + realTimes);
+                "--secured=" + secured, "--real-times=" + realTimes, "--verbose=" + verbose);
+    }
+
+    LabLog openLog(Path folder) throws IOException {
+        return new LabLog(folder, verbose);
     }
 
     /** Starts a lab. Each line of progress begins with the seconds so far. */
-    Lab start(Consumer<String> progress, Consumer<String> log) {
+    Lab start(Path folder, Consumer<String> progress, Consumer<String> log) {
         long begin = System.nanoTime();
         Consumer<String> timed =
                 line -> progress.accept("[%3d s] %s".formatted((System.nanoTime() - begin) / 1_000_000_000L, line));
-        var lab = Lab.start(
-                new LabOptions(OwnCommandLine.words(), strategy(), layout(), engine, secured, realTimes, timed, log));
+        timed.accept("logs go to " + LabProcesses.logs(folder));
+        var lab = Lab.start(new LabOptions(folder, OwnCommandLine.words(), strategy(), layout(), engine, secured,
+                realTimes, timed, log));
         timed.accept("the lab is up");
         return lab;
     }

@@ -1,33 +1,38 @@
 package io.evenkeel.lab.command;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.drills.stage.StageRunner;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.Lab;
+import io.evenkeel.lab.LabFolder;
 import io.evenkeel.lab.scenario.Scenario;
 import io.evenkeel.lab.scenario.ScenarioList;
 import io.evenkeel.lab.scenario.Stage;
 import io.evenkeel.testkit.process.LabException;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
  * Starts a lab, plays scenarios in it, and stops it. It restores the lab between scenarios, and stops at the first that
- * fails. Stages go to stdout, everything else to stderr.
+ * fails. Stages and pages go to stdout, progress and failures to stderr.
  */
 final class ScenarioRun {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ScenarioRun.class);
 
     private final CommandSpec spec;
     private final LabFlags flags;
     private final boolean json;
-    private final List<String> log = new CopyOnWriteArrayList<>();
+    private final Consumer<String> out;
+    private final Consumer<String> err;
 
     /** @param failure empty if it passed */
     private record Played(Scenario scenario, List<StageRunner.Reached> stages, String failure) {}
@@ -36,27 +41,26 @@ final class ScenarioRun {
         this.spec = spec;
         this.flags = flags;
         this.json = json;
+        out = json ? _ -> {} : LabCommand.flushed(spec.commandLine().getOut());
+        err = LabCommand.flushed(spec.commandLine().getErr());
     }
 
-    int play(List<String> names) throws InterruptedException, JsonProcessingException {
-        var list = parsed(names);
-        var err = LabCommand.flushed(spec.commandLine().getErr());
-        list.scenarios().forEach(scenario -> err.accept(scenario.title() + ": " + scenario.summary()));
+    int play(List<String> names) throws InterruptedException, IOException {
+        var scenarios = parsed(names).scenarios();
         var played = new ArrayList<Played>();
-        try (var lab = flags.start(err, log::add)) {
-            for (var scenario : list.scenarios()) {
-                var one = play(lab, scenario, !played.isEmpty());
-                played.add(one);
-                print(one);
-                if (!one.failure().isEmpty()) {
+        var folder = LabFolder.create();
+        try (var log = flags.openLog(folder); var lab = flags.start(folder, err, log::add)) {
+            for (var scenario : scenarios) {
+                played.add(play(lab, scenario, played.size() < scenarios.size() - 1));
+                if (!played.getLast().failure().isEmpty()) {
                     break;
                 }
             }
-            if (json) {
-                var all = played.stream().map(ScenarioRun::report).toList();
-                spec.commandLine().getOut().println(Json.pretty(list.scenarios().size() == 1 ? all.getFirst() : all));
-                spec.commandLine().getOut().flush();
-            }
+        }
+        if (json) {
+            var all = played.stream().map(ScenarioRun::report).toList();
+            spec.commandLine().getOut().println(Json.pretty(scenarios.size() == 1 ? all.getFirst() : all));
+            spec.commandLine().getOut().flush();
         }
         return played.getLast().failure().isEmpty() ? 0 : 1;
     }
@@ -71,36 +75,39 @@ final class ScenarioRun {
         }
     }
 
-    private Played play(Lab lab, Scenario scenario, boolean after) throws InterruptedException {
-        Consumer<String> out = json ? _ -> {} : LabCommand.flushed(spec.commandLine().getOut());
-        out.accept(scenario.title());
+    private Played play(Lab lab, Scenario scenario, boolean anotherFollows) throws InterruptedException {
+        out.accept("");
+        out.accept(scenario.title() + ": " + scenario.summary());
         var stage = new Stage(lab, out);
         try {
-            if (after) {
-                restore(lab);
-            }
             scenario.play(stage);
+            printPage(stage);
+            if (anotherFollows) {
+                scenario.playWayBack(stage);
+            }
+            out.accept(scenario.title() + ": passed");
             return new Played(scenario, stage.reached(), "");
-        } catch (StageFailure | LabException failed) {
-            return new Played(scenario, stage.reached(), String.valueOf(failed.getMessage()));
+        } catch (RuntimeException failed) {
+            lab.keepLogs();
+            err.accept(scenario.title() + ": FAILED: " + describe(failed));
+            err.accept("the logs are kept in " + lab.logs() + ". Begin with lab.log");
+            LOG.atError().setMessage("scenario failed").setCause(failed).log();
+            return new Played(scenario, stage.reached(), describe(failed));
         }
     }
 
-    private void restore(Lab lab) {
-        long begin = System.nanoTime();
-        lab.restore();
-        LabCommand.flushed(spec.commandLine().getErr())
-                .accept("[%3d s] the lab is restored".formatted((System.nanoTime() - begin) / 1_000_000_000L));
+    private static String describe(RuntimeException failed) {
+        return failed instanceof StageFailure || failed instanceof LabException
+                ? String.valueOf(failed.getMessage())
+                : failed.toString();
     }
 
-    private void print(Played played) {
-        var err = LabCommand.flushed(spec.commandLine().getErr());
-        if (!played.failure().isEmpty()) {
-            err.accept(played.scenario().title() + ": FAILED: " + played.failure());
-            err.accept("log:");
-            log.forEach(line -> err.accept("  " + line));
-        } else if (!json) {
-            LabCommand.flushed(spec.commandLine().getOut()).accept(played.scenario().title() + ": passed");
+    private void printPage(Stage stage) {
+        var page = stage.describePage();
+        if (!page.isEmpty()) {
+            out.accept("");
+            page.forEach(out);
+            out.accept("");
         }
     }
 

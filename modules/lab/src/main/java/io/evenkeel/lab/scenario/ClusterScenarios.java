@@ -39,8 +39,12 @@ final class ClusterScenarios {
     static void killPrimary(Stage stage) throws InterruptedException {
         failOver(stage);
         PeopleNotified.awaitPaged(stage);
-        stage.stays("no instance was set unhealthy", () -> stage.calls("SetInstanceHealth") == 0,
+        stage.stays("no node was replaced", () -> stage.calls("SetInstanceHealth") == 0,
                 LabPlan.ACT_AFTER.multipliedBy(2));
+    }
+
+    /** The way back after {@link #killPrimary}. */
+    static void primaryReturns(Stage stage) throws InterruptedException {
         goBack(stage);
         PeopleNotified.awaitOneIncidentResolved(stage);
     }
@@ -59,7 +63,7 @@ final class ClusterScenarios {
         stage.await("page", Alert.class, alert -> alert.label(Labels.NAME).equals(AlertName.WRITES_SPLIT.label()),
                 Alert::title, DETECTED_WITHIN);
         goBack(stage);
-        stage.reach("a client of that name got an answer", NamedClient.search(lab));
+        stage.reach("a search through the name works", NamedClient.search(lab));
     }
 
     static void failOver(Stage stage) throws InterruptedException {
@@ -96,8 +100,7 @@ final class ClusterScenarios {
 
     private static void awaitFailed(Stage stage, ClusterId cluster) throws InterruptedException {
         stage.await("detected: " + cluster + " FAILED", ClusterTransition.class,
-                t -> t.cluster().equals(cluster) && t.to() == ClusterState.FAILED, ClusterTransition::reason,
-                DETECTED_WITHIN);
+                t -> t.cluster().equals(cluster) && t.to() == ClusterState.FAILED, _ -> "", DETECTED_WITHIN);
     }
 
     private static void awaitDecided(Stage stage) throws InterruptedException {
@@ -108,9 +111,9 @@ final class ClusterScenarios {
 
     private static void awaitMoved(Stage stage, List<String> standby) throws InterruptedException {
         stage.await("DNS resolves to the standby", () -> stage.resolved().equals(standby), ACTED_WITHIN);
-        stage.reach("a client of that name got an answer", NamedClient.search(stage.lab()));
-        stage.await("failed over, latched", FailoverTransition.class, t -> t.isStableOn(LabPlan.STANDBY),
-                t -> "active: " + t.active(), ACTED_WITHIN);
+        stage.reach("a search through the name works", NamedClient.search(stage.lab()));
+        stage.await("the standby stays active", FailoverTransition.class, t -> t.isStableOn(LabPlan.STANDBY),
+                _ -> "until a person switches back", ACTED_WITHIN);
     }
 
     /** {@code run} dies after it sent the call to Route 53. The call takes effect later. */

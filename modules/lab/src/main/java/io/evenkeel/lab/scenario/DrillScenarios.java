@@ -38,7 +38,17 @@ final class DrillScenarios {
     void trafficDrills() throws InterruptedException {
         pass("switch-and-back");
         pass("fail-health-check");
-        pass("kill-primary");
+    }
+
+    /** The drill has clients that search and write. Another one queues ten times as many writes. */
+    void killPrimaryUnderLoad() throws InterruptedException {
+        try (var products = new ProductClient(lab)) {
+            var writes = new SteadyWrites(products, 50);
+            try (writes) {
+                pass("kill-primary");
+            }
+            writes.awaitApplied(stage);
+        }
         var page = stage.await("its page was marked", Notification.class,
                 sent -> sent.severity() == Alert.Severity.PAGE && sent.title().startsWith("Drill: "),
                 Notification::title, STEP_WITHIN);

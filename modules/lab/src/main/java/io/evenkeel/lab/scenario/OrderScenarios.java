@@ -121,17 +121,16 @@ final class OrderScenarios {
     }
 
     private void moveWhileWritesAreQueued() throws InterruptedException {
-        try (var products = new ProductClient(lab); var writes = new Load(5, products::write)) {
-            stage.await("a client queues products", () -> writes.ok() > 0, STEP_WITHIN);
-            var earlier = products.acknowledged();
-            move(LabPlan.STANDBY);
-            stage.require("earlier products are searchable",
-                    () -> products.search(lab.standby().url()).containsAll(earlier));
-            stage.reach("queued writes", writes.finish());
-            stage.await(
-                    "both clusters have every product", () -> writes.failed() == 0
-                            && products.isApplied(lab.primaryUrl()) && products.isApplied(lab.standby().url()),
-                    STEP_WITHIN);
+        try (var products = new ProductClient(lab)) {
+            var writes = new SteadyWrites(products, 5);
+            try (writes) {
+                stage.await("a client queues products", () -> !products.acknowledged().isEmpty(), STEP_WITHIN);
+                var earlier = products.acknowledged();
+                move(LabPlan.STANDBY);
+                stage.require("earlier products are searchable",
+                        () -> products.search(lab.standby().url()).containsAll(earlier));
+            }
+            writes.awaitApplied(stage);
         }
     }
 
@@ -273,7 +272,7 @@ final class OrderScenarios {
     }
 
     private void search() {
-        stage.reach("a client of that name got an answer", NamedClient.search(lab));
+        stage.reach("a search through the name works", NamedClient.search(lab));
     }
 
     private URI resolve() {

@@ -15,21 +15,17 @@ final class PeopleNotified {
     private PeopleNotified() {}
 
     static void awaitPaged(Stage stage) throws InterruptedException {
-        stage.await("pager and chat notified", () -> !triggered(stage).isEmpty() && !stage.messages().isEmpty(),
-                TOLD_WITHIN);
+        stage.await("pager and chat notified", () -> !triggered(stage).isEmpty()
+                && stage.pages().stream().anyMatch(Page::isUrgent) && !stage.messages().isEmpty(), TOLD_WITHIN);
     }
 
-    /** Expects one incident of the primary, from trigger to resolve, and nothing after that. Prints all messages. */
+    /** Expects one incident of the primary, from trigger to resolve, and nothing after that. */
     static void awaitOneIncidentResolved(Stage stage) throws InterruptedException {
         stage.await("pager resolved", () -> about(stage).stream().anyMatch(PeopleNotified::endsIncident), TOLD_WITHIN);
         stage.await("chat notified: resolved", () -> stage.messages()
                 .stream()
                 .anyMatch(message -> message.startsWith("[resolved]") && message.contains(LabPlan.PRIMARY.value())),
                 TOLD_WITHIN);
-        stage.pages()
-                .forEach(page -> stage.print("pager: " + page.action() + " " + page.key()
-                        + (page.summary().isEmpty() ? "" : " " + page.severity() + " " + page.summary())));
-        stage.messages().forEach(message -> stage.print("chat:  " + message.lines().findFirst().orElse("")));
         stage.require("the pager got one incident", () -> triggered(stage).size() == 1);
         stage.require("it was resolved once, at the end",
                 () -> about(stage).stream().filter(PeopleNotified::endsIncident).count() == 1

@@ -41,11 +41,10 @@ final class ProductClient implements AutoCloseable {
     }
 
     /** Returns when Kafka has the write. */
-    Load.Result write() {
+    void write() {
         String id = UUID.randomUUID().toString();
         queue.index(INDEX, id, Map.of("name", mark)).join();
         acknowledged.add(id);
-        return Load.Result.OK;
     }
 
     /** Writes this many products, and then deletes a quarter of all that it has written. */

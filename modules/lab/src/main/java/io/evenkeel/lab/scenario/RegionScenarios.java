@@ -148,7 +148,7 @@ final class RegionScenarios {
 
     private void search(ClusterId expected) {
         String answer = NamedClient.search(lab);
-        stage.reach("a client of that name got an answer", answer);
+        stage.reach("a search through the name works", answer);
         stage.require("it came from " + expected, () -> answer.startsWith("lab-" + expected));
     }
 

@@ -12,7 +12,7 @@ public enum Scenario {
     KILL_DATA_NODE("kill-data-node", "kill -9 a data node: detected, replaced, green again"),
     KILL_PRIMARY("kill-primary", "kill -9 every primary node: traffic moves to the standby"),
     KILL_PRIMARY_UNDER_LOAD("kill-primary-under-load",
-            "the same while applications search and write: no write is lost"),
+            "the drill kill-primary, with 50 queued writes a second: none is lost"),
     KILL_MASTER("kill-master", "kill -9 one of three masters: an alert, no action"),
     KILL_QUORUM("kill-quorum", "kill -9 two of three masters: a page with the arithmetic, DNS unchanged"),
     QUORUM_RESTORED("quorum-restored",
@@ -40,7 +40,7 @@ public enum Scenario {
     EVENKEEL_DEAD("evenkeel-dead",
             "run dies, then the primary: Route 53 moves traffic both ways, until a person pins it"),
     NODE_DRILLS("node-drills", "the drills stop-node, freeze-node, terminate-instance and partition pass"),
-    TRAFFIC_DRILLS("traffic-drills", "the drills switch-and-back, fail-health-check and kill-primary pass"),
+    TRAFFIC_DRILLS("traffic-drills", "the drills switch-and-back and fail-health-check pass"),
     REGION_DRILL("region-drill", "the drill region-dead passes"),
     DRILL_REFUSED("drill-refused", "a hold, a dry run and a stopped writer each end a drill before its fault"),
     DRILL_INTERRUPTED("drill-interrupted", "one drill is aborted, and one is killed: nothing stays broken"),
@@ -99,7 +99,7 @@ public enum Scenario {
         switch (this) {
             case KILL_DATA_NODE -> NodeScenarios.killDataNode(stage);
             case KILL_PRIMARY -> ClusterScenarios.killPrimary(stage);
-            case KILL_PRIMARY_UNDER_LOAD -> new LoadScenario(stage).play();
+            case KILL_PRIMARY_UNDER_LOAD -> new DrillScenarios(stage).killPrimaryUnderLoad();
             case KILL_MASTER -> NodeScenarios.killMaster(stage);
             case KILL_QUORUM -> ClusterScenarios.killQuorum(stage);
             case QUORUM_RESTORED -> new OrderScenarios(stage).quorumRestored();
@@ -128,6 +128,19 @@ public enum Scenario {
             case DRILL_REFUSED -> new DrillScenarios(stage).refused();
             case DRILL_INTERRUPTED -> new DrillScenarios(stage).interrupted();
             case DRILL_REAL_FAILURE -> new DrillScenarios(stage).realFailure();
+        }
+    }
+
+    /**
+     * Plays the way back after {@link #play}, and restores the lab for the next scenario.
+     *
+     * @throws StageFailure as {@link #play} does
+     */
+    public void playWayBack(Stage stage) throws InterruptedException {
+        if (this == KILL_PRIMARY) {
+            ClusterScenarios.primaryReturns(stage);
+        } else {
+            stage.act("the lab is restored", stage.lab()::restore);
         }
     }
 }

@@ -125,6 +125,11 @@ public final class Stage {
         return all.subList(paged, all.size());
     }
 
+    /** The first urgent page since the fault, as lines for a terminal. Empty if nobody was paged. */
+    public List<String> describePage() {
+        return PageText.of(pages(), fault);
+    }
+
     /** The chat's messages since the fault. */
     List<String> messages() {
         var all = lab.receiver().chat().messages();

@@ -8,6 +8,7 @@ import io.evenkeel.cli.Browser;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabDnsStrategy;
+import io.evenkeel.lab.LabFolder;
 import io.evenkeel.lab.LabLayout;
 import io.evenkeel.lab.LabOptions;
 import io.evenkeel.lab.LabPlan;
@@ -40,8 +41,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Programs of others against one lab: the Python client and HAProxy under the load of {@code kill-primary-under-load},
- * and Chromium. It takes 15 minutes, and needs .ci/install.sh.
+ * Programs of others against one lab: the Python client and HAProxy under load during {@code kill-primary}, and
+ * Chromium. It takes 15 minutes, and needs .ci/install.sh.
  */
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -57,8 +58,8 @@ final class LabClientIT {
 
     @BeforeAll
     static void startLab() {
-        lab = Lab.start(new LabOptions(OwnCommandLine.words(), LabDnsStrategy.HEALTH_CHECK, LabLayout.ONE_REGION,
-                Engine.ELASTICSEARCH_9, false, false, System.out::println, _ -> {}));
+        lab = Lab.start(new LabOptions(LabFolder.create(), OwnCommandLine.words(), LabDnsStrategy.HEALTH_CHECK,
+                LabLayout.ONE_REGION, Engine.ELASTICSEARCH_9, false, false, System.out::println, _ -> {}));
     }
 
     @BeforeEach
@@ -115,7 +116,9 @@ final class LabClientIT {
                 "modules/lab/src/test/resources/clients/load.py");
         await().atMost(LIMIT).untilAsserted(() -> assertThat(Files.readString(load.log())).contains("the load runs"));
 
-        Scenario.KILL_PRIMARY.play(new Stage(lab, System.out::println));
+        var stage = new Stage(lab, System.out::println);
+        Scenario.KILL_PRIMARY.play(stage);
+        Scenario.KILL_PRIMARY.playWayBack(stage);
         load.stop(LIMIT);
 
         var report = Json.tree(Files.readAllLines(load.log()).getLast());

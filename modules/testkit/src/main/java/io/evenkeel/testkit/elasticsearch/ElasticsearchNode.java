@@ -57,7 +57,7 @@ public final class ElasticsearchNode {
 
     /** The log of the launcher and the server. */
     public Path log() {
-        return files.log();
+        return processes.log(spec.name());
     }
 
     /**
@@ -83,8 +83,8 @@ public final class ElasticsearchNode {
         command.addAll(List.of(distribution.server().resolve("bin/" + engine().product()).toString(), "-p",
                 files.pidFile().toString()));
         server = null;
-        var started = processes
-                .start(new ChildCommand(spec.name(), command, environment(), distribution.server(), files.log()));
+        var started =
+                processes.start(new ChildCommand(spec.name(), command, environment(), distribution.server(), log()));
         launcher = started;
         Thread.ofVirtual().name("pid-of-" + spec.name()).start(() -> guardServer(started));
     }

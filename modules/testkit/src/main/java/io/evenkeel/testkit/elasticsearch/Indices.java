@@ -32,7 +32,7 @@ public final class Indices {
 
     /** The canary index, a few products to search for, and a first order. */
     public static void fill(URI node, int replicas) {
-        ALL.forEach(index -> create(node, index, replicas));
+        ALL.parallelStream().forEach(index -> create(node, index, replicas));
         call(node, "PUT", "/" + CANARY_INDEX + "/_doc/1?refresh=true", "{\"canary\": true}");
         writeOrder(node, "first", Instant.parse("2026-01-01T00:00:00Z"));
         for (int i = 1; i <= 5; i++) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The folder of one node: its configuration, data, logs, temporary files and pid file. */
+/** The folder of one node: its configuration, data, temporary files and pid file. */
 record NodeFiles(Path folder, Engine engine) {
 
     static final String KEY = "node.key";
@@ -51,11 +51,6 @@ record NodeFiles(Path folder, Engine engine) {
 
     Path pidFile() {
         return folder.resolve("pid");
-    }
-
-    /** The lab writes to it, so the server's user does not own it. */
-    Path log() {
-        return folder.resolveSibling(folder.getFileName() + ".log");
     }
 
     /** Writes the configuration. Keeps the data. */

@@ -90,7 +90,7 @@ public final class KafkaBroker {
 
     /** The broker's log. */
     public Path log() {
-        return folder.resolve("broker.log");
+        return processes.log("kafka-" + id);
     }
 
     public synchronized boolean isAlive() {
@@ -114,7 +114,7 @@ public final class KafkaBroker {
         }
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var command = List.of(java, "-Xms64m", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-                "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED",
+                "-XX:+ExitOnOutOfMemoryError", "-Djava.io.tmpdir=" + folder, "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Dlogback.configurationFile=io/evenkeel/testkit/kafka/logback-broker.xml", "-cp", classPath(),
                 BrokerMain.class.getName(), writeSettings().toString());

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,10 +24,13 @@ public final class LabProcesses implements AutoCloseable {
     /** A broker takes 0.7 s, an Elasticsearch node 0.5 s (measured). */
     private static final Duration GRACE = Duration.ofSeconds(15);
 
+    private static final String LOGS = "logs";
+
     private final Path folder;
     private final Reaper reaper;
     private final Deque<ChildProcess> children = new ArrayDeque<>();
     private boolean closed;
+    private volatile boolean keepsLogs;
 
     private LabProcesses(Path folder, Reaper reaper) {
         this.folder = folder;
@@ -48,6 +52,22 @@ public final class LabProcesses implements AutoCloseable {
     /** The lab's folder, absolute. */
     public Path folder() {
         return folder;
+    }
+
+    /** The folder with all logs of the lab in this folder. */
+    public static Path logs(Path folder) {
+        return folder.resolve(LOGS);
+    }
+
+    /** The file for the log of a child. */
+    public Path log(String name) {
+        return logs(folder).resolve(name + ".log");
+    }
+
+    /** Keeps the logs when the rest of the folder is deleted. */
+    public void keepLogs() {
+        keepsLogs = true;
+        reaper.keep(LOGS);
     }
 
     /**
@@ -113,6 +133,15 @@ public final class LabProcesses implements AutoCloseable {
     /** Ends the children, the newest first, and deletes the folder. Calls after the first do nothing. */
     @Override
     public void close() {
+        end(child -> child.stop(GRACE));
+    }
+
+    /** As {@link #close}, but with SIGKILL, so that it does not wait for children to save their data. */
+    public void kill9() {
+        end(ChildProcess::kill9Group);
+    }
+
+    private void end(Consumer<ChildProcess> how) {
         var remaining = new ArrayList<ChildProcess>();
         synchronized (this) {
             if (closed) {
@@ -121,9 +150,9 @@ public final class LabProcesses implements AutoCloseable {
             closed = true;
             remaining.addAll(children);
         }
-        remaining.forEach(child -> child.stop(GRACE));
+        remaining.forEach(how);
         reaper.close();
-        if (Files.exists(folder)) {
+        if (!keepsLogs && Files.exists(folder)) {
             LOG.atWarn().setMessage("folder left behind").addKeyValue("folder", folder).log();
         }
     }

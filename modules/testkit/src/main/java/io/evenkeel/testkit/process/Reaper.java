@@ -62,6 +62,11 @@ final class Reaper implements AutoCloseable {
         order("folder " + folder);
     }
 
+    /** @param name an entry of the folder that is not deleted */
+    void keep(String name) {
+        order("keep " + name);
+    }
+
     long pid() {
         return shell.pid();
     }

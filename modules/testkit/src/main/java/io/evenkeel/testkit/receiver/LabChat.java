@@ -7,6 +7,8 @@ import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A chat server that accepts the same messages as Slack's incoming webhooks. Thread-safe.
@@ -15,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 public final class LabChat {
 
+    private static final Logger LOG = LoggerFactory.getLogger(LabChat.class);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_BLOCKS = 50;
 
@@ -28,6 +31,7 @@ public final class LabChat {
     void onMessage(HttpExchange exchange) throws IOException {
         try {
             var message = JSON.readTree(exchange.getRequestBody());
+            LOG.atInfo().setMessage("chat received").addKeyValue("message", message).log();
             if (isMessage(message)) {
                 messages.add(message.path("text").asText());
                 LabReceiver.answer(exchange, 200, "ok");

@@ -5,11 +5,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A pager with PagerDuty's Events API v2. It rejects what PagerDuty rejects. Thread-safe.
@@ -20,6 +23,7 @@ public final class LabPager {
 
     /** 32 characters, as routing keys are. */
     public static final String ROUTING_KEY = "0123456789abcdef0123456789abcdef";
+    private static final Logger LOG = LoggerFactory.getLogger(LabPager.class);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Set<String> ACTIONS = Set.of("trigger", "acknowledge", "resolve");
     private static final Set<String> SEVERITIES = Set.of("critical", "error", "warning", "info");
@@ -30,10 +34,19 @@ public final class LabPager {
     /**
      * @param action trigger, acknowledge or resolve
      * @param key of the alert
-     * @param summary empty but for a trigger
+     * @param payload missing unless it is a trigger
      * @param rang whether a person was called. A trigger for an alert that is open or acknowledged calls nobody
      */
-    public record Page(String action, String key, String severity, String summary, boolean rang) {
+    public record Page(String action, String key, JsonNode payload, boolean rang, Instant receivedAt) {
+
+        public String summary() {
+            return payload.path("summary").asText();
+        }
+
+        /** Whether it wakes the person on call. */
+        public boolean isUrgent() {
+            return rang && payload.path("severity").asText().equals("critical");
+        }
 
         /** An incident that gets worse has several alerts. */
         public String incident() {
@@ -61,6 +74,7 @@ public final class LabPager {
         } catch (JsonProcessingException e) {
             return "no JSON";
         }
+        LOG.atInfo().setMessage("pager received").addKeyValue("event", event).log();
         String action = event.path("event_action").asText();
         var payload = event.path("payload");
         if (!event.path("routing_key").asText().equals(ROUTING_KEY)) {
@@ -79,8 +93,7 @@ public final class LabPager {
         if (action.equals("resolve")) {
             open.remove(key);
         }
-        pages.add(new Page(action, key, payload.path("severity").asText(), payload.path("summary").asText(),
-                action.equals("trigger") && open.add(key)));
+        pages.add(new Page(action, key, payload, action.equals("trigger") && open.add(key), Instant.now()));
         return "";
     }
 }

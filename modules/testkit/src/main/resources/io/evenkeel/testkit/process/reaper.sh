@@ -2,6 +2,7 @@
 #   add PID      end this process, and its process group if it leads one, when the pipe closes
 #   remove PID   forget it
 #   folder PATH  delete this folder when the pipe closes
+#   keep NAME    but keep this entry of the folder
 # The pipe closes when the lab ends in any way, kill -9 among them.
 trap '' INT TERM HUP
 
@@ -20,6 +21,7 @@ started() {
 
 children=' '
 folder=''
+keep=''
 while read -r order value; do
     case $order in
         add)
@@ -32,6 +34,7 @@ while read -r order value; do
             done
             children=$kept ;;
         folder) folder=$value ;;
+        keep) keep=$value ;;
     esac
 done
 
@@ -44,7 +47,9 @@ for child in $children; do
     fi
 done
 
-if [ -n "$folder" ]; then
+if [ -n "$folder" ] && [ -n "$keep" ]; then
+    find "$folder" -mindepth 1 -maxdepth 1 ! -name "$keep" -exec rm -rf -- {} +
+elif [ -n "$folder" ]; then
     # A process that is just dying may still write into it.
     for _ in 1 2 3 4 5; do
         rm -rf -- "$folder" 2>/dev/null

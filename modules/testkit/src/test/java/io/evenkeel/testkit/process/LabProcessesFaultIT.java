@@ -104,6 +104,21 @@ final class LabProcessesFaultIT {
         }
     }
 
+    @Test
+    void onlyTheLogsAreKeptAfterAFailure() throws IOException {
+        var folder = Files.createDirectory(above.resolve("lab"));
+        var processes = LabProcesses.over(folder);
+        var child = processes.start(new ChildCommand("sleeper", List.of("sleep", "300"), Map.of(),
+                Files.createDirectory(folder.resolve("data")), processes.log("sleeper")));
+
+        processes.keepLogs();
+        processes.kill9();
+
+        assertThat(child.onExit()).succeedsWithin(LIMIT).isEqualTo(128 + 9);
+        assertThat(child.log()).exists();
+        assertThat(folder.resolve("data")).doesNotExist();
+    }
+
     private Process startParent() throws IOException {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         Files.createDirectory(above.resolve("lab"));

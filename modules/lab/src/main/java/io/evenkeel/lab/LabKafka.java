@@ -1,0 +1,94 @@
+package io.evenkeel.lab;
+
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.TopicBootstrap;
+import io.evenkeel.events.rights.Rights;
+import io.evenkeel.events.rights.Role;
+import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.testkit.kafka.KafkaBroker;
+import io.evenkeel.testkit.kafka.SecuredKafka;
+import io.evenkeel.testkit.process.LabException;
+import io.evenkeel.testkit.process.LabProcesses;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
+
+/** The Kafka of a lab: one broker, or three with TLS and a login for each role. */
+final class LabKafka implements AutoCloseable {
+
+    private static final int SECURED_BROKERS = 3;
+    private static final String PASSWORD = "lab-secret";
+
+    private final KafkaBroker broker;
+    private final @Nullable SecuredKafka secured;
+
+    /** Returns when the brokers answer. */
+    LabKafka(LabProcesses processes, boolean isSecured) {
+        broker = new KafkaBroker(processes);
+        secured = isSecured ? new SecuredKafka(processes, SECURED_BROKERS) : null;
+        if (secured == null) {
+            broker.start();
+        } else {
+            addUsers(secured);
+        }
+    }
+
+    private static void addUsers(SecuredKafka secured) {
+        try {
+            for (var role : List.of(Role.RUN, Role.AGENT, Role.WRITER, Role.SERVE, Role.OPERATOR)) {
+                secured.users()
+                        .addUser(EvenkeelProcesses.user(role), PASSWORD,
+                                Rights.acls(EvenkeelProcesses.user(role), role, new Topics()));
+            }
+            // A drill queues writes.
+            for (var right : Rights.of(Role.PRODUCER, new Topics())) {
+                secured.users().grant(right.acls(EvenkeelProcesses.user(Role.OPERATOR)));
+            }
+        } catch (Exception failed) {
+            throw new LabException("can't create a user on Kafka: " + failed.getMessage(), failed);
+        }
+    }
+
+    /** It does not run if Kafka is secured. */
+    KafkaBroker broker() {
+        return broker;
+    }
+
+    /** Without a login. */
+    String bootstrapServers() {
+        return secured == null ? broker.bootstrapServers() : secured.bootstrapServers();
+    }
+
+    /** For Evenkeel's processes. Each takes its user from an environment variable. */
+    Map<String, String> clientSettings() {
+        if (secured == null) {
+            return Map.of("bootstrap.servers", bootstrapServers());
+        }
+        String user = "${" + EvenkeelProcesses.USER + ":-" + EvenkeelProcesses.user(Role.OPERATOR) + "}";
+        return secured.listener().clientSettings(user, PASSWORD);
+    }
+
+    int replicas() {
+        return secured == null ? 1 : SECURED_BROKERS;
+    }
+
+    /** Creates the topics that are missing, and reads them. */
+    LabEvents followEvents(EventSerdes serdes, Consumer<LabEvents.Seen> listener) {
+        try (var admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers()))) {
+            TopicBootstrap.ensure(admin, new Topics().all(), (short) replicas());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new LabException("interrupted", interrupted);
+        }
+        return new LabEvents(bootstrapServers(), serdes, listener);
+    }
+
+    @Override
+    public void close() {
+        if (secured != null) {
+            secured.close();
+        }
+    }
+}
