@@ -1,5 +1,6 @@
 package io.evenkeel.lab.command;
 
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,103 +11,69 @@ import io.evenkeel.testkit.elasticsearch.Engine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Starts labs with the launcher, one after the other, and checks that none leaves anything behind. */
+/**
+ * Plays the scenarios of the lab that {@code -Dlab=NAME} names, and checks that it leaves nothing behind. Without that
+ * property it starts no lab.
+ */
 final class LabFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(25);
-    private static final Duration UP = Duration.ofMinutes(5);
-    private static final Duration GONE = Duration.ofSeconds(15);
-    /** Broker, pipeline, three agents, six Elasticsearch nodes, and the lab itself. */
-    private static final int PROCESSES = 12;
 
-    /** The scenarios of one lab. */
-    record Lab(String dnsStrategy, List<String> scenarios, Engine engine, int regions) {
-        Lab(String dnsStrategy, List<String> scenarios) {
-            this(dnsStrategy, scenarios, Engine.ELASTICSEARCH_9, 1);
+    /** The scenarios of one lab, and its options. */
+    private record Plan(List<String> scenarios, List<String> options) {
+        Plan(String scenarios, String... options) {
+            this(List.of(scenarios.split(",", -1)), List.of(options));
         }
     }
 
-    private static final List<Lab> LABS = List.of(
-            new Lab("health-check",
-                    List.of("red-index", "agent-dead", "hold", "two-nodes-at-once", "zone-out", "no-capacity",
-                            "pipeline-killed")),
-            new Lab("health-check",
-                    List.of("kill-data-node", "kill-master", "kill-quorum", "standby-dead", "kill-primary",
-                            "dns-changed-back")),
-            new Lab("health-check",
-                    List.of("balancer-dead", "planned-switch", "switch-killed", "replace-on-purpose", "replace-killed",
-                            "failback")),
-            new Lab("health-check", List.of("kill-primary-under-load", "quorum-restored")),
-            new Lab("health-check", List.of("node-drills", "drill-real-failure", "drill-refused")),
-            new Lab("health-check", List.of("traffic-drills", "drill-interrupted")),
-            inRegions(3, "link-cut", "region-dead", "kafka-gone", "evenkeel-dead", "region-drill"));
+    /** A scenario is played with its way back if another one follows. */
+    private static final Map<String, Plan> LABS =
+            Map.ofEntries(entry("failover", new Plan("kill-primary,hold,planned-switch,pipeline-killed")),
+                    entry("nodes", new Plan("red-index,agent-dead,two-nodes-at-once,zone-out,no-capacity")),
+                    entry("clusters", new Plan("kill-data-node,kill-master,kill-quorum,standby-dead,dns-changed-back")),
+                    entry("orders", new Plan("balancer-dead,switch-killed,replace-on-purpose,replace-killed,failback")),
+                    entry("writes", new Plan("kill-primary-under-load,quorum-restored")),
+                    entry("node-drills", new Plan("node-drills,drill-real-failure,drill-refused")),
+                    entry("traffic-drills", new Plan("traffic-drills,drill-interrupted")),
+                    entry("three-regions", new Plan("link-cut,region-dead,evenkeel-dead,region-drill")),
+                    entry("two-regions", new Plan("link-cut,region-dead", "--regions=2")),
+                    entry("kafka-gone", new Plan("kafka-gone")), onEngine(Engine.ELASTICSEARCH_8),
+                    onEngine(Engine.OPENSEARCH_2), onEngine(Engine.OPENSEARCH_3));
 
-    /** What every CI run plays: each kind of action, a hold, and a crash in the middle of a failover. */
-    private static final List<Lab> ESSENTIAL =
-            List.of(new Lab("health-check", List.of("kill-data-node", "hold", "planned-switch", "pipeline-killed")));
-
-    private static Lab inRegions(int regions, String... scenarios) {
-        return new Lab("cloudwatch-alarm", List.of(scenarios), Engine.ELASTICSEARCH_9, regions);
-    }
-
-    static Stream<Lab> labs() {
-        var otherEngines = Stream.of(Engine.values())
-                .filter(engine -> engine != Engine.ELASTICSEARCH_9)
-                .map(engine -> new Lab("health-check", List.of("kill-data-node", "kill-primary"), engine, 1));
-        return System.getenv("EVENKEEL_FULL_TESTS") == null
-                ? ESSENTIAL.stream()
-                : Stream.of(LABS.stream(), Stream.of(inRegions(2, "link-cut", "region-dead")), otherEngines)
-                        .flatMap(labs -> labs);
+    private static Map.Entry<String, Plan> onEngine(Engine engine) {
+        return entry(engine.toString(), new Plan("kill-primary,kill-data-node", "--engine=" + engine));
     }
 
     @Test
-    void everyScenarioIsInOneList() {
-        assertThat(LABS.stream().flatMap(lab -> lab.scenarios().stream()))
-                .containsExactlyInAnyOrderElementsOf(Scenario.titles());
+    void everyScenarioIsInALab() {
+        assertThat(LABS.values().stream().flatMap(plan -> plan.scenarios().stream()))
+                .hasSameElementsAs(Scenario.titles());
     }
 
-    @ParameterizedTest
-    @MethodSource("labs")
-    void scenariosPassAndLeaveNothingBehind(Lab planned) throws Exception {
-        try (var lab = LaunchedLab.start("--scenario", String.join(",", planned.scenarios()), "--dns-strategy",
-                planned.dnsStrategy(), "--regions", Integer.toString(planned.regions()), "--engine",
-                planned.engine().toString(), "--output", "json")) {
+    @Test
+    @EnabledIfSystemProperty(named = "lab", matches = ".+")
+    void scenariosPassAndLeaveNothingBehind() throws Exception {
+        assertThat(LABS.keySet()).as("the names for -Dlab").contains(System.getProperty("lab"));
+        var plan = LABS.get(System.getProperty("lab"));
+        var arguments = new ArrayList<>(
+                List.of("--scenario", String.join(",", plan.scenarios()), "--output", "json", "--verbose"));
+        arguments.addAll(plan.options());
+        try (var lab = LaunchedLab.start(arguments)) {
             int code = lab.await(LIMIT);
-            assertThat(code).as(lab.err()).isZero();
+            assertThat(code).as(lab.out() + lab.err()).isZero();
+            var reports = new ObjectMapper().readTree(lab.out());
             var played = new ArrayList<String>();
-            for (var report : new ObjectMapper().readTree(lab.out())) {
+            for (var report : reports.isArray() ? reports : List.of(reports)) {
                 played.add(report.path("scenario").asText());
                 hasPassed(report);
             }
-            assertThat(played).isEqualTo(planned.scenarios());
+            assertThat(played).isEqualTo(plan.scenarios());
             assertThat(lab.processes()).isEmpty();
             assertThat(lab.folders()).isEmpty();
-        }
-    }
-
-    @Test
-    void nothingIsLeftFifteenSecondsAfterKill9() throws Exception {
-        try (var lab = LaunchedLab.start()) {
-            await().atMost(UP).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-                assertThat(lab.isAlive()).as(lab.err()).isTrue();
-                assertThat(lab.out()).contains("live log; Ctrl-C stops the lab");
-            });
-            assertThat(lab.processes()).hasSizeGreaterThanOrEqualTo(PROCESSES)
-                    .anyMatch(line -> line.contains("org.elasticsearch"));
-            assertThat(lab.folders()).hasSize(1);
-
-            lab.kill9();
-
-            long killed = System.nanoTime();
-            await().atMost(GONE).untilAsserted(() -> assertThat(lab.processes()).isEmpty());
-            await().atMost(GONE).untilAsserted(() -> assertThat(lab.folders()).isEmpty());
-            System.out.printf("all of the lab was gone %d ms after kill -9%n",
-                    Duration.ofNanos(System.nanoTime() - killed).toMillis());
         }
     }
 

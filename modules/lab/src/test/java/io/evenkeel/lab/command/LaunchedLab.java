@@ -27,7 +27,7 @@ final class LaunchedLab implements AutoCloseable {
         this.process = process;
     }
 
-    static LaunchedLab start(String... arguments) throws IOException {
+    static LaunchedLab start(List<String> arguments) throws IOException {
         // Elasticsearch may run as another user, which must be able to read its files.
         var temporary = Files.createTempDirectory("evenkeel-launched-",
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));
@@ -35,7 +35,7 @@ final class LaunchedLab implements AutoCloseable {
         // Maven has just packaged everything. A second build would delete jars that this one uses.
         Files.writeString(Path.of("target", "dist", "built"), "");
         var command = new ArrayList<>(List.of(launcher.toString(), "lab"));
-        command.addAll(List.of(arguments));
+        command.addAll(arguments);
         var builder = new ProcessBuilder(command).redirectOutput(temporary.resolve("out").toFile())
                 .redirectError(temporary.resolve("err").toFile());
         builder.environment().put("EVENKEEL_JAVA_HOME", System.getProperty("java.home"));
@@ -49,15 +49,6 @@ final class LaunchedLab implements AutoCloseable {
             throw new AssertionError("evenkeel lab did not end within " + limit.toSeconds() + " s");
         }
         return process.exitValue();
-    }
-
-    boolean isAlive() {
-        return process.isAlive();
-    }
-
-    /** Sends SIGKILL to the lab alone: the shell of the launcher was replaced by the JVM. */
-    void kill9() throws InterruptedException {
-        process.destroyForcibly().waitFor();
     }
 
     String out() throws IOException {

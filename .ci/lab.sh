@@ -1,10 +1,26 @@
 #!/usr/bin/env bash
-# The lab as seen by clients of other makers: kcat reads the topics, the AWS CLI lists groups, records and topics.
+# One lab with the strategy that Terraform sets up. Clients of other makers use it: kcat reads and writes topics, and the AWS CLI
+# lists what it finds. Then drills replace a node and fail over. At last, kill -9 of the lab must leave nothing behind.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-./evenkeel lab --background
-trap './evenkeel lab stop' EXIT
+# Each process of this lab has the folder in its command line. Elasticsearch may run as another user, which must read it.
+tmp=$(mktemp -d)
+chmod 755 "$tmp"
+export EVENKEEL_JAVA_OPTS=-Djava.io.tmpdir=$tmp
+processes() { grep -lsaFf - /proc/[0-9]*/cmdline <<<"$tmp" || true; }
+folders() { find "$tmp" -mindepth 1 -maxdepth 1 -type d -name 'evenkeel-lab-*'; }
+
+finish() {
+  if [ $? != 0 ]; then
+    tail -n 200 "$tmp"/evenkeel-lab-*.log "$tmp"/evenkeel-lab-*/logs/pipeline.log >&2 || true
+    ./evenkeel lab stop || true
+  fi
+  rm -rf "$tmp"
+}
+trap finish EXIT
+
+./evenkeel lab --background --dns-strategy cloudwatch-alarm
 eval "$(./evenkeel lab env)"
 export AWS_ACCESS_KEY_ID=lab AWS_SECRET_ACCESS_KEY=lab AWS_REGION=us-east-1 AWS_DEFAULT_REGION=us-east-1 AWS_PAGER=
 aws() { command aws --endpoint-url "$EVENKEEL_AWS_ENDPOINT_URL" --output text "$@"; }
@@ -35,5 +51,24 @@ done
 check 'AWS CLI: groups' lab-data aws autoscaling describe-auto-scaling-groups
 zone=$(aws route53 list-hosted-zones --query 'HostedZones[0].Id')
 check 'AWS CLI: records' search.evenkeel.test aws route53 list-resource-record-sets --hosted-zone-id "$zone"
-check 'AWS CLI: topics' evenkeel-events aws sns list-topics
-check 'AWS CLI: event buses' evenkeel aws events list-event-buses
+# Evenkeel runs in the standby's Region.
+check 'AWS CLI: topics' evenkeel-events aws --region us-west-2 sns list-topics
+check 'AWS CLI: event buses' evenkeel aws --region us-west-2 events list-event-buses
+
+# A drill ends with 0 only if it has passed.
+for drill in stop-node kill-primary; do
+  ./evenkeel drill run "$drill" --yes --wait 3m --file "$tmp/$drill.html"
+done
+
+# Broker, run, three agents, six Elasticsearch nodes, and the lab itself.
+check 'the lab has its processes' yes awk 'END { print (NR >= 12 ? "yes" : NR) }' <(processes)
+# shellcheck disable=SC2046
+check 'Elasticsearch is among them' cmdline grep -lsa org.elasticsearch $(processes) /dev/null
+check 'the lab has one folder' '^1$' grep -c . <(folders)
+kill -9 "$(./evenkeel lab status | sed -n 's/^the lab is running, pid //p')"
+for _ in {1..15}; do
+  sleep 1
+  left=$(processes && folders)
+  [ -n "$left" ] || break
+done
+check 'nothing is left 15 s after kill -9' '^left: $' echo "left: ${left//$'\n'/ }"
