@@ -111,10 +111,10 @@ public final class History {
     /** The newest receipt of each channel. Reads further back than a day only if one of these channels has none. */
     public Map<String, Delivery> lastDeliveries(Set<String> channels) {
         var recent = deliveriesSince(clock.instant().minus(Duration.ofDays(1)));
-        return recent.keySet().containsAll(channels) ? recent : deliveriesSince(Instant.EPOCH);
+        return recent.keySet().containsAll(channels) ? recent : deliveriesSince(null);
     }
 
-    private Map<String, Delivery> deliveriesSince(Instant from) {
+    private Map<String, Delivery> deliveriesSince(@Nullable Instant from) {
         var newest = new HashMap<String, Delivery>();
         var later = BinaryOperator.maxBy(Comparator.comparing(Delivery::at));
         log.readPeriod(topics.alertDeliveries(), 0, from, null, (record, _) -> record.event(Delivery.class)

@@ -45,7 +45,7 @@ public final class ProbeHistory {
      */
     public long replay(int partition, Instant from, @Nullable Instant to, Listener listener) {
         var targets = new ArrayDeque<LogRecord>();
-        log.readPeriod(topics.targets(), partition, Instant.EPOCH, to, (record, _) -> {
+        log.readPeriod(topics.targets(), partition, null, to, (record, _) -> {
             if (isWanted(record.key())) {
                 targets.add(record);
             }

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Follows transitions, standing orders, policies and the ends of actions. Thread-safe. */
 final class RecentChanges {
@@ -41,7 +42,7 @@ final class RecentChanges {
     /** A set, because a read that has failed is repeated. */
     private final SortedSet<Change> changes =
             new TreeSet<>(Comparator.comparing(Change::at).reversed().thenComparing(Change::text));
-    private Instant readAt = Instant.EPOCH;
+    private @Nullable Instant readAt;
 
     RecentChanges(Topics topics, EventLog log, InstantSource clock) {
         this.topics = topics;
@@ -51,7 +52,7 @@ final class RecentChanges {
 
     synchronized List<Change> list() {
         var now = clock.instant();
-        if (Duration.between(readAt, now).abs().compareTo(READ_INTERVAL) >= 0) {
+        if (readAt == null || Duration.between(readAt, now).abs().compareTo(READ_INTERVAL) >= 0) {
             List.of(topics.nodeTransitions(), topics.clusterTransitions(), topics.failoverTransitions(),
                     topics.decisions()).forEach(topic -> read(topic, RecentChanges::describeEvent));
             read(topics.standingOrders(), RecentChanges::describeOrder);

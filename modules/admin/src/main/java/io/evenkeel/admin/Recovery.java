@@ -154,7 +154,7 @@ public final class Recovery {
         for (var cluster : health) {
             var decided = decision.state().cluster(cluster.id());
             var own = cluster.clusterLevel();
-            boolean missed = own.version() > 0 && !own.vantages().isEmpty() && own.since().isBefore(settled)
+            boolean missed = own.since() != null && !own.vantages().isEmpty() && own.since().isBefore(settled)
                     && (!alert.knows(cluster.id()) || Math.min(decided.version(),
                             versions.getOrDefault(cluster.id().value(), 0L)) < own.version());
             if (missed || cluster.nodes().stream().anyMatch(node -> isMissed(node, decided, versions, settled))) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Notes the times of a drill, and turns them, its clients and the topics into its report. Not thread-safe. */
 final class Measurement {
@@ -29,12 +30,12 @@ final class Measurement {
     private final DrillRun run;
     private final List<DrillClient> clients;
     private final Map<DrillClient, Integer> movesAtRecovery = new HashMap<>();
+    private @Nullable FaultStart fault;
+    private @Nullable Instant observedFrom;
+    private @Nullable Instant recoveredAt;
+
     /** The same moment by both clocks, so that they need not agree. */
-    private Instant faultAt = Instant.MAX;
-    private Instant faultAtBroker = Instant.MAX;
-    private int stagesBeforeFault;
-    private Instant observedFrom = Instant.MAX;
-    private Instant recoveredAt = Instant.MAX;
+    private record FaultStart(Instant at, Instant atBroker, int stagesBefore) {}
 
     /** @param clients a live view */
     Measurement(DrillGates gates, DrillRun run, List<DrillClient> clients) {
@@ -46,17 +47,19 @@ final class Measurement {
     }
 
     void faultBegins(Instant atBroker, int stagesSoFar) {
-        faultAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        faultAtBroker = atBroker;
-        stagesBeforeFault = stagesSoFar;
+        fault = new FaultStart(Instant.now().truncatedTo(ChronoUnit.MILLIS), atBroker, stagesSoFar);
+    }
+
+    private FaultStart fault() {
+        return Objects.requireNonNull(fault, "the fault has not begun");
     }
 
     boolean hasFault() {
-        return !faultAt.equals(Instant.MAX);
+        return fault != null;
     }
 
     Duration sinceFault() {
-        return Duration.between(faultAt, Instant.now());
+        return Duration.between(fault().at(), Instant.now());
     }
 
     void observeFromNow() {
@@ -64,8 +67,10 @@ final class Measurement {
     }
 
     Optional<String> whyNotObserved(Duration time) {
-        return Optional.of("the drill observes them for " + Durations.text(time))
-                .filter(_ -> Instant.now().isBefore(observedFrom.plus(time)));
+        if (observedFrom == null || Instant.now().isBefore(observedFrom.plus(time))) {
+            return Optional.of("the drill observes them for " + Durations.text(time));
+        }
+        return Optional.empty();
     }
 
     /** What follows is the way back. */
@@ -107,26 +112,24 @@ final class Measurement {
                 .map(Report.Objective::describe)
                 .forEach(reasons::add);
         var steps = stages.stream()
-                .skip(stagesBeforeFault)
+                .skip(fault().stagesBefore())
                 .map(reached -> new Course.Entry(reached.after().truncatedTo(ChronoUnit.MILLIS), "Drill",
                         (reached.name() + " " + reached.detail()).strip()))
                 .toList();
-        return new Report(run.id(), title, description, faultAt, sinceFault().truncatedTo(ChronoUnit.MILLIS),
+        return new Report(run.id(), title, description, fault().at(), sinceFault().truncatedTo(ChronoUnit.MILLIS),
                 status == DrillRun.Status.PASSED && !reasons.isEmpty() ? DrillRun.Status.FAILED : status, reasons,
                 objectives, figures, course.with(served().stream().toList(), steps));
     }
 
     private Course readCourse() {
-        return Course.of(history.events(faultAtBroker, faultAtBroker.plus(sinceFault())), Site.names(site.service()),
-                faultAtBroker,
-                recoveredAt.equals(Instant.MAX)
-                        ? recoveredAt
-                        : faultAtBroker.plus(Duration.between(faultAt, recoveredAt)));
+        return Course.of(history.events(fault().atBroker(), fault().atBroker().plus(sinceFault())),
+                Site.names(site.service()), fault().atBroker(),
+                recoveredAt == null ? null : fault().atBroker().plus(Duration.between(fault().at(), recoveredAt)));
     }
 
     private ClientFigures figures(DrillClient client) {
         return ClientFigures.of(client.plan(), client.rounds(), client.writes(),
-                movesAtRecovery.getOrDefault(client, client.moves()), faultAt, recoveredAt);
+                movesAtRecovery.getOrDefault(client, client.moves()), fault().at(), recoveredAt);
     }
 
     private void judge(ClientFigures client, List<Report.Objective> objectives, List<String> reasons) {
@@ -150,14 +153,17 @@ final class Measurement {
         var rounds = clients.getFirst()
                 .rounds()
                 .stream()
-                .filter(round -> round.endedAt().isAfter(faultAt) && round.startedAt().isBefore(recoveredAt))
+                .filter(round -> round.endedAt().isAfter(fault().at())
+                        && (recoveredAt == null || round.startedAt().isBefore(recoveredAt)))
                 .toList();
+        if (rounds.isEmpty() || !rounds.getLast().isServed()) {
+            return Optional.empty();
+        }
         return Round.outages(rounds)
                 .reversed()
                 .stream()
                 .findFirst()
-                .filter(_ -> rounds.getLast().isServed())
                 .map(outage -> new Course.Milestone(Course.Stage.SERVED,
-                        Duration.between(faultAt, outage.to()).truncatedTo(ChronoUnit.MILLIS)));
+                        Duration.between(fault().at(), outage.to()).truncatedTo(ChronoUnit.MILLIS)));
     }
 }

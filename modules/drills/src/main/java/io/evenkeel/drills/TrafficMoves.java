@@ -26,7 +26,8 @@ final class TrafficMoves {
     private final Runnable watch;
     /** The operation that is ordered, and has not ended. */
     private @Nullable OrderDraft ordered;
-    private Instant callAt = Instant.EPOCH;
+    /** The last call that bypassed Evenkeel; null before the first. */
+    private @Nullable Instant calledAt;
 
     /** @param watch throws if the drill must abort */
     TrafficMoves(DrillGates gates, Waiter waiter, Runnable watch) {
@@ -53,8 +54,8 @@ final class TrafficMoves {
         var traffic = gates.site().traffic().get();
         var metric = service.metric();
         waiter.await("Evenkeel has adopted the move", () -> {
-            if (Instant.now().isAfter(callAt)) {
-                callAt = metric == null ? Instant.MAX : Instant.now().plus(metric.publishEvery());
+            if (calledAt == null || (metric != null && Instant.now().isAfter(calledAt.plus(metric.publishEvery())))) {
+                calledAt = Instant.now();
                 refusal(traffic.switchTo(to)).ifPresent(detail -> {
                     throw new StageFailure("AWS has not moved the traffic: " + detail);
                 });
@@ -106,6 +107,6 @@ final class TrafficMoves {
             throw new StageFailure("the order was not carried out: " + step + ". See: "
                     + CommandLine.of(new Remedy.ExplainIncident(incident)));
         }
-        return Optional.of(step).filter(_ -> state != OperationState.DONE);
+        return state == OperationState.DONE ? Optional.empty() : Optional.of(step);
     }
 }

@@ -1,6 +1,6 @@
 package io.evenkeel.events;
 
-import io.evenkeel.core.health.event.Versions;
+import io.evenkeel.core.time.Instants;
 import java.time.Instant;
 
 /**
@@ -27,7 +27,7 @@ public record Tick(String writer, long sequence, PolicyPointer policy, String re
 
         /** For the record that completes a policy. */
         public static PolicyPointer of(String revision, Instant appendedAt, long offset) {
-            return new PolicyPointer(revision, Versions.micros(appendedAt) + offset);
+            return new PolicyPointer(revision, Instants.micros(appendedAt) + offset);
         }
     }
 

@@ -247,8 +247,9 @@ final class ClusterPreflight implements AutoCloseable {
 
     private ClusterFacts merged(Optional<ClusterFacts> cluster, Optional<ClusterFacts> scaling) {
         var merged = KnownFacts.none(settings.cluster());
+        var now = Instant.now();
         for (var read : Stream.of(cluster, scaling).flatMap(Optional::stream).toList()) {
-            merged = merged.with(read, Instant.EPOCH);
+            merged = merged.with(read, now);
         }
         return merged.facts();
     }

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -162,7 +163,7 @@ final class ResultReporter {
 
     /** Reports the node on this host. These reports have numbers of their own, since they are not probe results. */
     void reportLocalNode(NodeTarget target, Outcome outcome, Duration interval, Span span) {
-        var source = source("local node " + target.node(), "");
+        var source = source("local node " + target.node(), null);
         outbox.offer(span.ended(), age -> new NodeReported(target.node(), target.incarnation(), source, outcome,
                 span.timing(age, interval)));
     }
@@ -180,16 +181,16 @@ final class ResultReporter {
     }
 
     /** A pause as long as the timeout can cause a failure, but never a success. */
-    private String doubt(ClusterSettings cluster, ProbePace pace, boolean healthy, Duration stopped) {
+    private @Nullable String doubt(ClusterSettings cluster, ProbePace pace, boolean healthy, Duration stopped) {
         boolean shortTimeout = pace.timeout().compareTo(HealthDefaults.MAX_LATENESS) < 0;
         var tolerated = !healthy && shortTimeout ? pace.timeout() : HealthDefaults.MAX_LATENESS;
         if (stopped.compareTo(tolerated) > 0) {
             return String.format(Locale.ROOT, "was stopped for %.1f s", stopped.toMillis() / 1000.0);
         }
-        return healthy ? "" : selfDoubt.reason(cluster.cluster().value());
+        return healthy ? null : selfDoubt.reason(cluster.cluster().value());
     }
 
-    private ProbeSource count(String target, boolean healthy, String doubt) {
+    private ProbeSource count(String target, boolean healthy, @Nullable String doubt) {
         probes.incrementAndGet();
         if (!healthy) {
             failures.incrementAndGet();
@@ -202,8 +203,8 @@ final class ResultReporter {
      * Logs once when doubt starts and once when it ends: with a healthy result after 5 s without doubt. Otherwise
      * results of several clusters, or of probes that started before a pause, would switch it on and off.
      */
-    private void logDoubt(boolean healthy, String doubt) {
-        if (!doubt.isEmpty()) {
+    private void logDoubt(boolean healthy, @Nullable String doubt) {
+        if (doubt != null) {
             doubtedAt = nanoTime.getAsLong();
             if (doubting.compareAndSet(false, true)) {
                 LOG.atWarn().setMessage("agent marks its results as unreliable").addKeyValue("reason", doubt).log();
@@ -214,7 +215,7 @@ final class ResultReporter {
         }
     }
 
-    private ProbeSource source(String target, String doubt) {
+    private ProbeSource source(String target, @Nullable String doubt) {
         long counter = counters.computeIfAbsent(target, _ -> new AtomicLong()).incrementAndGet();
         return new ProbeSource(vantage.name(), vantage.zone(), agent, bootId, counter, doubt);
     }

@@ -130,7 +130,7 @@ final class AgentResultsTest {
         start(null, List.of(URI.create("tcp://127.0.0.1:" + reference.port()), URI.create(reference.url())),
                 cluster("search", Map.of("n1", dead())));
         await().untilAsserted(() -> assertThat(results(NodeProbed.class)).hasSizeGreaterThan(3));
-        assertThat(results(NodeProbed.class).getLast().source().doubt()).isEmpty();
+        assertThat(results(NodeProbed.class).getLast().source().doubt()).isNull();
 
         reference.die();
 

@@ -124,8 +124,7 @@ final class ProbesFaultIT {
             assertThat(sides.getFirst().indices()).containsExactly(new IndexData("orders", true, new Documents(3, now),
                     new Documents(2, copied.newest()), now.minusSeconds(300)), IndexData.missing("absent"),
                     IndexData.missing("absent-*"));
-            assertThat(sides.getLast().index("orders"))
-                    .isEqualTo(new IndexData("orders", true, copied, copied, Instant.EPOCH));
+            assertThat(sides.getLast().index("orders")).isEqualTo(new IndexData("orders", true, copied, copied, null));
             assertThat(compare("typo", now, primary, standby).problem()).contains("Check catchUp.timeField");
             assertThat(compare("at", now.minusSeconds(3600), primary, standby).problem()).contains("in the future");
             Indices.call(primary, "POST", "/orders/_close", "");

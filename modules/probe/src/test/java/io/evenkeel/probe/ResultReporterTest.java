@@ -100,8 +100,8 @@ final class ResultReporterTest {
 
         await().untilAsserted(() -> assertThat(results).hasSize(3));
         assertThat(results.getFirst().source().doubt()).isEqualTo("was stopped for 0.4 s");
-        assertThat(results.get(1).source().doubt()).isEmpty();
-        assertThat(results.get(2).source().doubt()).as("an answer is an answer").isEmpty();
+        assertThat(results.get(1).source().doubt()).isNull();
+        assertThat(results.get(2).source().doubt()).as("an answer is an answer").isNull();
     }
 
     @Test
@@ -111,7 +111,7 @@ final class ResultReporterTest {
 
         await().untilAsserted(() -> assertThat(results).hasSize(2));
         assertThat(results.getFirst().source().doubt()).isEqualTo("was stopped for 2.1 s");
-        assertThat(results.getLast().source().doubt()).isEmpty();
+        assertThat(results.getLast().source().doubt()).isNull();
     }
 
     @Test
@@ -123,7 +123,7 @@ final class ResultReporterTest {
         probe("a", "n1", () -> SILENT);
 
         await().untilAsserted(() -> assertThat(results).extracting(result -> result.source().doubt())
-                .containsExactly("", "", "2 of 2 targets of other clusters fail", "", ""));
+                .containsExactly(null, null, "2 of 2 targets of other clusters fail", null, null));
     }
 
     @Test
@@ -133,7 +133,7 @@ final class ResultReporterTest {
         probe("a", "n1", () -> SILENT);
 
         await().untilAsserted(() -> assertThat(results).hasSize(3)
-                .allSatisfy(result -> assertThat(result.source().doubt()).isEmpty()));
+                .allSatisfy(result -> assertThat(result.source().doubt()).isNull()));
     }
 
     @Test

@@ -23,11 +23,12 @@ public interface EventLog {
     /**
      * Reads the records of one partition that were appended in a period. It seeks, so older records cost nothing.
      *
+     * @param from inclusive; null for the beginning
      * @param to inclusive; null for the end
      * @param listener also gets the number of offsets that are left
      * @return the number of records
      */
-    long readPeriod(TopicSpec topic, int partition, Instant from, @Nullable Instant to,
+    long readPeriod(TopicSpec topic, int partition, @Nullable Instant from, @Nullable Instant to,
             ObjLongConsumer<LogRecord> listener);
 
     /** The append time of the newest record that a consumer group has processed, on a topic with one partition. */

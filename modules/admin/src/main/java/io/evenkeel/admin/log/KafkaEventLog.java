@@ -66,12 +66,16 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
     }
 
     @Override
-    public long readPeriod(TopicSpec topic, int partition, Instant from, @Nullable Instant to,
+    public long readPeriod(TopicSpec topic, int partition, @Nullable Instant from, @Nullable Instant to,
             ObjLongConsumer<LogRecord> listener) {
         var only = new TopicPartition(topic.name(), partition);
         return read(List.of(only), ends -> {
             long end = ends.getOrDefault(only, 0L);
-            consumer().seek(only, offsetAt(only, from, end));
+            if (from == null) {
+                consumer().seekToBeginning(List.of(only));
+            } else {
+                consumer().seek(only, offsetAt(only, from, end));
+            }
             return pollUntil(Map.of(only, to == null ? end : offsetAt(only, to.plusMillis(1), end)), listener);
         });
     }

@@ -122,10 +122,10 @@ public final class InMemoryLog implements EventLog, OperatorLog {
     }
 
     @Override
-    public synchronized long readPeriod(TopicSpec topic, int partition, Instant from, @Nullable Instant to,
+    public synchronized long readPeriod(TopicSpec topic, int partition, @Nullable Instant from, @Nullable Instant to,
             ObjLongConsumer<LogRecord> listener) {
         var found = read(topic).stream()
-                .filter(record -> !record.appendedAt().isBefore(from))
+                .filter(record -> from == null || !record.appendedAt().isBefore(from))
                 .filter(record -> to == null || !record.appendedAt().isAfter(to))
                 .toList();
         found.forEach(record -> listener.accept(record, 0));

@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 
 /** {@code evenkeel why cluster} as text. */
@@ -46,7 +47,8 @@ record ClusterReport(PrintWriter out, Instant now) {
         for (var view : why.views()) {
             table.row(view.vote().vantage(), view.vote().zone(), view.vote().state().name(),
                     "" + view.counts().failing(), "" + view.counts().masterless(), "" + view.counts().unhealthy(),
-                    "" + view.counts().healthy(), ReportTimes.relative(view.observedAt(), now), view.newest());
+                    "" + view.counts().healthy(), ReportTimes.relative(view.observedAt(), now),
+                    Objects.requireNonNullElse(view.newest(), ""));
         }
         out.println();
         table.print(out);
@@ -56,7 +58,8 @@ record ClusterReport(PrintWriter out, Instant now) {
         var table = new TextTable("VANTAGE", "STATE", "SINCE", "LAST RESULT", "DOUBT");
         why.vantages()
                 .forEach(watched -> table.row(watched.vantage(), watched.state().name(), watched.since().toString(),
-                        ReportTimes.relative(watched.lastReportAt(), now), watched.doubt()));
+                        ReportTimes.relative(watched.lastReportAt(), now),
+                        Objects.requireNonNullElse(watched.doubt(), "")));
         out.println();
         table.print(out);
     }

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 
 /** {@code evenkeel why cluster/node} as text. */
@@ -56,10 +57,11 @@ record NodeReport(PrintWriter out, Instant now) {
         var table =
                 new TextTable("VANTAGE", "ZONE", "VOTE", "NEEDED", "CONFIRMED", "LAST RESULT", "RESULTS, NEWEST FIRST");
         for (var view : why.views()) {
-            table.row(view.vote().vantage(), view.vote().zone(), view.vote().state().name(), view.threshold(),
+            table.row(view.vote().vantage(), view.vote().zone(), view.vote().state().name(),
+                    Objects.requireNonNullElse(view.threshold(), ""),
                     view.confirmations() == 0 ? "" : view.confirmations() + " of " + why.policy().confirmations(),
                     ReportTimes.relative(view.observedAt(), now),
-                    runs(view.history()) + (view.doubt().isEmpty() ? "" : "; not counted: " + view.doubt()));
+                    runs(view.history()) + (view.doubt() == null ? "" : "; not counted: " + view.doubt()));
         }
         out.println();
         table.print(out);

@@ -15,6 +15,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.health.ClusterExplanation;
 import io.evenkeel.core.health.ClusterHealth;
+import io.evenkeel.core.health.EvaluationTime;
 import io.evenkeel.core.health.NodeExplanation;
 import io.evenkeel.core.health.NodeHealth;
 import io.evenkeel.core.health.event.ClusterStatus;
@@ -180,15 +181,19 @@ public final class WhyCommand implements Callable<Integer> {
             throws JsonProcessingException {
         var id = node(replay.cluster());
         var explanation =
-                replay.cluster().explain(id.name(), replay.policies().of(id.cluster()), replay.moment()).orElseThrow();
+                replay.cluster().explain(id.name(), replay.policies().of(id.cluster()), moment(replay)).orElseThrow();
         var status = session.fleet().node(id);
         if (output.isJson()) {
             print(status, explanation, replay, from, records);
         } else {
-            new NodeReport(spec.commandLine().getOut(), replay.moment().now()).print(status, explanation);
+            new NodeReport(spec.commandLine().getOut(), moment(replay).now()).print(status, explanation);
             printAlerts(session, id.toString());
             footer(status.map(NodeStatus::state).map(Enum::name), explanation.state().name(), from, records);
         }
+    }
+
+    private static EvaluationTime moment(ClusterReplay replay) {
+        return replay.moment().orElseGet(() -> EvaluationTime.of(Instant.now()));
     }
 
     private NodeId node(ClusterHealth cluster) {
@@ -205,7 +210,7 @@ public final class WhyCommand implements Callable<Integer> {
     private void cluster(AdminSession session, ClusterReplay replay, Instant from, long records)
             throws JsonProcessingException {
         var id = replay.cluster().id();
-        ClusterExplanation explanation = replay.cluster().explain(replay.policies().of(id), replay.moment());
+        ClusterExplanation explanation = replay.cluster().explain(replay.policies().of(id), moment(replay));
         var status = session.fleet().cluster(id);
         if (output.isJson()) {
             print(status, explanation, replay, from, records);
@@ -214,11 +219,11 @@ public final class WhyCommand implements Callable<Integer> {
                     .nodes()
                     .stream()
                     .flatMap(node -> replay.cluster()
-                            .explain(node.target().node().name(), replay.policies().of(id), replay.moment())
+                            .explain(node.target().node().name(), replay.policies().of(id), moment(replay))
                             .stream())
                     .sorted(Comparator.comparing((NodeExplanation node) -> node.target().node()))
                     .toList();
-            new ClusterReport(spec.commandLine().getOut(), replay.moment().now()).print(status, explanation, nodes);
+            new ClusterReport(spec.commandLine().getOut(), moment(replay).now()).print(status, explanation, nodes);
             printAlerts(session, id.value());
             footer(status.map(ClusterStatus::state).map(Enum::name), explanation.state().name(), from, records);
         }
@@ -228,7 +233,7 @@ public final class WhyCommand implements Callable<Integer> {
             throws JsonProcessingException {
         var report = new LinkedHashMap<String, Object>();
         report.put("subject", subject);
-        report.put("now", replay.moment().now());
+        report.put("now", moment(replay).now());
         report.put("state", status.<Object>map(known -> known).orElse(List.of()));
         report.put("explanation", explanation);
         report.put("replayedFrom", from);

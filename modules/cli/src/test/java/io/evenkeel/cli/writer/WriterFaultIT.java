@@ -92,7 +92,7 @@ final class WriterFaultIT {
         eventually(() -> assertThat(index.status(STANDBY).lag()).hasValue(500));
         assertThat(index.backlog(STANDBY).writes()).isEqualTo(500);
         assertThat(index.backlog(STANDBY).oldest()).isBetween(blockedAt, Instant.now());
-        assertThat(index.backlog(PRIMARY)).isEqualTo(new QueueReading.Backlog(0, Instant.EPOCH, 0));
+        assertThat(index.backlog(PRIMARY)).isEqualTo(new QueueReading.Backlog(0, null, 0));
         index.set(STANDBY, "blocks.read_only_allow_delete", false);
         index.assertApplied(STANDBY);
         assertThat(index.members(STANDBY)).isEqualTo(members);

@@ -210,7 +210,7 @@ final class ClusterAlerts {
                     cluster.cause() == ClusterCause.LOGINS_FAIL ? Severity.PAGE : Severity.WARN, texts.degraded());
             case UNKNOWN, HEALTHY,
                     RETIRED ->
-                cluster.ruleError().isEmpty()
+                cluster.ruleError() == null
                         ? problem(cluster, AlertName.CLUSTER_UNKNOWN,
                                 cluster.needsPage() ? Severity.PAGE : Severity.WARN, texts.unknown())
                         : problem(cluster, AlertName.RULE_ERROR, Severity.PAGE,

@@ -7,6 +7,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.Voters;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The newest transition of a cluster, as far as its alert needs it.
@@ -14,7 +15,7 @@ import java.time.Instant;
  * @param since when it came into this state
  */
 public record KnownCluster(ClusterId cluster, ClusterState from, ClusterState state, ClusterCause cause, Instant since,
-        Instant firstFailureAt, String incident, String reason, Voters voters, String ruleError) {
+        Instant firstFailureAt, String incident, String reason, Voters voters, @Nullable String ruleError) {
 
     static KnownCluster of(ClusterTransition transition) {
         return new KnownCluster(transition.cluster(), transition.from(), transition.to(), transition.cause(),
@@ -41,7 +42,7 @@ public record KnownCluster(ClusterId cluster, ClusterState from, ClusterState st
         int expected = last.voters().expected();
         return new KnownCluster(cluster, state, ClusterState.QUORUM_LOST, ClusterCause.NONE, last.since(),
                 last.firstFailureAt(), new IncidentId(cluster.value(), last.firstFailureAt()).toString(), last.reason(),
-                Voters.of(expected, expected - dead), "");
+                Voters.of(expected, expected - dead), null);
     }
 
     boolean isLost() {
@@ -49,7 +50,7 @@ public record KnownCluster(ClusterId cluster, ClusterState from, ClusterState st
     }
 
     boolean isUnjudged() {
-        return state == ClusterState.UNKNOWN && ruleError.isEmpty();
+        return state == ClusterState.UNKNOWN && ruleError == null;
     }
 
     /** It has failed and works again, but HEALTH still watches it. */

@@ -70,7 +70,7 @@ public final class DecisionRules {
                 boolean isNew = state.cluster(transition.cluster()).version() < transition.version();
                 state.comparisons().noteOutage(transition);
                 new Faults(step).onCluster(transition);
-                if (isNew && !transition.ruleError().isEmpty()) {
+                if (isNew && transition.ruleError() != null) {
                     isolate(step, transition.cluster(), transition.ruleError());
                 }
                 advanceWatermark(state, transition.cluster(), transition.at());

@@ -97,7 +97,7 @@ final class GateEvaluator {
         }
         var answers = Gates.answers(context);
         if (verdict == Verdict.DRY_RUN) {
-            step.state().put(fault, step.state().dryRuns(fault).including(fault, step.now()));
+            step.state().put(fault, step.state().dryRunsIncluding(fault, step.now()));
         }
         step.state().put(fault.judged(verdict, blocking));
         var next = deciding.nextCheckAt().isAfter(step.now()) ? deciding.nextCheckAt() : step.now();

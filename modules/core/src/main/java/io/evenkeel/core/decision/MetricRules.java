@@ -14,23 +14,75 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads from the metric of a service where its traffic goes, and decides which value a {@code run} process publishes
- * next (decision 0059). The first line that holds decides:
+ * next (decision 0059). In both tables, the first line that holds decides.
+ *
+ * <p>
+ * The {@link Traffic} starts on the cluster that the state of the service names. A value is <em>new</em> if it was
+ * published after the last move. The name <em>has had time</em> if that move is older than {@code followedWithin}.
  *
  * <pre>
- * an action moves traffic to the primary                      nothing
- * current state, which metric and name agree with:
- *   on the standby; in dry run only after a 0                 0
- *   on the primary, ACTIVE or PINNED; after a silence only
- *   when the primary has been steady for three periods,
- *   or after a failback                                       1
- * the latch: armed, silent, the name leads to the standby,
- *   and there was no failback within ten periods              0
- * otherwise                                                   nothing
+ * on the primary -> FAILING_BACK       the last value is a 0 that is not new, and the name has not had time
+ * on the primary -> MOVED_BY_ZERO      the last value is a new 0, and Route 53 does not ignore the metric
+ * on the primary -> MOVED_BY_ROUTE_53  the name has had time and leads to the standby, and no failback is recent
+ * on the primary -> ON_PRIMARY         otherwise
+ * on the standby -> MOVED_BY_ONES      two new 1s with no silence between them, and no 0 after them
+ * on the standby -> LEFT_AT_ONE        SILENT_WITHOUT_ZERO, the move is older than silentAfter, and the name leads to
+ *                                      the primary or a failback is recent
+ * on the standby -> METRIC_IGNORED     the name leads to the primary, although it has had time since the move and
+ *                                      since the last value
+ * on the standby -> ON_STANDBY         otherwise
+ * </pre>
+ *
+ * The value to publish. The first four lines need a state that has not expired:
+ *
+ * <pre>
+ * an action moves traffic to the primary                                  nothing
+ * ON_STANDBY; in dry run only after a 0                                   0
+ * FAILING_BACK, and ACTIVE or PINNED                                      1
+ * ON_PRIMARY, and ACTIVE or PINNED; with a fallback and after a silence
+ *   only when the primary has been steady for three periods               1
+ * the latch: armed, with a fallback, silent, the name leads to the
+ *   standby, not FAILING_BACK, and no failback is recent                  0
+ * otherwise                                                               nothing
  * </pre>
  *
  * @param name id of the cluster that the name of the service leads to; empty if unknown
  */
 public record MetricRules(Service service, MetricPolicy policy, MetricHistory history, String name, Instant now) {
+    /** What the metric says now. It is silent if its newest value is older than {@code silentAfter}. */
+    private enum Signal {
+        ZERO,
+        ONE,
+        SILENT_AFTER_ZERO,
+        /** Its last value was a 1, or it has none. */
+        SILENT_WITHOUT_ZERO
+    }
+
+    /** Where the traffic is, compared with the state of the service. */
+    private enum Traffic {
+        ON_PRIMARY,
+        /** The state shows a failback before the metric does, because CloudWatch may return a value late. */
+        FAILING_BACK,
+        /** To the standby: a person or the latch has published a 0. */
+        MOVED_BY_ZERO,
+        /** To the standby, without a 0. */
+        MOVED_BY_ROUTE_53,
+        ON_STANDBY,
+        /** To the primary. One 1 may come from a process that was paused just before its call. A person repeats it. */
+        MOVED_BY_ONES,
+        /** To the primary: nothing has corrected the last 1. */
+        LEFT_AT_ONE,
+        /** To the primary: the health check of Route 53 may be disabled. */
+        METRIC_IGNORED;
+
+        boolean hasMoved() {
+            return switch (this) {
+                case ON_PRIMARY, FAILING_BACK, ON_STANDBY -> false;
+                case MOVED_BY_ZERO, MOVED_BY_ROUTE_53, MOVED_BY_ONES, LEFT_AT_ONE, METRIC_IGNORED -> true;
+            };
+        }
+    }
+
     /**
      * The newest record of the service on {@code service-states}.
      *
@@ -46,14 +98,24 @@ public record MetricRules(Service service, MetricPolicy policy, MetricHistory hi
                 : Optional.of(new MetricRules(service, policy, history, name, now));
     }
 
+    private Signal signal() {
+        if (hasPassed(policy.silentAfter(), history.newest())) {
+            return history.endsWithZero() ? Signal.SILENT_AFTER_ZERO : Signal.SILENT_WITHOUT_ZERO;
+        }
+        return history.endsWithZero() ? Signal.ZERO : Signal.ONE;
+    }
+
     /** Whether Route 53 may have stopped following the metric. */
     public boolean isSilent() {
-        return hasPassed(policy.silentAfter(), history.newest());
+        return switch (signal()) {
+            case ZERO, ONE -> false;
+            case SILENT_AFTER_ZERO, SILENT_WITHOUT_ZERO -> true;
+        };
     }
 
     /** Whether the metric moves traffic away from this cluster, and the name has not followed yet. */
     public boolean isLeaving(ClusterId cluster) {
-        return leadsTo(cluster) && !isSilent() && history.endsWithZero() == cluster.equals(service.primary());
+        return leadsTo(cluster) && signal() == (cluster.equals(service.primary()) ? Signal.ZERO : Signal.ONE);
     }
 
     /**
@@ -63,53 +125,64 @@ public record MetricRules(Service service, MetricPolicy policy, MetricHistory hi
      * @param status null if there is none yet. Only then can the answer be empty
      */
     public Optional<ClusterId> side(@Nullable ServiceStatus status) {
-        if (status == null) {
-            boolean hasEvidence = leadsTo(service.primary()) || !isSilent();
-            return hasLeftPrimary(Instant.EPOCH)
-                    ? Optional.of(service.standby())
-                    : Optional.of(service.primary()).filter(_ -> hasEvidence);
+        if (status != null) {
+            return Optional.of(traffic(status).hasMoved() ? service.other(status.active()) : status.active());
         }
-        boolean hasLeft = status.active().equals(service.primary())
-                ? hasLeftPrimary(status.since())
-                : hasLeftStandby(status.since());
-        return Optional.of(hasLeft ? service.other(status.active()) : status.active());
-    }
-
-    private boolean hasLeftPrimary(Instant since) {
-        if (history.endsWithZero() && isNews(history.lastZero(), since) && !isIgnored(since)) {
-            return true;
+        if (fromPrimary(null).hasMoved()) {
+            return Optional.of(service.standby());
         }
-        return leadsTo(service.standby()) && !isFailingBack() && hasPassed(policy.followedWithin(), since);
+        boolean hasEvidence = leadsTo(service.primary()) || !isSilent();
+        return hasEvidence ? Optional.of(service.primary()) : Optional.empty();
     }
 
-    private boolean hasLeftStandby(Instant since) {
-        // One 1 may come from a process that was paused just before its call. A person repeats it.
-        boolean isRepeated = isNews(history.previousOne(), since) && !history.lastOne().isBefore(history.lastZero())
-                && !history.previousOne().plus(policy.silentAfter()).isBefore(history.lastOne());
-        boolean wasLeftAtOne = isSilent() && !history.endsWithZero() && hasPassed(policy.silentAfter(), since)
-                && (leadsTo(service.primary()) || isFailingBack());
-        return isRepeated || wasLeftAtOne || isIgnored(since);
+    private Traffic traffic(ServiceStatus status) {
+        return status.active().equals(service.primary()) ? fromPrimary(status.since()) : fromStandby(status.since());
     }
 
-    /** Route 53 has had time to follow the last value, and leads to the primary. Its check may be disabled. */
-    private boolean isIgnored(Instant since) {
+    /** @param movedAt null if no move is known. Then every value is new, and the name has had time */
+    private Traffic fromPrimary(@Nullable Instant movedAt) {
+        boolean nameHadTime = hasPassed(policy.followedWithin(), movedAt);
+        boolean zeroIsNew = isNew(history.lastZero(), movedAt);
+        if (history.endsWithZero() && !zeroIsNew && !nameHadTime) {
+            return Traffic.FAILING_BACK;
+        }
+        if (history.endsWithZero() && zeroIsNew && !route53IgnoresMetric(movedAt)) {
+            return Traffic.MOVED_BY_ZERO;
+        }
+        if (nameHadTime && leadsTo(service.standby()) && !hasRecentFailback()) {
+            return Traffic.MOVED_BY_ROUTE_53;
+        }
+        return Traffic.ON_PRIMARY;
+    }
+
+    private Traffic fromStandby(Instant movedAt) {
+        if (isNew(history.previousOne(), movedAt) && history.endsWithTwoOnesWithin(policy.silentAfter())) {
+            return Traffic.MOVED_BY_ONES;
+        }
+        if (signal() == Signal.SILENT_WITHOUT_ZERO && hasPassed(policy.silentAfter(), movedAt)
+                && (leadsTo(service.primary()) || hasRecentFailback())) {
+            return Traffic.LEFT_AT_ONE;
+        }
+        if (route53IgnoresMetric(movedAt)) {
+            return Traffic.METRIC_IGNORED;
+        }
+        return Traffic.ON_STANDBY;
+    }
+
+    /** Route 53 has had time to follow the last value and the last move, and leads to the primary. */
+    private boolean route53IgnoresMetric(@Nullable Instant movedAt) {
         return leadsTo(service.primary()) && hasPassed(policy.followedWithin(), history.newest())
-                && hasPassed(policy.followedWithin(), since);
+                && hasPassed(policy.followedWithin(), movedAt);
     }
 
     /** Until its state expires, a process that is cut off from Kafka still publishes the value from before a move. */
-    private static boolean isNews(Instant period, Instant since) {
-        return period.isAfter(since.plus(ServiceStatus.MAX_AGE));
+    private static boolean isNew(@Nullable Instant period, @Nullable Instant movedAt) {
+        return period != null && (movedAt == null || period.isAfter(movedAt.plus(ServiceStatus.MAX_AGE)));
     }
 
-    private boolean isFailingBack() {
+    /** The metric has gone from 0 to 1, and the name may not have followed yet. */
+    private boolean hasRecentFailback() {
         return !hasPassed(policy.followedWithin(), history.failback());
-    }
-
-    /** The state shows a failback before the metric does, because CloudWatch may return a value late. */
-    private boolean awaitsFailback(ServiceStatus status) {
-        return status.active().equals(service.primary()) && history.endsWithZero()
-                && !isNews(history.lastZero(), status.since()) && !hasPassed(policy.followedWithin(), status.since());
     }
 
     /** While a new configuration is rolled out, a state can name a cluster that this process does not know. */
@@ -133,22 +206,24 @@ public record MetricRules(Service service, MetricPolicy policy, MetricHistory hi
             if (status.steering().mode() == Mode.MOVING && status.active().equals(service.standby())) {
                 return Optional.empty();
             }
-            if (side(status).equals(Optional.of(status.active())) && confirms(status, steadyFor)) {
+            if (confirms(status, steadyFor)) {
                 return Optional.of(status.active());
             }
         }
-        boolean latches = armed && policy.fallback() && isSilent() && leadsTo(service.standby()) && !isFailingBack()
-                && (known == null || !awaitsFailback(known.status()));
+        boolean latches = armed && policy.fallback() && isSilent() && leadsTo(service.standby()) && !hasRecentFailback()
+                && (known == null || traffic(known.status()) != Traffic.FAILING_BACK);
         return latches ? Optional.of(service.standby()) : Optional.empty();
     }
 
+    /** Whether to publish the value of the cluster that the state names. */
     private boolean confirms(ServiceStatus status, Duration steadyFor) {
-        var mode = status.steering().mode();
-        if (status.active().equals(service.standby())) {
-            return mode != Mode.DRY_RUN || history.endsWithZero();
-        }
-        return steers(status) && (!isSilent() || !policy.fallback() || awaitsFailback(status)
-                || steadyFor.compareTo(policy.proof()) >= 0);
+        return switch (traffic(status)) {
+            case ON_STANDBY -> status.steering().mode() != Mode.DRY_RUN || history.endsWithZero();
+            case FAILING_BACK -> steers(status);
+            case ON_PRIMARY ->
+                steers(status) && (!isSilent() || !policy.fallback() || steadyFor.compareTo(policy.proof()) >= 0);
+            case MOVED_BY_ZERO, MOVED_BY_ROUTE_53, MOVED_BY_ONES, LEFT_AT_ONE, METRIC_IGNORED -> false;
+        };
     }
 
     private static boolean steers(ServiceStatus status) {
@@ -173,7 +248,8 @@ public record MetricRules(Service service, MetricPolicy policy, MetricHistory hi
         return name.equals(cluster.value());
     }
 
-    private boolean hasPassed(Duration time, Instant from) {
-        return now.isAfter(from.plus(time));
+    /** @param from null for something that has never happened, which is never recent */
+    private boolean hasPassed(Duration time, @Nullable Instant from) {
+        return from == null || now.isAfter(from.plus(time));
     }
 }

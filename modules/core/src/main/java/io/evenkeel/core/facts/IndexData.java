@@ -4,23 +4,29 @@ import io.evenkeel.core.time.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one cluster has of an entry of {@code catchUp.indices}.
  *
  * @param due the documents that are older than {@code maxLag}, so that the other cluster should have them
- * @param newestUncopied of the newest due documents, the time of the newest that the other cluster lacks; EPOCH if it
+ * @param newestUncopied of the newest due documents, the time of the newest that the other cluster lacks; null if it
  *     has them all
  */
-public record IndexData(String name, boolean exists, Documents all, Documents due, Instant newestUncopied) {
+public record IndexData(String name, boolean exists, Documents all, Documents due, @Nullable Instant newestUncopied) {
 
-    /** @param newest the greatest value of the time field; EPOCH if there is none */
-    public record Documents(long count, Instant newest) {
-        public static final Documents NONE = new Documents(0, Instant.EPOCH);
+    /** @param newest the greatest value of the time field; null if there is none */
+    public record Documents(long count, @Nullable Instant newest) {
+        public static final Documents NONE = new Documents(0, null);
+
+        /** Whether the others have a document that is more than {@code tolerated} newer than all of these. */
+        private boolean isOlderThan(Documents others, Duration tolerated) {
+            return others.newest != null && (newest == null || newest.plus(tolerated).isBefore(others.newest));
+        }
     }
 
     public static IndexData missing(String name) {
-        return new IndexData(name, false, Documents.NONE, Documents.NONE, Instant.EPOCH);
+        return new IndexData(name, false, Documents.NONE, Documents.NONE, null);
     }
 
     /** Says that this copy is missing or emptied, if it is. */
@@ -35,15 +41,17 @@ public record IndexData(String name, boolean exists, Documents all, Documents du
 
     /** Says how far this copy is behind, if it lacks more than the writes of the last {@code maxLag}. */
     public Optional<String> describeLag(IndexData source, Duration maxLag) {
-        var gap = Duration.between(all.newest(), source.all.newest());
-        boolean lacksDueWrites = all.count() < source.due.count() || all.newest().isBefore(source.due.newest());
+        var newest = all.newest();
+        var newestThere = source.all.newest();
+        var gap = newest == null || newestThere == null ? Duration.ZERO : Duration.between(newest, newestThere);
+        boolean lacksDueWrites = all.count() < source.due.count() || all.isOlderThan(source.due, Duration.ZERO);
         // The first insert after a quiet hour opens a gap of an hour, so the gap counts only for updates. A document
         // that is updated all the time never becomes due.
-        boolean lacksUpdates = gap.compareTo(maxLag) > 0 && all.count() > source.due.count();
+        boolean lacksUpdates = all.isOlderThan(source.all, maxLag) && all.count() > source.due.count();
         String amount = name + " has " + all.count() + " of " + source.all.count() + " documents"
                 + (gap.toSeconds() > 0
                         ? ", and its newest is " + Durations.text(Duration.ofSeconds(gap.toSeconds())) + " older"
                         : "");
-        return describeLoss(source).or(() -> Optional.of(amount).filter(_ -> lacksDueWrites || lacksUpdates));
+        return describeLoss(source).or(() -> lacksDueWrites || lacksUpdates ? Optional.of(amount) : Optional.empty());
     }
 }

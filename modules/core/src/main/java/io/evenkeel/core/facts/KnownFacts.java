@@ -41,7 +41,8 @@ public record KnownFacts(ClusterFacts facts, SortedMap<FactGroup, Instant> readA
         var newer = EnumSet.noneOf(FactGroup.class);
         read.ages().forEach((group, age) -> {
             var at = receivedAt.minus(age);
-            if (!at.isBefore(times.getOrDefault(group, Instant.MIN))) {
+            var known = times.get(group);
+            if (known == null || !at.isBefore(known)) {
                 times.put(group, at);
                 newer.add(group);
             }

@@ -1,39 +1,47 @@
 package io.evenkeel.core.facts;
 
+import io.evenkeel.core.time.Instants;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.Objects;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the metric {@code UsePrimary} of a service has said in the last hours. Each time is the start of a period, or
- * {@link Instant#EPOCH} if there is no such period. A period can have both values. Then Route 53 sees the 0.
+ * null if there is no such period. A period can have both values. Then Route 53 sees the 0.
  *
  * @param lastZero the newest period with a 0
  * @param lastOne the newest period with a 1
  * @param previousOne the period with a 1 before that
  * @param failback the first period after {@code lastZero} that has only 1
  */
-public record MetricHistory(Instant lastZero, Instant lastOne, Instant previousOne, Instant failback) {
-    public static final MetricHistory EMPTY =
-            new MetricHistory(Instant.EPOCH, Instant.EPOCH, Instant.EPOCH, Instant.EPOCH);
+public record MetricHistory(@Nullable Instant lastZero, @Nullable Instant lastOne, @Nullable Instant previousOne,
+        @Nullable Instant failback) {
+    public static final MetricHistory EMPTY = new MetricHistory(null, null, null, null);
 
     /** @param zeros the periods with a 0, and {@code ones} those with a 1, in any order */
     public static MetricHistory of(Collection<Instant> zeros, Collection<Instant> ones) {
-        var lastZero = zeros.stream().max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
+        var lastZero = zeros.stream().max(Comparator.naturalOrder()).orElse(null);
         var sorted = new TreeSet<>(ones);
-        var lastOne = sorted.isEmpty() ? Instant.EPOCH : sorted.last();
-        return new MetricHistory(lastZero, lastOne, Objects.requireNonNullElse(sorted.lower(lastOne), Instant.EPOCH),
-                Objects.requireNonNullElse(zeros.isEmpty() ? null : sorted.higher(lastZero), Instant.EPOCH));
+        var lastOne = sorted.isEmpty() ? null : sorted.last();
+        return new MetricHistory(lastZero, lastOne, lastOne == null ? null : sorted.lower(lastOne),
+                lastZero == null ? null : sorted.higher(lastZero));
     }
 
-    /** The newest period with any value. */
-    public Instant newest() {
-        return lastZero.isAfter(lastOne) ? lastZero : lastOne;
+    /** The newest period with any value; null if there is none. */
+    public @Nullable Instant newest() {
+        return Instants.later(lastZero, lastOne);
     }
 
     public boolean endsWithZero() {
-        return !lastZero.equals(Instant.EPOCH) && !lastZero.isBefore(lastOne);
+        return lastZero != null && (lastOne == null || !lastZero.isBefore(lastOne));
+    }
+
+    /** Whether the last two periods with a 1 are at most this far apart, and no later period has a 0. */
+    public boolean endsWithTwoOnesWithin(Duration gap) {
+        return lastOne != null && previousOne != null && (lastZero == null || !lastOne.isBefore(lastZero))
+                && !previousOne.plus(gap).isBefore(lastOne);
     }
 }

@@ -19,8 +19,8 @@ public record QueueReading(ServiceId service, ClusterId cluster, String index, D
 
     /**
      * @param writes records that are not applied yet
-     * @param oldest timestamp of the oldest of them; EPOCH if there is none
+     * @param oldest timestamp of the oldest of them; null if there is none
      * @param rejected dead letters of this cluster whose writes the other cluster has applied
      */
-    public record Backlog(long writes, Instant oldest, long rejected) {}
+    public record Backlog(long writes, @Nullable Instant oldest, long rejected) {}
 }

@@ -13,11 +13,13 @@ import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.core.probe.ProbeResult.NodeReported;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
+import io.evenkeel.core.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The health of one cluster: a state machine that takes one {@link HealthInput} after the other. Every step depends on
@@ -66,11 +68,11 @@ public final class ClusterHealth {
      *
      * @param outputs transitions, in order
      * @param nextCheck when time alone could change a state, at the earliest; the next {@link HealthInput.Ticked} is
-     *     due then
+     *     due then. Null if it cannot
      */
-    public record Step(List<HealthOutput> outputs, Instant nextCheck) {
+    public record Step(List<HealthOutput> outputs, @Nullable Instant nextCheck) {
 
-        private static final Step NOTHING = new Step(List.of(), Instant.MAX);
+        private static final Step NOTHING = new Step(List.of(), null);
 
         public Step {
             outputs = List.copyOf(outputs);
@@ -147,7 +149,7 @@ public final class ClusterHealth {
     public Step ruleThrew(String error, HealthPolicy policy, EvaluationTime moment) {
         var trustedFrom = moment.now().plus(TRUSTED_AFTER);
         var before = clusterLevel();
-        if (moment.now().isBefore(before.trustedFrom())) {
+        if (before.isDistrusted(moment.now())) {
             put(before.distrusted(trustedFrom));
             return new Step(List.of(), trustedFrom);
         }
@@ -168,16 +170,16 @@ public final class ClusterHealth {
                 .count(nodes.rows().values().stream().filter(node -> node.target().isVoter()).map(NodeHealth::state));
     }
 
-    /** Since when all data nodes are DOWN, and none of them may be alive; MAX if that is not so. */
+    /** Since when all data nodes are DOWN, and none of them may be alive; null if that is not so. */
+    @Nullable
     Instant dataNodesDeadSince() {
-        var since = Instant.MAX;
+        Instant since = null;
         for (var node : nodes.rows().values()) {
             if (node.target().phase() == NodeTarget.Phase.EXPECTED && node.target().holdsData()) {
                 if (!node.isDead()) {
-                    return Instant.MAX;
+                    return null;
                 }
-                var down = node.current().since();
-                since = since.equals(Instant.MAX) || down.isAfter(since) ? down : since;
+                since = Instants.later(since, node.current().since());
             }
         }
         return since;

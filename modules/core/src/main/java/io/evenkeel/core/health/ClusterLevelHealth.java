@@ -12,25 +12,28 @@ import io.evenkeel.core.health.policy.ClusterPolicy;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that is known of a cluster as a whole; judged by {@link ClusterRules}.
  *
  * @param vantages the vantages that probe the cluster; empty until they are known
  * @param cause of the state
+ * @param since when it came into this state; null before the first transition
  * @param version of the last transition, 0 before the first
- * @param lostSince first failure of the outage that made it FAILED, OVERLOADED or QUORUM_LOST; EPOCH once it is HEALTHY
+ * @param lostSince first failure of the outage that made it FAILED, OVERLOADED or QUORUM_LOST; null once it is HEALTHY
  *     again
  * @param tallies by vantage name
- * @param trustedFrom a rule threw, so it is UNKNOWN until then; EPOCH if none did
+ * @param trustedFrom a rule threw, so it is UNKNOWN until then; null if none did
  * @param downVoters the vantages that voted DOWN in the last transition
  */
 public record ClusterLevelHealth(ClusterId cluster, List<Vantage> vantages, ClusterState state, ClusterCause cause,
-        Instant since, long version, Instant lostSince, SortedMap<String, ClusterTally> tallies, Instant trustedFrom,
-        List<String> downVoters) {
+        @Nullable Instant since, long version, @Nullable Instant lostSince, SortedMap<String, ClusterTally> tallies,
+        @Nullable Instant trustedFrom, List<String> downVoters) {
 
     public ClusterLevelHealth {
         vantages = List.copyOf(vantages);
@@ -40,8 +43,8 @@ public record ClusterLevelHealth(ClusterId cluster, List<Vantage> vantages, Clus
 
     /** Before the first record. */
     static ClusterLevelHealth unknown(ClusterId cluster) {
-        return new ClusterLevelHealth(cluster, List.of(), ClusterState.UNKNOWN, ClusterCause.NONE, Instant.EPOCH, 0,
-                Instant.EPOCH, new TreeMap<>(), Instant.EPOCH, List.of());
+        return new ClusterLevelHealth(cluster, List.of(), ClusterState.UNKNOWN, ClusterCause.NONE, null, 0, null,
+                new TreeMap<>(), null, List.of());
     }
 
     /** Forgets the tallies of vantages that are no longer expected. */
@@ -73,17 +76,21 @@ public record ClusterLevelHealth(ClusterId cluster, List<Vantage> vantages, Clus
                 tallies, trustedFrom, Ballot.downVoters(transition.votes()));
     }
 
-    private Instant lostSince(ClusterTransition transition) {
+    private @Nullable Instant lostSince(ClusterTransition transition) {
         return switch (transition.to()) {
             case FAILED, OVERLOADED, QUORUM_LOST -> transition.firstFailureAt();
-            case HEALTHY, RETIRED -> Instant.EPOCH;
+            case HEALTHY, RETIRED -> null;
             case DEGRADED, UNKNOWN -> lostSince;
         };
     }
 
     /** It was FAILED, OVERLOADED or QUORUM_LOST, and has not been HEALTHY since. */
     boolean wasLost() {
-        return !lostSince.equals(Instant.EPOCH);
+        return lostSince != null;
+    }
+
+    boolean isDistrusted(Instant now) {
+        return trustedFrom != null && now.isBefore(trustedFrom);
     }
 
     ClusterLevelHealth distrusted(Instant until) {
@@ -94,8 +101,8 @@ public record ClusterLevelHealth(ClusterId cluster, List<Vantage> vantages, Clus
     /** Whether the other one needs no write: what differs may be lost in a crash. */
     boolean survivesAs(ClusterLevelHealth other, ClusterPolicy policy) {
         return state == other.state && cause == other.cause && version == other.version
-                && lostSince.equals(other.lostSince) && vantages.equals(other.vantages)
-                && trustedFrom.equals(other.trustedFrom) && tallies.keySet().equals(other.tallies.keySet())
+                && Objects.equals(lostSince, other.lostSince) && vantages.equals(other.vantages)
+                && Objects.equals(trustedFrom, other.trustedFrom) && tallies.keySet().equals(other.tallies.keySet())
                 && tallies.entrySet().stream().allMatch(entry -> {
                     var tally = other.tallies.get(entry.getKey());
                     return tally != null && entry.getValue().survivesAs(tally, policy);

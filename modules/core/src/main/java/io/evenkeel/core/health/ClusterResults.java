@@ -8,6 +8,7 @@ import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeResult.ClusterProbed;
 import io.evenkeel.core.probe.Proof;
+import org.jspecify.annotations.Nullable;
 
 /** Adds the results of cluster probes to the state of the cluster. */
 final class ClusterResults {
@@ -28,7 +29,7 @@ final class ClusterResults {
         }
         var view = known == null ? result.view() : known.interpret(result.view());
         var evidence = new Evidence(source, observed, result.purpose(), view.healthy(),
-                summary(view, known == null ? "" : known.newest().summary()));
+                summary(view, known == null ? null : known.newest().summary()));
         var before = known == null ? ClusterTally.none(evidence) : known;
         // After a silence the older results are too old to count.
         if (known != null && known.isSilent(moment, policy.staleAfter())) {
@@ -37,23 +38,23 @@ final class ClusterResults {
         var doubt = doubt(result, view);
         if (result.purpose() == ProbeResult.Purpose.CONFIRMATION) {
             return cluster.with(source.vantage(),
-                    before.confirmed(doubt.isNone() && view.canary() == Proof.GONE, evidence));
+                    before.confirmed(doubt == null && view.canary() == Proof.GONE, evidence));
         }
         return cluster.with(source.vantage(),
-                doubt.isNone() ? before.plus(view, evidence) : before.doubted(doubt, evidence));
+                doubt == null ? before.plus(view, evidence) : before.doubted(doubt, evidence));
     }
 
-    private static Doubt doubt(ClusterProbed result, ClusterView view) {
-        String ownProblem = view.healthy() ? "" : Doubts.of(result.source(), result.timing());
-        if (!ownProblem.isEmpty()) {
+    private static @Nullable Doubt doubt(ClusterProbed result, ClusterView view) {
+        String ownProblem = view.healthy() ? null : Doubts.of(result.source(), result.timing());
+        if (ownProblem != null) {
             return new Doubt(Vote.State.UNRELIABLE, ownProblem);
         }
-        return view.canary().isInconclusive() ? new Doubt(Vote.State.CANNOT_JUDGE, view.detail()) : Doubt.NONE;
+        return view.canary().isInconclusive() ? new Doubt(Vote.State.CANNOT_JUDGE, view.detail()) : null;
     }
 
     /** Reuses an equal summary: one is kept for each vantage of each cluster. */
-    private static String summary(ClusterView view, String last) {
+    private static String summary(ClusterView view, @Nullable String last) {
         String next = view.summary();
-        return next.equals(last) ? last : next;
+        return last != null && next.equals(last) ? last : next;
     }
 }

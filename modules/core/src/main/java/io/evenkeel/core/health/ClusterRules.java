@@ -16,8 +16,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,7 +104,7 @@ final class ClusterRules {
         var now = moment.now();
         return new ClusterTransition(cluster.cluster(), cluster.state(), verdict.state(), verdict.cause(), now,
                 Versions.next(cluster.version(), now), cluster.version(), firstFailure(verdict.state()),
-                verdict.reason(), health.voters(), ballot.votes(), evidence(), policy.revision(), "");
+                verdict.reason(), health.voters(), ballot.votes(), evidence(), policy.revision(), null);
     }
 
     private Ballot ballot() {
@@ -117,14 +119,14 @@ final class ClusterRules {
     }
 
     private Verdict verdict() {
-        if (moment.now().isBefore(cluster.trustedFrom())) {
+        if (cluster.isDistrusted(moment.now())) {
             return new Verdict(ClusterState.UNKNOWN,
                     "Evenkeel had an internal error less than " + ClusterHealth.TRUSTED_AFTER.toSeconds() + " s ago");
         }
         if (!ballot.liveQuorum()) {
             return unjudged();
         }
-        boolean dataNodesDead = !health.dataNodesDeadSince().equals(Instant.MAX);
+        boolean dataNodesDead = health.dataNodesDeadSince() != null;
         if (isConfirmedDead() || agreed(counts -> counts.failed(dataNodesDead), worse)) {
             return new Verdict(ClusterState.FAILED, unusable() + newestSummary());
         }
@@ -254,7 +256,7 @@ final class ClusterRules {
     /** Null if the vantage has no vote. */
     private @Nullable ClusterTally counted(String vantage) {
         var tally = tally(vantage);
-        return tally == null || tally.isSilent(moment, policy.staleAfter()) || !tally.doubt().isNone() ? null : tally;
+        return tally == null || tally.isSilent(moment, policy.staleAfter()) || tally.doubt() != null ? null : tally;
     }
 
     private @Nullable ClusterTally tally(String vantage) {
@@ -268,20 +270,19 @@ final class ClusterRules {
     private Instant firstFailure(ClusterState next) {
         boolean outage = next == ClusterState.FAILED || next == ClusterState.OVERLOADED;
         if (outage && next == cluster.state()) {
-            return cluster.lostSince();
+            return Objects.requireNonNull(cluster.lostSince());
         }
         var begun = cluster.vantages()
                 .stream()
                 .flatMap(vantage -> Optional.ofNullable(counted(vantage.name())).stream())
-                .filter(tally -> outage ? !tally.failingSince().equals(Instant.MAX) : tally.counts().unhealthy() > 0)
-                .map(outage ? ClusterTally::failingSince : ClusterTally::streakSince)
+                .flatMap(tally -> Stream.ofNullable(outage ? tally.failingSince() : tally.unhealthySince()))
                 .sorted()
                 .toList();
         var dataNodesDead = health.dataNodesDeadSince();
-        if (outage && begun.isEmpty() && !dataNodesDead.equals(Instant.MAX)) {
+        if (outage && begun.isEmpty() && dataNodesDead != null) {
             return dataNodesDead;
         }
-        return ballot.sinceQuorum(begun).orElse(cluster.wasLost() ? cluster.lostSince() : moment.now());
+        return ballot.sinceQuorum(begun).orElse(Objects.requireNonNullElse(cluster.lostSince(), moment.now()));
     }
 
     private String newestSummary() {
@@ -306,7 +307,7 @@ final class ClusterRules {
         var views = ballot.votes().stream().map(vote -> {
             var tally = tally(vote.vantage());
             return tally == null
-                    ? new ClusterExplanation.View(vote, Instant.EPOCH, ClusterCounts.NONE, "")
+                    ? new ClusterExplanation.View(vote, null, ClusterCounts.NONE, null)
                     : new ClusterExplanation.View(vote, tally.newest().observedAt(), tally.counts(),
                             tally.newest().summary());
         }).toList();
@@ -315,21 +316,19 @@ final class ClusterRules {
                 .entrySet()
                 .stream()
                 .map(entry -> new ClusterExplanation.Watched(entry.getKey(), entry.getValue().state(),
-                        entry.getValue().since(), entry.getValue().lastReportAt(), entry.getValue().doubt()))
+                        entry.getValue().since(), entry.getValue().lastReportAt(), entry.getValue().lastDoubtReason()))
                 .toList();
         return new ClusterExplanation(cluster.cluster(), cluster.state(), cluster.since(), health.voters(),
                 ballot.quorum(), ballot.zonesNeeded(), views, watched, nextCheck(cluster, policy, moment),
                 policy.cluster(), policy.revision());
     }
 
-    /** When time alone could change the state, at the earliest; MAX if it can not. */
-    static Instant nextCheck(ClusterLevelHealth cluster, HealthPolicy policy, EvaluationTime moment) {
-        var next = cluster.trustedFrom().isAfter(moment.now()) ? cluster.trustedFrom() : Instant.MAX;
+    /** When time alone could change the state, at the earliest; null if it cannot. */
+    static @Nullable Instant nextCheck(ClusterLevelHealth cluster, HealthPolicy policy, EvaluationTime moment) {
+        var next = moment.sooner(null, cluster.trustedFrom());
         for (var tally : cluster.tallies().values()) {
-            var silent = moment.silentFrom(tally.newest().observedAt(), policy.staleAfter());
-            var trusted = tally.streakSince().plus(policy.cluster().minimumHealthy());
-            next = silent.isAfter(moment.now()) && silent.isBefore(next) ? silent : next;
-            next = trusted.isAfter(moment.now()) && trusted.isBefore(next) ? trusted : next;
+            next = moment.sooner(next, moment.silentFrom(tally.newest().observedAt(), policy.staleAfter()));
+            next = moment.sooner(next, tally.streakSince().plus(policy.cluster().minimumHealthy()));
         }
         return next;
     }

@@ -20,42 +20,34 @@ import org.jspecify.annotations.Nullable;
  *
  * @param counts results in a row
  * @param streakSince time of the first of the {@code healthy} or {@code unhealthy} results
- * @param failingSince time of the first of the {@code failing} or {@code gone} results; {@link Instant#MAX} if there is
- *     none
+ * @param failingSince time of the first of the {@code failing} or {@code gone} results; null if there is none
  * @param answered whether the vantage has ever had an answer from this cluster. If not, it has no vote
  * @param provenEndpoint the last URL through which the vantage could search; null if there is none
  * @param login of the newest scheduled result that counts
- * @param doubt why the newest result does not count
+ * @param doubt why the newest result does not count; null if it does
  * @param newest the newest result
  */
-public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant failingSince, boolean answered,
-        @Nullable String provenEndpoint, LoginProblem login, Doubt doubt, Evidence newest) {
+public record ClusterTally(ClusterCounts counts, Instant streakSince, @Nullable Instant failingSince, boolean answered,
+        @Nullable String provenEndpoint, LoginProblem login, @Nullable Doubt doubt, Evidence newest) {
 
     public ClusterTally {
         // State of an earlier version has none.
         login = Objects.requireNonNullElse(login, LoginProblem.NONE);
     }
 
-    /** @param vote the vote of a vantage with this doubt; UP stands for no doubt */
-    public record Doubt(Vote.State vote, String reason) {
-
-        static final Doubt NONE = new Doubt(Vote.State.UP, "");
-
-        boolean isNone() {
-            return equals(NONE);
-        }
-    }
+    /** @param vote the vote of a vantage with this doubt */
+    public record Doubt(Vote.State vote, String reason) {}
 
     /** Before the first result that counts. */
     static ClusterTally none(Evidence evidence) {
-        return new ClusterTally(ClusterCounts.NONE, evidence.observedAt(), Instant.MAX, false, null, LoginProblem.NONE,
-                Doubt.NONE, evidence);
+        return new ClusterTally(ClusterCounts.NONE, evidence.observedAt(), null, false, null, LoginProblem.NONE, null,
+                evidence);
     }
 
     /** Forgets the results, but not what has answered. */
     ClusterTally restarted(Evidence evidence) {
-        return new ClusterTally(ClusterCounts.NONE, evidence.observedAt(), Instant.MAX, answered, provenEndpoint,
-                LoginProblem.NONE, Doubt.NONE, evidence);
+        return new ClusterTally(ClusterCounts.NONE, evidence.observedAt(), null, answered, provenEndpoint,
+                LoginProblem.NONE, null, evidence);
     }
 
     /** An endpoint that has never worked from here may be misspelled or behind a firewall, so it cannot fail. */
@@ -86,8 +78,7 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
         boolean known = answered || view.isOwnAnswer();
         return new ClusterTally(next, same ? streakSince : evidence.observedAt(), failingSince(next, evidence), known,
                 provenEndpointAfter(view), view.login(),
-                known ? Doubt.NONE : new Doubt(Vote.State.UNRELIABLE, "has never had an answer from this cluster"),
-                evidence);
+                known ? null : new Doubt(Vote.State.UNRELIABLE, "has never had an answer from this cluster"), evidence);
     }
 
     /** With a probe that follows a first sign of death. See {@link ClusterCounts#plusConfirmation}. */
@@ -97,11 +88,17 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
                 evidence);
     }
 
-    private Instant failingSince(ClusterCounts next, Evidence evidence) {
+    private @Nullable Instant failingSince(ClusterCounts next, Evidence evidence) {
         if (next.failing() == 0 && next.gone() == 0) {
-            return Instant.MAX;
+            return null;
         }
-        return failingSince.equals(Instant.MAX) ? evidence.observedAt() : failingSince;
+        return Objects.requireNonNullElse(failingSince, evidence.observedAt());
+    }
+
+    /** Time of the first of the {@code unhealthy} results; null if there is none. */
+    @Nullable
+    Instant unhealthySince() {
+        return counts.unhealthy() > 0 ? streakSince : null;
     }
 
     /** With a result that does not count. */
@@ -118,7 +115,7 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
         if (isSilent(moment, policy.staleAfter())) {
             return Vote.State.SILENT;
         }
-        if (!doubt.isNone()) {
+        if (doubt != null) {
             return doubt.vote();
         }
         if (counts.gone() >= HealthDefaults.CONFIRMATIONS) {
@@ -135,8 +132,8 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, Instant fa
         // One more than recoveryThreshold makes a cluster contested, see ClusterRules.
         int most = Math.max(policy.failureThreshold(), policy.recoveryThreshold() + 1);
         return counts.upTo(most).equals(other.counts.upTo(most)) && streakSince.equals(other.streakSince)
-                && failingSince.equals(other.failingSince) && answered == other.answered
+                && Objects.equals(failingSince, other.failingSince) && answered == other.answered
                 && Objects.equals(provenEndpoint, other.provenEndpoint) && login == other.login
-                && doubt.vote() == other.doubt.vote();
+                && (doubt == null ? other.doubt == null : other.doubt != null && doubt.vote() == other.doubt.vote());
     }
 }

@@ -1,6 +1,7 @@
 package io.evenkeel.core.health;
 
 import io.evenkeel.core.health.policy.HealthDefaults;
+import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.core.probe.ProbeResult.Outcome;
@@ -9,40 +10,41 @@ import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.core.probe.Proof;
 import java.util.List;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Whether the failures of an agent count. They do not if the agent itself may be the cause. */
 final class Doubts {
 
     private Doubts() {}
 
-    /** The reason why not; empty if they do. */
-    static String of(NodeProbed result) {
+    /** The reason why not; null if they do. */
+    static @Nullable String of(NodeProbed result) {
         String ownProblem = of(result.source(), result.timing());
-        return ownProblem.isEmpty() && result.outcome() instanceof Outcome.Failure(var reason, var detail)
+        return ownProblem == null && result.outcome() instanceof Outcome.Failure(var reason, var detail)
                 && Proof.of(reason) == Proof.OBSERVER ? reason + ": " + detail : ownProblem;
     }
 
     /** The same for what does not depend on the kind of failure. */
-    static String of(ProbeSource source, Timing timing) {
-        if (!source.doubt().isEmpty()) {
+    static @Nullable String of(ProbeSource source, Timing timing) {
+        if (source.doubt() != null) {
             return source.doubt();
         }
         return timing.lateness().compareTo(HealthDefaults.MAX_LATENESS) > 0
                 ? "runs " + timing.lateness().toMillis() + " ms late"
-                : "";
+                : null;
     }
 
     /**
      * Whether two publishers probe a cluster for one vantage, and contradict each other. Each would end the other's
      * streak, so that no failure is ever found. An agent that has just taken over sends its first result.
      */
-    static String ofRival(ProbeResult.ClusterProbed result, ClusterTally tally) {
+    static @Nullable String ofRival(ProbeResult.ClusterProbed result, ClusterTally tally) {
         var last = tally.newest();
         boolean scheduled = result.purpose() == ProbeResult.Purpose.SCHEDULED && last.purpose() == result.purpose();
         boolean isRival = !last.source().agent().equals(result.source().agent()) && result.source().counter() > 1
                 && last.source().counter() > 1;
         if (!scheduled || !isRival || last.healthy() == tally.interpret(result.view()).healthy()) {
-            return "";
+            return null;
         }
         return "two publishers report for this vantage and contradict each other: "
                 + String.join(" and ", new TreeSet<>(List.of(last.source().agent(), result.source().agent())));

@@ -13,11 +13,21 @@ final class DueClusters {
 
     private final TreeMap<Instant, TreeSet<String>> byDeadline = new TreeMap<>();
     private final Map<String, Instant> deadlines = new HashMap<>();
+    private final TreeSet<String> dueAtOnce = new TreeSet<>();
+
+    /** Makes it due at the next tick, before those that have a deadline. */
+    void atOnce(String cluster) {
+        var known = deadlines.remove(cluster);
+        if (known != null) {
+            remove(known, cluster);
+        }
+        dueAtOnce.add(cluster);
+    }
 
     /** Keeps an earlier deadline. */
     void atLatest(String cluster, Instant deadline) {
         var known = deadlines.get(cluster);
-        if (known != null && !deadline.isBefore(known)) {
+        if (dueAtOnce.contains(cluster) || (known != null && !deadline.isBefore(known))) {
             return;
         }
         if (known != null) {
@@ -29,7 +39,8 @@ final class DueClusters {
 
     /** Removes and returns the clusters that are due. */
     List<String> due(Instant now) {
-        var due = new ArrayList<String>();
+        var due = new ArrayList<>(dueAtOnce);
+        dueAtOnce.clear();
         while (!byDeadline.isEmpty() && !byDeadline.firstKey().isAfter(now)) {
             due.addAll(byDeadline.pollFirstEntry().getValue());
         }

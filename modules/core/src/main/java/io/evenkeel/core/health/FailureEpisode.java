@@ -5,28 +5,30 @@ import io.evenkeel.core.probe.FailureReason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The failures of a node that one vantage saw, until {@code recoveryThreshold} successes in a row end the episode.
  *
- * @param since the first failure; {@link Instant#MAX} if there is no episode
+ * @param since the first failure; null if there is no episode
  * @param reason of the newest failure
  * @param confirmations re-probes since the last success that were refused or reset
  * @param evidence the newest results, oldest first, at most {@link #KEPT}
  */
-public record FailureEpisode(Instant since, FailureReason reason, int confirmations, List<Evidence> evidence) {
+public record FailureEpisode(@Nullable Instant since, FailureReason reason, int confirmations,
+        List<Evidence> evidence) {
 
     /** With up to five vantages a transition stays within its 20 pieces of evidence. */
     static final int KEPT = 4;
 
-    static final FailureEpisode NONE = new FailureEpisode(Instant.MAX, FailureReason.OTHER, 0, List.of());
+    static final FailureEpisode NONE = new FailureEpisode(null, FailureReason.OTHER, 0, List.of());
 
     public FailureEpisode {
         evidence = List.copyOf(evidence);
     }
 
     boolean isOpen() {
-        return !since.equals(Instant.MAX);
+        return since != null;
     }
 
     /** @param confirmed whether this was a re-probe that was refused or reset */

@@ -15,6 +15,7 @@ import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.core.probe.ProbeResult.NodeReported;
 import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.core.state.Table;
+import io.evenkeel.core.time.Instants;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ final class HealthStep {
     private final HealthPolicy policy;
     private final EvaluationTime moment;
     private final List<HealthOutput> outputs = new ArrayList<>();
-    private Instant nextCheck = Instant.MAX;
+    private @Nullable Instant nextCheck;
 
     HealthStep(ClusterHealth cluster, HealthPolicy policy, EvaluationTime moment) {
         this.cluster = cluster;
@@ -48,6 +49,7 @@ final class HealthStep {
         return outputs;
     }
 
+    @Nullable
     Instant nextCheck() {
         return nextCheck;
     }
@@ -218,10 +220,10 @@ final class HealthStep {
         }
     }
 
-    private String doubt(ProbeResult result) {
+    private @Nullable String doubt(ProbeResult result) {
         String own = Doubts.of(result.source(), result.timing());
         var tally = cluster.clusterLevel().tallies().get(result.source().vantage());
-        return own.isEmpty() && tally != null && result instanceof ClusterProbed probed
+        return own == null && tally != null && result instanceof ClusterProbed probed
                 ? Doubts.ofRival(probed, tally)
                 : own;
     }
@@ -256,7 +258,7 @@ final class HealthStep {
         }
     }
 
-    private void checkBy(Instant due) {
-        nextCheck = due.isBefore(nextCheck) ? due : nextCheck;
+    private void checkBy(@Nullable Instant due) {
+        nextCheck = Instants.earlier(nextCheck, due);
     }
 }

@@ -2,7 +2,7 @@ package io.evenkeel.core.health;
 
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeTransition;
-import io.evenkeel.core.health.event.Versions;
+import io.evenkeel.core.time.Instants;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -37,12 +37,12 @@ public record IncidentId(String subject, Instant openedAt) {
         if (!parts.matches()) {
             return Optional.empty();
         }
-        var openedAt = Instant.EPOCH.plus(Long.parseLong(parts.group(2)), ChronoUnit.MICROS);
+        var openedAt = Instants.ofMicros(Long.parseLong(parts.group(2)));
         return Optional.of(new IncidentId(parts.group(1), openedAt));
     }
 
     @Override
     public String toString() {
-        return subject + "@" + Versions.micros(openedAt);
+        return subject + "@" + Instants.micros(openedAt);
     }
 }

@@ -7,9 +7,11 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.policy.Flapping;
 import io.evenkeel.core.health.policy.NodePolicy;
+import io.evenkeel.core.health.policy.NodeRole;
 import io.evenkeel.core.probe.FailureReason;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The current state of a node, and the numbers that led to it.
@@ -22,12 +24,12 @@ import java.util.List;
  * @param views the results of each expected vantage
  * @param lifeSigns other evidence; kept only while a probe fails
  * @param evidence the results that a transition would list now, oldest first
- * @param nextCheck when time alone could change the state, at the earliest; {@link Instant#MAX} if it can not
+ * @param nextCheck when time alone could change the state, at the earliest; null if it can not
  * @param revision of the policy
  */
 public record NodeExplanation(NodeTarget target, NodeRole role, NodeState state, Instant since, Cause cause,
         double flapScore, int quorum, int zonesNeeded, List<View> views, List<LifeSign> lifeSigns,
-        List<Evidence> evidence, Instant nextCheck, NodePolicy policy, String revision) {
+        List<Evidence> evidence, @Nullable Instant nextCheck, NodePolicy policy, String revision) {
 
     public NodeExplanation {
         views = List.copyOf(views);
@@ -38,14 +40,14 @@ public record NodeExplanation(NodeTarget target, NodeRole role, NodeState state,
     /**
      * The results of one vantage.
      *
-     * @param observedAt time of the newest result; {@link Instant#EPOCH} if there is none
+     * @param observedAt time of the newest result; null if there is none
      * @param history the last scheduled results, newest first: {@code OK} or a {@link FailureReason}
      * @param confirmations re-probes since the last success that were refused or reset
-     * @param doubt why its failures don't count now; empty if they do
-     * @param threshold for failures like the last one; empty if there is no failure
+     * @param doubt why its failures don't count now; null if they do
+     * @param threshold for failures like the last one; null if there is no failure
      */
-    public record View(Vote vote, Instant observedAt, List<String> history, int confirmations, String doubt,
-            String threshold) {
+    public record View(Vote vote, @Nullable Instant observedAt, List<String> history, int confirmations,
+            @Nullable String doubt, @Nullable String threshold) {
         public View {
             history = List.copyOf(history);
         }

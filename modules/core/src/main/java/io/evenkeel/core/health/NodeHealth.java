@@ -10,17 +10,18 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that is known of one node; judged by {@link NodeRules}.
  *
  * @param expectedSince when this incarnation was first expected: start of the start-up grace
- * @param downSince since when a quorum votes DOWN; {@link Instant#MAX} if none does
+ * @param downSince since when a quorum votes DOWN; null if none does
  * @param lifeSigns other evidence, at most one of each kind; empty while no probe fails
  * @param tallies one for each vantage that has reported, sorted by its name
  */
-public record NodeHealth(NodeTarget target, Instant expectedSince, CurrentState current, Instant downSince,
+public record NodeHealth(NodeTarget target, Instant expectedSince, CurrentState current, @Nullable Instant downSince,
         FlapScore flaps, List<LifeSign> lifeSigns, List<NodeTally> tallies) {
 
     public NodeHealth {
@@ -30,7 +31,7 @@ public record NodeHealth(NodeTarget target, Instant expectedSince, CurrentState 
 
     static NodeHealth joining(NodeTarget target, long version, Instant now) {
         return new NodeHealth(target, now, new CurrentState(NodeState.JOINING, now, version, Cause.NONE, List.of()),
-                Instant.MAX, FlapScore.NONE, List.of(), List.of());
+                null, FlapScore.NONE, List.of(), List.of());
     }
 
     public NodeState state() {
@@ -91,7 +92,7 @@ public record NodeHealth(NodeTarget target, Instant expectedSince, CurrentState 
     }
 
     /** What a ballot changes. */
-    NodeHealth with(Instant down, FlapScore score) {
+    NodeHealth with(@Nullable Instant down, FlapScore score) {
         return new NodeHealth(target, expectedSince, current, down, score, lifeSigns, tallies);
     }
 
@@ -112,7 +113,7 @@ public record NodeHealth(NodeTarget target, Instant expectedSince, CurrentState 
     /** Whether the other one needs no write: what differs may be lost in a crash. */
     boolean survivesAs(NodeHealth other, NodePolicy policy) {
         return current.equals(other.current) && target.equals(other.target) && expectedSince.equals(other.expectedSince)
-                && downSince.equals(other.downSince) && flaps.equals(other.flaps)
+                && Objects.equals(downSince, other.downSince) && flaps.equals(other.flaps)
                 && lifeSigns.size() == other.lifeSigns.size()
                 && ((isNew() && other.isNew()) || sameTallies(other.tallies, policy));
     }

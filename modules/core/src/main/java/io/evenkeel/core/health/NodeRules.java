@@ -13,12 +13,17 @@ import io.evenkeel.core.health.policy.NodePolicy;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
+import io.evenkeel.core.time.Instants;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules of a single node. {@code life} is other evidence than probes: the master's member list, or the agent on the
@@ -68,8 +73,8 @@ public final class NodeRules {
     /** A state and the reason for it. */
     private record Verdict(NodeState state, String reason) {}
 
-    /** @param nextCheck when time alone could change the state, at the earliest */
-    record Judged(NodeHealth node, Optional<NodeTransition> transition, Instant nextCheck) {}
+    /** @param nextCheck when time alone could change the state, at the earliest; null if it cannot */
+    record Judged(NodeHealth node, Optional<NodeTransition> transition, @Nullable Instant nextCheck) {}
 
     /** Adds a result, unless it is a duplicate, late, or of another incarnation. */
     static NodeHealth counted(NodeHealth node, NodeProbed result, AgentRun sender, HealthPolicy policy,
@@ -84,7 +89,7 @@ public final class NodeRules {
             return node;
         }
         // After a silence the older results are too old to count.
-        var tally = known == null || known.isSilent(moment, policy.staleAfter()) ? NodeTally.empty(sender) : known;
+        var tally = known == null || known.isSilent(moment, policy.staleAfter()) ? NodeTally.empty(sender, observed) : known;
         return node.with(tally.plus(result, sender, observed, policy.node(), Doubts.of(result)));
     }
 
@@ -112,16 +117,12 @@ public final class NodeRules {
         return Ballot.of(votes);
     }
 
-    private static Instant earlier(Instant one, Instant two) {
-        return one.isBefore(two) ? one : two;
-    }
-
     private NodeHealth withBallot(NodeHealth before) {
         boolean down = ballot.decides(Ballot.DOWN);
-        var downSince = down ? earlier(before.downSince(), now) : Instant.MAX;
+        var downSince = down ? Instants.earlier(before.downSince(), now) : null;
         var flaps = before.flaps()
                 .next(ballot.decides(Ballot.FAILING), before.state() != NodeState.JOINING, nodePolicy.flapping(), now);
-        return downSince.equals(before.downSince()) && flaps.equals(before.flaps())
+        return Objects.equals(downSince, before.downSince()) && flaps.equals(before.flaps())
                 ? before
                 : before.with(downSince, flaps);
     }
@@ -204,8 +205,8 @@ public final class NodeRules {
         if (!ballot.liveQuorum()) {
             return withoutQuorum();
         }
-        if (!node.downSince().equals(Instant.MAX)) {
-            return down();
+        if (node.downSince() != null) {
+            return down(node.downSince());
         }
         return switch (node.state()) {
             case FLAPPING -> flapping();
@@ -230,8 +231,8 @@ public final class NodeRules {
                         ballot.live() + " of " + ballot.votes().size() + " vantages report it healthy");
     }
 
-    private Verdict down() {
-        boolean downLongEnough = !now.isBefore(node.downSince().plus(nodePolicy.overrideFlappingAfter()));
+    private Verdict down(Instant downSince) {
+        boolean downLongEnough = !now.isBefore(downSince.plus(nodePolicy.overrideFlappingAfter()));
         boolean wasDown = node.state() == NodeState.DOWN || node.state() == NodeState.UNREACHABLE;
         boolean damped = node.state() == NodeState.FLAPPING || (!wasDown && flaps());
         if (damped && !downLongEnough) {
@@ -243,7 +244,7 @@ public final class NodeRules {
         if (life.isPresent()) {
             return new Verdict(NodeState.UNREACHABLE, seen + "; but " + OtherEvidence.described(life.get()));
         }
-        var unclear = wasDown || confirmed() ? Optional.<LifeSign>empty() : other.unclear(node.downSince());
+        var unclear = wasDown || confirmed() ? Optional.<LifeSign>empty() : other.unclear(downSince);
         return unclear.isPresent()
                 ? new Verdict(node.state() == NodeState.UP ? NodeState.SUSPECT : node.state(),
                         seen + "; but " + OtherEvidence.described(unclear.get())
@@ -303,31 +304,32 @@ public final class NodeRules {
         return node.tallies()
                 .stream()
                 .filter(tally -> tally.voteState(nodePolicy, moment) == Vote.State.UP)
-                .noneMatch(tally -> now.isBefore(tally.streakSince().plus(nodePolicy.minimumHealthy())));
+                .flatMap(tally -> Stream.ofNullable(tally.streakSince()))
+                .noneMatch(since -> now.isBefore(since.plus(nodePolicy.minimumHealthy())));
     }
 
     private Instant graceEnd() {
         var grace = node.expectedSince().plus(nodePolicy.startupGrace());
         // Nobody sees such a node start, and no other node on its machine may be replaced before it is known.
-        return node.target().isWatched() ? grace : earlier(grace, node.expectedSince().plus(nodePolicy.staleAfter()));
+        return node.target().isWatched()
+                ? grace
+                : Collections.min(List.of(grace, node.expectedSince().plus(nodePolicy.staleAfter())));
     }
 
     private Instant firstFailure() {
-        var first = failingSince();
-        return first.equals(Instant.MAX) ? now : first;
+        return Objects.requireNonNullElse(failingSince(), now);
     }
 
-    /** Since when a quorum sees failures. Vantages without a counted vote are ignored. */
-    private Instant failingSince() {
+    /** Since when a quorum sees failures; null if no vantage does. Vantages without a counted vote are ignored. */
+    private @Nullable Instant failingSince() {
         var begun = ballot.votes()
                 .stream()
                 .filter(Vote::isCounted)
                 .flatMap(vote -> Optional.ofNullable(node.tally(vote.vantage())).stream())
-                .filter(NodeTally::inTrouble)
-                .map(tally -> tally.failures().since())
+                .flatMap(tally -> Stream.ofNullable(tally.failures().since()))
                 .sorted()
                 .toList();
-        return ballot.sinceQuorum(begun).orElse(Instant.MAX);
+        return ballot.sinceQuorum(begun).orElse(null);
     }
 
     private String newestFailure() {
@@ -345,7 +347,8 @@ public final class NodeRules {
         for (var tally : node.tallies()) {
             if (tally.failures().evidence().isEmpty()) {
                 all.add(new Evidence(tally.observer().source(tally.counter()), tally.observedAt(),
-                        ProbeResult.Purpose.SCHEDULED, !tally.failing(), tally.failing() ? tally.doubt() : "healthy"));
+                        ProbeResult.Purpose.SCHEDULED, !tally.failing(),
+                        tally.failing() ? Objects.requireNonNullElse(tally.doubt(), "failing") : "healthy"));
             } else {
                 all.addAll(tally.failures().evidence());
             }
@@ -362,34 +365,32 @@ public final class NodeRules {
         var views = ballot.votes().stream().map(vote -> {
             var tally = node.tally(vote.vantage());
             return tally == null
-                    ? new NodeExplanation.View(vote, Instant.EPOCH, List.of(), 0, "", "")
+                    ? new NodeExplanation.View(vote, null, List.of(), 0, null, null)
                     : new NodeExplanation.View(vote, tally.observedAt(), ResultHistory.described(tally.history()),
                             tally.failures().confirmations(), tally.doubt(),
-                            tally.inTrouble() ? nodePolicy.of(tally.failures().reason()).threshold().toString() : "");
+                            tally.inTrouble() ? nodePolicy.of(tally.failures().reason()).threshold().toString() : null);
         }).toList();
         return new NodeExplanation(node.target(), NodeRole.of(node.target()), node.state(), node.current().since(),
                 node.current().cause(), node.flaps().decayed(nodePolicy.flapping(), now), ballot.quorum(),
                 ballot.zonesNeeded(), views, node.lifeSigns(), evidence(), nextCheck(), nodePolicy, policy.revision());
     }
 
-    private Instant nextCheck() {
-        var next = Instant.MAX;
+    private @Nullable Instant nextCheck() {
+        Instant next = null;
         for (var tally : node.tallies()) {
-            next = sooner(next, moment.silentFrom(tally.observedAt(), nodePolicy.staleAfter()));
-            next = sooner(next, tally.streakSince().plus(nodePolicy.minimumHealthy()));
+            next = moment.sooner(next, moment.silentFrom(tally.observedAt(), nodePolicy.staleAfter()));
+            if (tally.streakSince() != null) {
+                next = moment.sooner(next, tally.streakSince().plus(nodePolicy.minimumHealthy()));
+            }
         }
         for (var life : node.lifeSigns()) {
-            next = sooner(next, moment.silentFrom(life.observedAt(), nodePolicy.staleAfter()));
+            next = moment.sooner(next, moment.silentFrom(life.observedAt(), nodePolicy.staleAfter()));
         }
-        next = sooner(next, graceEnd());
-        if (!node.downSince().equals(Instant.MAX)) {
-            next = sooner(next, node.downSince().plus(nodePolicy.overrideFlappingAfter()));
-            next = sooner(next, node.downSince().plus(nodePolicy.contradictionAfter()));
+        next = moment.sooner(next, graceEnd());
+        if (node.downSince() != null) {
+            next = moment.sooner(next, node.downSince().plus(nodePolicy.overrideFlappingAfter()));
+            next = moment.sooner(next, node.downSince().plus(nodePolicy.contradictionAfter()));
         }
-        return node.flaps().value() == 0 ? next : sooner(next, node.flaps().calmAt(nodePolicy.flapping()));
-    }
-
-    private Instant sooner(Instant next, Instant candidate) {
-        return !candidate.isAfter(now) || next.isBefore(candidate) ? next : candidate;
+        return moment.sooner(next, node.flaps().calmAt(nodePolicy.flapping()));
     }
 }

@@ -11,6 +11,8 @@ import io.evenkeel.core.probe.ProbeResult.Purpose;
 import io.evenkeel.core.probe.ProbeSource;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The results of one vantage for one node.
@@ -20,17 +22,16 @@ import java.time.Instant;
  * @param observedAt time of the newest result
  * @param failing whether the newest counted result is a failure
  * @param streak scheduled results in a row with the same outcome
- * @param streakSince time of the first of them
+ * @param streakSince time of the first of them; null until a result has counted
  * @param history the last scheduled results, see {@link ResultHistory}
  * @param failures the present episode of failures
- * @param doubt why the newest failure does not count; empty if it does
+ * @param doubt why the newest failure does not count; null if it does
  */
 public record NodeTally(AgentRun observer, long counter, Instant observedAt, boolean failing, int streak,
-        Instant streakSince, long history, FailureEpisode failures, String doubt) {
+        @Nullable Instant streakSince, long history, FailureEpisode failures, @Nullable String doubt) {
 
-    static NodeTally empty(AgentRun observer) {
-        return new NodeTally(observer, 0, Instant.EPOCH, false, 0, Instant.EPOCH, ResultHistory.NONE,
-                FailureEpisode.NONE, "");
+    static NodeTally empty(AgentRun observer, Instant observedAt) {
+        return new NodeTally(observer, 0, observedAt, false, 0, null, ResultHistory.NONE, FailureEpisode.NONE, null);
     }
 
     /** A duplicate; or a result of another boot that is older than the newest. */
@@ -46,11 +47,11 @@ public record NodeTally(AgentRun observer, long counter, Instant observedAt, boo
         return failures.isOpen();
     }
 
-    /** @param doubted why a failure does not count; empty if it does */
-    NodeTally plus(NodeProbed result, AgentRun sender, Instant observed, NodePolicy policy, String doubted) {
+    /** @param doubted why a failure does not count; null if it does */
+    NodeTally plus(NodeProbed result, AgentRun sender, Instant observed, NodePolicy policy, @Nullable String doubted) {
         return switch (result.outcome()) {
             case Outcome.Success _ -> succeeded(result, sender, observed, policy);
-            case Outcome.Failure _ when !doubted.isEmpty() -> new NodeTally(sender, result.source().counter(), observed,
+            case Outcome.Failure _ when doubted != null -> new NodeTally(sender, result.source().counter(), observed,
                     failing, streak, streakSince, history, failures, doubted);
             case Outcome.Failure failure -> failed(result, sender, observed, failure);
         };
@@ -66,7 +67,7 @@ public record NodeTally(AgentRun observer, long counter, Instant observedAt, boo
                         ? FailureEpisode.NONE
                         : failures
                                 .succeeded(new Evidence(result.source(), observed, result.purpose(), true, "healthy")),
-                "");
+                null);
     }
 
     private NodeTally failed(NodeProbed result, AgentRun sender, Instant observed, Outcome.Failure failure) {
@@ -82,14 +83,14 @@ public record NodeTally(AgentRun observer, long counter, Instant observedAt, boo
                 (failing ? streak : 0) + (counts ? 1 : 0), failing ? streakSince : observed,
                 counts ? ResultHistory.failed(history, reason) : history, failures.failed(reason, !scheduled && refused,
                         new Evidence(result.source(), observed, result.purpose(), false, summary)),
-                "");
+                null);
     }
 
     Vote.State voteState(NodePolicy policy, EvaluationTime moment) {
         if (isSilent(moment, policy.staleAfter())) {
             return Vote.State.SILENT;
         }
-        if (!doubt.isEmpty()) {
+        if (doubt != null) {
             return Vote.State.UNRELIABLE;
         }
         if (isConfirmedDown(policy)) {
@@ -122,15 +123,16 @@ public record NodeTally(AgentRun observer, long counter, Instant observedAt, boo
 
     /** No failure in its history, and no doubt. */
     boolean isClean() {
-        return knowsNoFailure() && doubt.isEmpty();
+        return knowsNoFailure() && doubt == null;
     }
 
     /** Whether the other one needs no write. The time and the sender of a healthy result may be lost in a crash. */
     boolean survivesAs(NodeTally other, NodePolicy policy) {
         boolean steady = knowsNoFailure() && other.knowsNoFailure();
         return failing == other.failing && failures.confirmations() == other.failures.confirmations()
-                && failures.since().equals(other.failures.since()) && failures.reason() == other.failures.reason()
-                && doubt.equals(other.doubt) && streakSince.equals(other.streakSince)
+                && Objects.equals(failures.since(), other.failures.since())
+                && failures.reason() == other.failures.reason() && Objects.equals(doubt, other.doubt)
+                && Objects.equals(streakSince, other.streakSince)
                 && Math.min(streak, policy.recoveryThreshold()) == Math.min(other.streak, policy.recoveryThreshold())
                 && (steady || history == other.history);
     }

@@ -4,18 +4,23 @@ import io.evenkeel.core.health.policy.NodePolicy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Evidence other than probes for a node that a quorum votes DOWN.
  *
  * @param lifeSigns at most one of each kind
- * @param failingSince first failure; MAX if there is none
+ * @param failingSince first failure; null if there is none
  */
-record OtherEvidence(List<LifeSign> lifeSigns, Instant failingSince, NodePolicy policy, EvaluationTime moment) {
+record OtherEvidence(List<LifeSign> lifeSigns, @Nullable Instant failingSince, NodePolicy policy,
+        EvaluationTime moment) {
 
     /** A sign of life that is too new to date from before the failure. */
     Optional<LifeSign> contradiction() {
-        var from = reliableFrom();
+        if (failingSince == null) {
+            return Optional.empty();
+        }
+        var from = reliableFrom(failingSince);
         return lifeSigns.stream()
                 .filter(life -> life.alive() && !life.observedAt().isBefore(from)
                         && !moment.isSilent(life.observedAt(), policy.staleAfter()))
@@ -30,14 +35,15 @@ record OtherEvidence(List<LifeSign> lifeSigns, Instant failingSince, NodePolicy 
      */
     Optional<LifeSign> unclear(Instant downSince) {
         var now = moment.now();
-        if (now.isBefore(reliableFrom()) || !now.isBefore(downSince.plus(policy.contradictionAfter()))) {
+        if (failingSince == null || now.isBefore(reliableFrom(failingSince))
+                || !now.isBefore(downSince.plus(policy.contradictionAfter()))) {
             return Optional.empty();
         }
         return lifeSigns.stream().filter(life -> life.alive() && !life.observedAt().isBefore(failingSince)).findFirst();
     }
 
-    private Instant reliableFrom() {
-        return failingSince.equals(Instant.MAX) ? Instant.MAX : failingSince.plus(policy.contradictionAfter());
+    private Instant reliableFrom(Instant firstFailure) {
+        return firstFailure.plus(policy.contradictionAfter());
     }
 
     static String described(LifeSign life) {

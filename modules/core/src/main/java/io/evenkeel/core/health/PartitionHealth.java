@@ -10,8 +10,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the rules of {@link ClusterHealth} to all clusters of one partition. Time is the newest append time of the
@@ -32,7 +34,7 @@ public final class PartitionHealth {
     private final Map<String, ClusterHealth> clusters = new HashMap<>();
     private final SharedParts shared = new SharedParts();
     private final DueClusters due = new DueClusters();
-    private EvaluationTime time = EvaluationTime.NONE;
+    private @Nullable EvaluationTime time;
     private boolean upToDate;
 
     /**
@@ -58,12 +60,16 @@ public final class PartitionHealth {
 
     /** Makes the next tick check all clusters. Call this after a restore and after a change of policy. */
     public void checkAll() {
-        clusters.keySet().forEach(cluster -> due.atLatest(cluster, Instant.EPOCH));
+        clusters.keySet().forEach(due::atOnce);
     }
 
-    /** The newest append time. */
+    /** The newest append time. Needs a first record. */
     public Instant now() {
-        return time.now();
+        return time().now();
+    }
+
+    private EvaluationTime time() {
+        return Objects.requireNonNull(time, "there is no time before the first record");
     }
 
     /** Whether the newest tick checked all clusters that were due. */
@@ -77,7 +83,7 @@ public final class PartitionHealth {
      * @return empty for a result of a cluster, vantage or node that is not expected: anyone may write the topic
      */
     public List<Change> apply(HealthInput input, Instant appendedAt) {
-        time = time.next(appendedAt);
+        time = EvaluationTime.next(time, appendedAt);
         return switch (input) {
             case HealthInput.Ticked _ -> tick(input);
             case HealthInput.Probed(var result) -> probed(result);
@@ -90,20 +96,22 @@ public final class PartitionHealth {
     /** Publishes all states of a cluster again, for readers that have lost them. Empty for an unknown cluster. */
     public Optional<Change> repeat(String id) {
         var cluster = clusters.get(id);
-        return cluster == null ? Optional.empty() : apply(cluster, policy -> Optional.of(cluster.repeat(policy, time)));
+        return cluster == null
+                ? Optional.empty()
+                : apply(cluster, policy -> Optional.of(cluster.repeat(policy, time())));
     }
 
     private List<Change> tick(HealthInput tick) {
         var changes = new ArrayList<Change>();
         int outputs = 0;
         upToDate = true;
-        for (String cluster : due.due(time.now())) {
+        for (String cluster : due.due(now())) {
             if (outputs < OUTPUTS_OF_A_TICK) {
                 var change = apply(new ClusterId(cluster), tick);
                 changes.add(change);
                 outputs += change.outputs().size();
             } else {
-                due.atLatest(cluster, time.now());
+                due.atLatest(cluster, now());
                 upToDate = false;
             }
         }
@@ -115,12 +123,12 @@ public final class PartitionHealth {
         var cluster = clusters.get(result.cluster().value());
         return cluster == null
                 ? List.of()
-                : apply(cluster, policy -> cluster.applyIfExpected(policy, result, time)).stream().toList();
+                : apply(cluster, policy -> cluster.applyIfExpected(policy, result, time())).stream().toList();
     }
 
     private Change apply(ClusterId id, HealthInput input) {
         var cluster = cluster(id);
-        return apply(cluster, policy -> Optional.of(cluster.apply(policy, input, time))).orElseThrow();
+        return apply(cluster, policy -> Optional.of(cluster.apply(policy, input, time()))).orElseThrow();
     }
 
     private Optional<Change> apply(ClusterHealth cluster, Function<HealthPolicy, Optional<ClusterHealth.Step>> rules) {
@@ -129,13 +137,15 @@ public final class PartitionHealth {
             return rules.apply(policy).map(step -> change(cluster, step, Optional.empty()));
         } catch (RuntimeException ruleError) {
             String error = ruleError.toString();
-            var step = cluster.ruleThrew(error.substring(0, Math.min(error.length(), LONGEST_ERROR)), policy, time);
+            var step = cluster.ruleThrew(error.substring(0, Math.min(error.length(), LONGEST_ERROR)), policy, time());
             return Optional.of(change(cluster, step, Optional.of(ruleError)));
         }
     }
 
     private Change change(ClusterHealth cluster, ClusterHealth.Step step, Optional<RuntimeException> error) {
-        due.atLatest(cluster.id().value(), step.nextCheck());
+        if (step.nextCheck() != null) {
+            due.atLatest(cluster.id().value(), step.nextCheck());
+        }
         return new Change(cluster, step.outputs(), error);
     }
 }

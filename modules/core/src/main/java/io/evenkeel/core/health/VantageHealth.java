@@ -5,34 +5,44 @@ import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.VantageTransition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one vantage for one cluster.
  *
  * @param version version of its last transition, 0 before the first
  * @param lastReportAt append time of the newest result; at first, of the record that made it expected
- * @param doubtedAt append time of the newest result with a doubt; EPOCH if there is none
- * @param doubt the doubt; empty if there is none
+ * @param lastDoubt of the newest result that had one; null if none had
  */
-public record VantageHealth(VantageState state, Instant since, long version, Instant lastReportAt, Instant doubtedAt,
-        String doubt) {
+public record VantageHealth(VantageState state, Instant since, long version, Instant lastReportAt,
+        @Nullable LastDoubt lastDoubt) {
+    /** @param at append time of the result */
+    public record LastDoubt(Instant at, String reason) {
+        Instant endsAt() {
+            return at.plus(DOUBT_LASTS);
+        }
+    }
 
     /** A vantage is UNRELIABLE for this long after its last doubt, as in the TILT mode of Redis Sentinel. */
     static final Duration DOUBT_LASTS = Duration.ofSeconds(30);
 
     /** It has {@code staleAfter} to send its first result. */
     static VantageHealth joining(Instant now) {
-        return new VantageHealth(VantageState.JOINING, now, 0, now, Instant.EPOCH, "");
+        return new VantageHealth(VantageState.JOINING, now, 0, now, null);
     }
 
-    VantageHealth reported(Instant now, String doubted) {
-        return new VantageHealth(state, since, version, now, doubted.isEmpty() ? doubtedAt : now,
-                doubted.isEmpty() ? doubt : doubted);
+    VantageHealth reported(Instant now, @Nullable String doubt) {
+        return new VantageHealth(state, since, version, now, doubt == null ? lastDoubt : new LastDoubt(now, doubt));
+    }
+
+    @Nullable
+    String lastDoubtReason() {
+        return lastDoubt == null ? null : lastDoubt.reason();
     }
 
     VantageHealth moved(VantageTransition transition) {
-        return new VantageHealth(transition.to(), transition.at(), transition.version(), lastReportAt, doubtedAt,
-                doubt);
+        return new VantageHealth(transition.to(), transition.at(), transition.version(), lastReportAt, lastDoubt);
     }
 
     VantageState verdict(boolean hasReported, Duration staleAfter, EvaluationTime moment) {
@@ -42,7 +52,7 @@ public record VantageHealth(VantageState state, Instant since, long version, Ins
         if (!hasReported) {
             return state;
         }
-        return !doubt.isEmpty() && moment.now().isBefore(doubtedAt.plus(DOUBT_LASTS))
+        return lastDoubt != null && moment.now().isBefore(lastDoubt.endsAt())
                 ? VantageState.UNRELIABLE
                 : VantageState.VOTING;
     }
@@ -50,7 +60,7 @@ public record VantageHealth(VantageState state, Instant since, long version, Ins
     String reason(VantageState verdict, Vantage vantage, Duration staleAfter) {
         return switch (verdict) {
             case SILENT -> "no result from " + vantage.name() + " for more than " + staleAfter.toSeconds() + " s";
-            case UNRELIABLE -> doubt;
+            case UNRELIABLE -> Objects.requireNonNull(lastDoubt).reason();
             case VOTING -> "its results count";
             case JOINING -> "expected";
         };

@@ -6,8 +6,10 @@ import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.health.event.Versions;
 import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.time.Instants;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules of a vantage, as one cluster knows it.
@@ -40,12 +42,14 @@ final class VantageRules {
                 known.reason(verdict, vantage, policy.staleAfter()), policy.revision());
     }
 
-    static Instant nextCheck(VantageHealth known, HealthPolicy policy, EvaluationTime moment) {
+    static @Nullable Instant nextCheck(VantageHealth known, HealthPolicy policy, EvaluationTime moment) {
         if (known.state() == VantageState.SILENT) {
-            return Instant.MAX;
+            return null;
         }
         var silent = moment.silentFrom(known.lastReportAt(), policy.staleAfter());
-        var trusted = known.doubtedAt().plus(VantageHealth.DOUBT_LASTS);
-        return known.state() == VantageState.UNRELIABLE && trusted.isBefore(silent) ? trusted : silent;
+        var doubt = known.lastDoubt();
+        return known.state() == VantageState.UNRELIABLE && doubt != null
+                ? Instants.earlier(doubt.endsAt(), silent)
+                : silent;
     }
 }

@@ -1,5 +1,7 @@
 package io.evenkeel.core.probe;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The agent that sent a result.
  *
@@ -9,11 +11,12 @@ package io.evenkeel.core.probe;
  * @param bootId new at every start of the agent; with {@code counter} it identifies duplicates and late results
  * @param counter from 1, for each boot id and target
  * @param doubt why the agent does not trust its own failures, such as {@code 40 of 40 targets of other clusters fail};
- *     empty if it does
+ *     null if it does
  */
-public record ProbeSource(String vantage, String zone, String agent, String bootId, long counter, String doubt) {
+public record ProbeSource(String vantage, String zone, String agent, String bootId, long counter,
+        @Nullable String doubt) {
 
     public ProbeSource(String vantage, String zone, String agent, String bootId, long counter) {
-        this(vantage, zone, agent, bootId, counter, "");
+        this(vantage, zone, agent, bootId, counter, null);
     }
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Formats times for reports. */
 public final class ReportTimes {
@@ -20,8 +21,8 @@ public final class ReportTimes {
     }
 
     /** {@code 4 s ago}, {@code 12 min ago}, {@code in 30 s}; {@code never} for the earliest and the latest instant. */
-    public static String relative(Instant time, Instant now) {
-        if (time.equals(Instant.EPOCH) || time.equals(Instant.MAX) || time.equals(Instant.MIN)) {
+    public static String relative(@Nullable Instant time, Instant now) {
+        if (time == null || time.equals(Instant.EPOCH) || time.equals(Instant.MAX) || time.equals(Instant.MIN)) {
             return "never";
         }
         var between = Duration.between(time, now);

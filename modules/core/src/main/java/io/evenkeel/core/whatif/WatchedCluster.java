@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Generates the results that the vantages of one cluster would report, and applies HEALTH's rules to them. A vantage
@@ -37,7 +38,7 @@ final class WatchedCluster {
     private final ClusterHealth health;
     private final List<Vantage> voting;
     private final List<HealthOutput> outputs = new ArrayList<>();
-    private EvaluationTime moment = EvaluationTime.NONE;
+    private @Nullable EvaluationTime moment;
     private long counter;
     private long probeDue;
 
@@ -125,7 +126,7 @@ final class WatchedCluster {
     }
 
     private void apply(Instant now, HealthInput input) {
-        moment = moment.next(now);
+        moment = EvaluationTime.next(moment, now);
         outputs.addAll(health.apply(policy, input, moment).outputs());
     }
 }

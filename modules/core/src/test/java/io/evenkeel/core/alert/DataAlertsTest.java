@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,11 +49,11 @@ class DataAlertsTest {
 
     @Test
     void aLagThatLastsWarnsOnceWhileItGrows() {
-        compareForAMinute(6, 5, Instant.EPOCH);
+        compareForAMinute(6, 5, null);
         assertThat(alerts).isEmpty();
-        compareForAMinute(7, 5, Instant.EPOCH);
-        compareForAMinute(8, 5, Instant.EPOCH);
-        compareForAMinute(8, 8, Instant.EPOCH);
+        compareForAMinute(7, 5, null);
+        compareForAMinute(8, 5, null);
+        compareForAMinute(8, 8, null);
         assertThat(named(AlertName.STANDBY_BEHIND)).extracting(Alert::status)
                 .containsExactly(Alert.Status.FIRING, Alert.Status.RESOLVED);
     }
@@ -78,9 +79,9 @@ class DataAlertsTest {
     @Test
     void theOpenAlertSaysWhenThePrimaryIsReady() {
         moveTo(STANDBY);
-        compareForAMinute(5, 9, Instant.EPOCH);
+        compareForAMinute(5, 9, null);
         assertThat(named(AlertName.SERVICE_UNPROTECTED).getLast().title()).contains("has not caught up");
-        compareForAMinute(9, 9, Instant.EPOCH);
+        compareForAMinute(9, 9, null);
         assertThat(named(AlertName.SERVICE_UNPROTECTED).getLast().title()).contains("ready for a failback");
         tickFor(60);
         assertThat(named(AlertName.SERVICE_UNPROTECTED).getLast().title()).contains("may lack data");
@@ -116,13 +117,13 @@ class DataAlertsTest {
                 searchable, List.of(), List.of())));
     }
 
-    private void compareForAMinute(int onPrimary, int onStandby, Instant onlyOnPrimary) {
-        var sides = List.of(side(PRIMARY, onPrimary, onlyOnPrimary), side(STANDBY, onStandby, Instant.EPOCH));
+    private void compareForAMinute(int onPrimary, int onStandby, @Nullable Instant onlyOnPrimary) {
+        var sides = List.of(side(PRIMARY, onPrimary, onlyOnPrimary), side(STANDBY, onStandby, null));
         apply(new DecisionInput.DataCompared(new DataComparison(SEARCH.id(), Duration.ZERO, sides, ""), now));
         tickFor(60);
     }
 
-    private static Side side(ClusterId cluster, int count, Instant uncopied) {
+    private static Side side(ClusterId cluster, int count, @Nullable Instant uncopied) {
         var all = new Documents(count, T0);
         return new Side(cluster, List.of(new IndexData("orders", true, all, all, uncopied)), List.of());
     }

@@ -33,7 +33,7 @@ class DataGatesTest {
 
     private static Side side(ClusterId cluster, int documents, String... followers) {
         var all = new Documents(documents, DecisionWorld.T0);
-        return new Side(cluster, List.of(new IndexData("orders", true, all, all, Instant.EPOCH)), List.of(followers));
+        return new Side(cluster, List.of(new IndexData("orders", true, all, all, null)), List.of(followers));
     }
 
     private DecisionWorld compare(Side... sides) {

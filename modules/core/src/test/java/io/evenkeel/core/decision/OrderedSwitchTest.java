@@ -23,7 +23,6 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,8 +48,8 @@ class OrderedSwitchTest {
 
     private static DataComparison.Side side(ClusterId cluster, long count) {
         var documents = new IndexData.Documents(count, DecisionWorld.T0);
-        return new DataComparison.Side(cluster,
-                List.of(new IndexData("orders", true, documents, documents, Instant.EPOCH)), List.of());
+        return new DataComparison.Side(cluster, List.of(new IndexData("orders", true, documents, documents, null)),
+                List.of());
     }
 
     private OneTimeOrder switchTo(ClusterId to, GateName... forced) {

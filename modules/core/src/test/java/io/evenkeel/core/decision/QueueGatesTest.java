@@ -17,7 +17,6 @@ import io.evenkeel.core.facts.QueueReading.Backlog;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.order.OneTimeOrder;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -27,8 +26,8 @@ class QueueGatesTest {
 
     private static final Service SEARCH =
             new Service(SERVICE, PRIMARY, STANDBY).with(List.of(new WriteQueue("products", Duration.ofMinutes(2))));
-    private static final Backlog NOTHING = new Backlog(0, Instant.EPOCH, 0);
-    private static final Backlog REJECTED = new Backlog(0, Instant.EPOCH, 3);
+    private static final Backlog NOTHING = new Backlog(0, null, 0);
+    private static final Backlog REJECTED = new Backlog(0, null, 3);
 
     private final DecisionWorld world = new DecisionWorld(
             DecisionPolicy.defaults("r1", List.of(SEARCH)).withArmed(true).with(DecisionWorld.POLICY.failover()));

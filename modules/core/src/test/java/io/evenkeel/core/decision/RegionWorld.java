@@ -127,7 +127,7 @@ final class RegionWorld {
     private final List<Vantage> vantages;
     private DecisionPolicy policy;
     private DecisionState state = new DecisionState(_ -> 0);
-    private EvaluationTime moment = EvaluationTime.NONE;
+    private @Nullable EvaluationTime moment;
     private Instant now = DecisionWorld.T0;
     private long counter;
 
@@ -302,7 +302,7 @@ final class RegionWorld {
     }
 
     private void judge(ClusterId cluster, HealthInput input) {
-        moment = moment.next(now);
+        moment = EvaluationTime.next(moment, now);
         for (var output : Objects.requireNonNull(health.get(cluster)).apply(healthPolicy, input, moment).outputs()) {
             if (output instanceof HealthOutput.ClusterChanged(var transition)) {
                 decide(new DecisionInput.ClusterChanged(transition));

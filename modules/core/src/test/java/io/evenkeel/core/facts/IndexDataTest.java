@@ -35,7 +35,7 @@ class IndexDataTest {
     }
 
     private static IndexData index(String ages) {
-        return new IndexData("orders", true, atLeast(0, ages), atLeast(2, ages), Instant.EPOCH);
+        return new IndexData("orders", true, atLeast(0, ages), atLeast(2, ages), null);
     }
 
     private static Documents atLeast(int minutes, String ages) {

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -42,10 +43,10 @@ class BacklogTest {
     private final HealthPolicy policy = HealthWorld.policy();
     private final List<NodeTransition> nodes = new ArrayList<>();
     private final List<HealthOutput> others = new ArrayList<>();
-    private EvaluationTime moment = EvaluationTime.NONE;
+    private @Nullable EvaluationTime moment;
 
     private void apply(Instant appended, HealthInput input) {
-        moment = moment.next(appended);
+        moment = EvaluationTime.next(moment, appended);
         for (var output : cluster.apply(policy, input, moment).outputs()) {
             if (output instanceof HealthOutput.NodeChanged(var transition)) {
                 nodes.add(transition);

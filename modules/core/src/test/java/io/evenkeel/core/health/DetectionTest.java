@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Failure classes, confirmations, signs of life, unreliable vantages, flapping, gaps. */
@@ -40,10 +41,10 @@ class DetectionTest {
     private final HealthWorld world = new HealthWorld();
 
     private void round(Purpose purpose, Outcome outcome, Duration later) {
-        round(VANTAGES, purpose, outcome, later, "", Duration.ZERO);
+        round(VANTAGES, purpose, outcome, later, null, Duration.ZERO);
     }
 
-    private void round(List<Vantage> vantages, Purpose purpose, Outcome outcome, Duration later, String doubt,
+    private void round(List<Vantage> vantages, Purpose purpose, Outcome outcome, Duration later, @Nullable String doubt,
             Duration lateness) {
         world.now = world.now.plus(later);
         vantages.forEach(vantage -> world.probed(vantage, "d1", purpose, outcome, doubt, lateness));
@@ -145,7 +146,7 @@ class DetectionTest {
             var outcome = i % 3 < 2 ? new Outcome.Failure(FailureReason.OVERLOADED, "429") : new Outcome.Success();
             assertThat(other.stateOf("d1")).isNotEqualTo(NodeState.DOWN);
             other.now = other.now.plusSeconds(30);
-            VANTAGES.forEach(vantage -> other.probed(vantage, "d1", Purpose.SCHEDULED, outcome, "", Duration.ZERO));
+            VANTAGES.forEach(vantage -> other.probed(vantage, "d1", Purpose.SCHEDULED, outcome, null, Duration.ZERO));
         }
         assertThat(other.stateOf("d1")).isEqualTo(NodeState.DOWN);
     }
@@ -227,7 +228,7 @@ class DetectionTest {
     void failuresOfOneVantageDoNotDateTheFailureOfAQuorum() {
         up();
         for (int i = 0; i < 5; i++) {
-            round(List.of(VANTAGES.getFirst()), Purpose.SCHEDULED, TIMED_OUT, Duration.ofSeconds(30), "",
+            round(List.of(VANTAGES.getFirst()), Purpose.SCHEDULED, TIMED_OUT, Duration.ofSeconds(30), null,
                     Duration.ZERO);
         }
         members(Set.of("d1"));
@@ -247,14 +248,14 @@ class DetectionTest {
         world.expect(new NodeTarget(new NodeId(HealthWorld.CLUSTER, "d1"), "i-1", "http://127.0.0.1:9200", "z1",
                 List.of("data"), "", two, NodeTarget.Phase.EXPECTED));
         for (int i = 0; i < 2; i++) {
-            round(two, Purpose.SCHEDULED, new Outcome.Success(), Duration.ofSeconds(30), "", Duration.ZERO);
+            round(two, Purpose.SCHEDULED, new Outcome.Success(), Duration.ofSeconds(30), null, Duration.ZERO);
         }
         for (int i = 0; i < 3; i++) {
-            round(two, Purpose.SCHEDULED, TIMED_OUT, Duration.ofSeconds(30), "", Duration.ZERO);
+            round(two, Purpose.SCHEDULED, TIMED_OUT, Duration.ofSeconds(30), null, Duration.ZERO);
         }
         assertThat(world.stateOf("d1")).isEqualTo(NodeState.DOWN);
-        round(two.subList(0, 1), Purpose.SCHEDULED, TIMED_OUT, Duration.ofSeconds(30), "", Duration.ZERO);
-        round(two.subList(1, 2), Purpose.SCHEDULED, new Outcome.Success(), Duration.ZERO, "", Duration.ZERO);
+        round(two.subList(0, 1), Purpose.SCHEDULED, TIMED_OUT, Duration.ofSeconds(30), null, Duration.ZERO);
+        round(two.subList(1, 2), Purpose.SCHEDULED, new Outcome.Success(), Duration.ZERO, null, Duration.ZERO);
         assertThat(world.nodes.getLast()).satisfies(moved -> {
             assertThat(moved.to()).isEqualTo(NodeState.RECOVERING);
             assertThat(moved.cause()).isEqualTo(Cause.NONE);
@@ -307,9 +308,9 @@ class DetectionTest {
     void failuresOfAnAgentThatRunsLateNeverCountAndItsSuccessesDo() {
         up();
         for (int i = 0; i < 5; i++) {
-            round(VANTAGES.subList(0, 2), Purpose.SCHEDULED, TIMED_OUT, Duration.ofSeconds(30), "",
+            round(VANTAGES.subList(0, 2), Purpose.SCHEDULED, TIMED_OUT, Duration.ofSeconds(30), null,
                     Duration.ofSeconds(3));
-            round(VANTAGES.subList(2, 3), Purpose.SCHEDULED, new Outcome.Success(), Duration.ZERO, "",
+            round(VANTAGES.subList(2, 3), Purpose.SCHEDULED, new Outcome.Success(), Duration.ZERO, null,
                     Duration.ofSeconds(3));
         }
         assertThat(world.stateOf("d1")).isEqualTo(NodeState.SUSPECT);

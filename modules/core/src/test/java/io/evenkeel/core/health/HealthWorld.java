@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A cluster under test: applies inputs as the topology does, and keeps the transitions. */
 final class HealthWorld {
@@ -46,7 +47,8 @@ final class HealthWorld {
     private final Map<String, Long> counters = new HashMap<>();
     final ClusterHealth state = new ClusterHealth(CLUSTER);
     Instant now = T0;
-    Instant consumingSince = Instant.EPOCH;
+    @Nullable
+    Instant consumingSince;
 
     HealthWorld() {
         this(policy());
@@ -109,7 +111,7 @@ final class HealthWorld {
     }
 
     HealthWorld probed(Vantage vantage, String node, ProbeResult.Purpose purpose, ProbeResult.Outcome outcome,
-            String doubt, Duration lateness) {
+            @Nullable String doubt, Duration lateness) {
         return apply(new HealthInput.Probed(new ProbeResult.NodeProbed(new NodeId(CLUSTER, node), "i-1",
                 new ProbeSource(vantage.name(), vantage.zone(), "agent", "boot-1", nextCounter(vantage, node), doubt),
                 purpose, outcome,

@@ -88,8 +88,8 @@ final class NaiveNode {
             }
         }
         boolean failure = result.outcome() instanceof Outcome.Failure;
-        boolean doubted = failure && (!result.source().doubt().isEmpty()
-                || result.timing().lateness().compareTo(HealthDefaults.MAX_LATENESS) > 0);
+        boolean doubted = failure
+                && (result.source().doubt() != null || result.timing().lateness().compareTo(HealthDefaults.MAX_LATENESS) > 0);
         boolean twice =
                 failure && !all.isEmpty() && !all.getLast().result().source().bootId().equals(result.source().bootId())
                         && observed.isBefore(all.getLast().observed().plus(result.timing().interval().dividedBy(2)))
@@ -111,7 +111,9 @@ final class NaiveNode {
     }
 
     private boolean silent(Seen seen, EvaluationTime moment) {
-        var from = seen.observed().isBefore(moment.consumingSince()) ? moment.consumingSince() : seen.observed();
+        var from = moment.consumingSince() != null && seen.observed().isBefore(moment.consumingSince())
+                ? moment.consumingSince()
+                : seen.observed();
         return from.plus(policy.staleAfter()).isBefore(moment.now());
     }
 

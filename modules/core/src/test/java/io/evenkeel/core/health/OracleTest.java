@@ -118,7 +118,7 @@ class OracleTest {
         String boot = random.nextInt(20) == 0 ? "boot-2" : "boot-1";
         return new NodeProbed(new NodeId(HealthWorld.CLUSTER, "d1"), random.nextInt(50) == 0 ? "i-0" : "i-1",
                 new ProbeSource(vantage.name(), vantage.zone(), "agent", boot, counter,
-                        random.nextInt(30) == 0 ? "7 of 7 targets of other clusters fail" : ""),
+                        random.nextInt(30) == 0 ? "7 of 7 targets of other clusters fail" : null),
                 fails && random.nextInt(4) == 0 ? Purpose.CONFIRMATION : Purpose.SCHEDULED, outcome,
                 new ProbeResult.Timing(Duration.ofMillis(3), Duration.ofMillis(age), Duration.ofSeconds(6), late));
     }

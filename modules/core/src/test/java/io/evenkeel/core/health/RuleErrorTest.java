@@ -10,7 +10,6 @@ import io.evenkeel.core.health.policy.ClusterPolicy;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -102,7 +101,7 @@ class RuleErrorTest {
         assertThat(world.state.clusterLevel().state()).isEqualTo(ClusterState.UNKNOWN);
         world.tick(Duration.ofSeconds(1));
         assertThat(world.clusters.getLast().to()).isEqualTo(ClusterState.HEALTHY);
-        assertThat(world.clusters.getLast().ruleError()).isEmpty();
+        assertThat(world.clusters.getLast().ruleError()).isNull();
     }
 
     @Test
@@ -113,7 +112,7 @@ class RuleErrorTest {
         for (var vantage : HealthWorld.VANTAGES) {
             var step = next.apply(world.policy,
                     new HealthInput.Probed(HealthWorld.result(vantage, "d1", "i-1", true, 100)),
-                    new EvaluationTime(world.now, Instant.EPOCH));
+                    new EvaluationTime(world.now, null));
             assertThat(step.outputs()).noneMatch(HealthOutput.ClusterChanged.class::isInstance);
         }
         assertThat(next.clusterLevel().state()).isEqualTo(ClusterState.UNKNOWN);

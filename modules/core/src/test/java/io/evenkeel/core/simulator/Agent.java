@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The agent of one vantage. Like the real one, it publishes ages instead of wall clock times, so a wrong wall clock has
@@ -207,7 +208,8 @@ final class Agent {
         }
     }
 
-    /** Why this agent does not trust its result; empty when it does. See the probe module's SelfDoubt. */
+    /** Why this agent does not trust its result; null when it does. See the probe module's SelfDoubt. */
+    @Nullable
     String doubt(int target, boolean healthy) {
         if (pausedFor > MAX_PAUSE) {
             return String.format(Locale.ROOT, "was stopped for %.1f s", pausedFor / 1_000.0);
@@ -215,10 +217,10 @@ final class Agent {
         int unrelated = seen - seenOfGroup[groups[target]];
         return !healthy && failing == seen && unrelated >= DOUBT_AT_LEAST
                 ? unrelated + " of " + unrelated + " targets of other clusters fail"
-                : "";
+                : null;
     }
 
-    ProbeSource source(long counter, String doubt) {
+    ProbeSource source(long counter, @Nullable String doubt) {
         return new ProbeSource(vantage.name(), vantage.zone(), "agent-" + number, bootId, counter, doubt);
     }
 

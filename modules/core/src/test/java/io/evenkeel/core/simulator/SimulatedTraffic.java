@@ -8,7 +8,6 @@ import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.simulator.rule.PipelineEvent;
 import io.evenkeel.core.simulator.world.World;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -58,9 +57,8 @@ final class SimulatedTraffic {
                 .map(cluster -> {
                     boolean behind =
                             cluster.restrictions().contains(service.id().value()) && world.chance().happens(0.5);
-                    var documents = new IndexData.Documents(behind ? 1 : 2, Instant.EPOCH);
-                    var index = new IndexData(Policies.CATCH_UP.indices().getFirst(), true, documents, documents,
-                            Instant.EPOCH);
+                    var documents = new IndexData.Documents(behind ? 1 : 2, null);
+                    var index = new IndexData(Policies.CATCH_UP.indices().getFirst(), true, documents, documents, null);
                     return new DataComparison.Side(cluster.id(), List.of(index), List.of());
                 })
                 .toList();

@@ -57,6 +57,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** What the alert rules make of typical failures, so that the golden files show what operators really read. */
 public final class SampleAlerts {
@@ -221,12 +222,10 @@ public final class SampleAlerts {
             case RIGHTS_MISSING -> sample.report(RunProblems.rights("host-1",
                     "kafka-acls.sh --add --allow-principal User:run --operation Write --transactional-id evenkeel."
                             + " --resource-pattern-type prefixed"));
-            case STANDBY_BEHIND -> sample.cluster(ClusterState.HEALTHY, 3, "", "")
-                    .healthyStandby()
-                    .onPrimary()
-                    .compared(Instant.EPOCH, List.of());
+            case STANDBY_BEHIND ->
+                sample.cluster(ClusterState.HEALTHY, 3, "", "").healthyStandby().onPrimary().compared(null, List.of());
             case WRITES_SPLIT -> sample.onStandby().compared(T0.plusSeconds(1), List.of());
-            case FOLLOWER_ACTIVE -> sample.onStandby().compared(Instant.EPOCH, List.of("orders"));
+            case FOLLOWER_ACTIVE -> sample.onStandby().compared(null, List.of("orders"));
             case WRITES_BLOCKED -> sample.blocked();
             case CLEANUP_OVERDUE -> sample.on(new AlertInput.Decided(new Decision(INCIDENT, "search", Action.FAIL_OVER,
                     Decision.Verdict.OVERDUE, "Elasticsearch refuses: primary answers 401", List.of(), "", T0, T0, 0,
@@ -313,11 +312,11 @@ public final class SampleAlerts {
     }
 
     /** For three minutes, the standby lacks orders of the primary. */
-    private SampleAlerts compared(Instant uncopied, List<String> followers) {
+    private SampleAlerts compared(@Nullable Instant uncopied, List<String> followers) {
         var all = new IndexData.Documents(5200, T0.plusSeconds(1));
-        var some = new IndexData.Documents(4100, all.newest().minusSeconds(600));
+        var some = new IndexData.Documents(4100, T0.minusSeconds(599));
         var sides = List.of(new Side(PRIMARY, List.of(new IndexData("orders", true, all, all, uncopied)), List.of()),
-                new Side(new ClusterId("standby"), List.of(new IndexData("orders", true, some, some, Instant.EPOCH)),
+                new Side(new ClusterId("standby"), List.of(new IndexData("orders", true, some, some, null)),
                         followers));
         for (int i = 0; i < 3; i++) {
             on(new DecisionInput.HealthProgressed(new HealthProgress(0, now)));

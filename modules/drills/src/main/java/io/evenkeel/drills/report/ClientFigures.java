@@ -32,14 +32,14 @@ public record ClientFigures(String name, WriteKind kind, Duration outage, Durati
     /** @param at seconds since the fault; negative before it */
     public record Second(long at, int rounds, int served, int stale) {}
 
-    /** @param recoveredAt {@link Instant#MAX} if the drill ended earlier */
+    /** @param recoveredAt null if the drill ended earlier */
     public static ClientFigures of(DrillClient.Plan plan, List<Round> rounds, Ledger.Counts writes, int moves,
-            Instant faultAt, Instant recoveredAt) {
+            Instant faultAt, @Nullable Instant recoveredAt) {
         var lost = writes.lost();
         var outages = Round.outages(rounds.stream().filter(round -> round.endedAt().isAfter(faultAt)).toList());
-        return new ClientFigures(plan.name(), plan.writes(),
-                total(outages.stream().filter(outage -> outage.from().isBefore(recoveredAt))),
-                total(outages.stream().filter(outage -> !outage.from().isBefore(recoveredAt))),
+        Predicate<Round.Outage> onWayBack = outage -> recoveredAt != null && !outage.from().isBefore(recoveredAt);
+        return new ClientFigures(plan.name(), plan.writes(), total(outages.stream().filter(onWayBack.negate())),
+                total(outages.stream().filter(onWayBack)),
                 lost == null ? null : DrillClient.INTERVAL.multipliedBy(lost), moves,
                 new Reads(rounds.size(), count(rounds, round -> !round.read()), count(rounds, Round::stale)), writes,
                 seconds(rounds, faultAt));

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a failure was handled, as the topics know it.
@@ -67,9 +68,9 @@ public record Course(List<Milestone> stages, int pages, int actions, List<Entry>
      * @param events oldest first
      * @param names of the clusters and services whose events count
      * @param faultAt by the broker's clock
-     * @param wayBackAt from then on, decisions and actions are no stages of the recovery
+     * @param wayBackAt from then on, decisions and actions are no stages of the recovery; null if it has not begun
      */
-    public static Course of(List<PastEvent> events, Set<String> names, Instant faultAt, Instant wayBackAt) {
+    public static Course of(List<PastEvent> events, Set<String> names, Instant faultAt, @Nullable Instant wayBackAt) {
         var stages = new EnumMap<Stage, Duration>(Stage.class);
         var timeline = new ArrayList<Entry>();
         var pages = new HashSet<String>();
@@ -84,7 +85,7 @@ public record Course(List<Milestone> stages, int pages, int actions, List<Entry>
             if (stage.isPresent() && (stage.get() == Stage.HEALTHY || stage.get() == Stage.DETECTED)) {
                 stages.remove(Stage.HEALTHY);
             }
-            stage.filter(reached -> reached == Stage.HEALTHY || past.at().isBefore(wayBackAt))
+            stage.filter(reached -> reached == Stage.HEALTHY || wayBackAt == null || past.at().isBefore(wayBackAt))
                     .ifPresent(reached -> stages.putIfAbsent(reached, after));
             actions += stage.equals(Optional.of(Stage.ACTED)) ? 1 : 0;
             if (past.event() instanceof Notification sent && isPage(sent)

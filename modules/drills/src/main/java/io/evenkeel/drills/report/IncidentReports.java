@@ -8,7 +8,6 @@ import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.IncidentId;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -32,8 +31,8 @@ public final class IncidentReports {
         var history = session.history();
         var alerts = history.alerts(incident);
         var decisions = history.decisions(incident);
-        var id = History.parse(incident).filter(_ -> !alerts.isEmpty() || !decisions.isEmpty());
-        if (id.isEmpty()) {
+        var id = History.parse(incident);
+        if (id.isEmpty() || (alerts.isEmpty() && decisions.isEmpty())) {
             return Optional.empty();
         }
         var from = id.get().openedAt();
@@ -44,8 +43,7 @@ public final class IncidentReports {
                         .max(Comparator.naturalOrder())
                         .orElseThrow();
         var to = Collections.min(List.of(end, from.plus(LONGEST)));
-        var course =
-                Course.of(history.events(from, to.plus(MARGIN)), names(id.get(), alerts, services), from, Instant.MAX);
+        var course = Course.of(history.events(from, to.plus(MARGIN)), names(id.get(), alerts, services), from, null);
         String summary = alerts.isEmpty() ? decisions.getLast().reason() : alerts.getFirst().title();
         return Optional.of(new Report(incident, "Incident of " + id.get().subject(),
                 (isOpen ? "Still open: " : "Ended: ") + summary, from, Duration.between(from, to), null, List.of(),

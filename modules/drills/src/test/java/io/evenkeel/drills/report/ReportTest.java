@@ -67,16 +67,14 @@ class ReportTest {
                 cluster("primary", ClusterState.HEALTHY, 30));
         var detected = new Course.Milestone(Course.Stage.DETECTED, Duration.ofSeconds(2));
 
-        assertThat(Course.of(events, Set.of("primary"), FAULT, Instant.MAX).stages()).containsExactly(detected,
+        assertThat(Course.of(events, Set.of("primary"), FAULT, null).stages()).containsExactly(detected,
                 new Course.Milestone(Course.Stage.HEALTHY, Duration.ofSeconds(30)));
-        assertThat(Course.of(events.subList(0, 4), Set.of("primary"), FAULT, Instant.MAX).stages())
-                .containsExactly(detected);
+        assertThat(Course.of(events.subList(0, 4), Set.of("primary"), FAULT, null).stages()).containsExactly(detected);
     }
 
     @Test
     void thePageEscapesAllTextAndRefersToNoOtherFile() {
-        var course =
-                Course.of(List.of(cluster("primary", ClusterState.FAILED, 2)), Set.of("primary"), FAULT, Instant.MAX);
+        var course = Course.of(List.of(cluster("primary", ClusterState.FAILED, 2)), Set.of("primary"), FAULT, null);
         var report = new Report("3f9a", "<script>", "<script>", FAULT, Duration.ofMinutes(1), DrillRun.Status.FAILED,
                 List.of("<script>"), List.of(new Report.Objective("<script>", Duration.ZERO, Duration.ofSeconds(3))),
                 List.of(figures("..xxx...", 60)), course);

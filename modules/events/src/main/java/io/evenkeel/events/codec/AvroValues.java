@@ -3,6 +3,7 @@ package io.evenkeel.events.codec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Converts times to microseconds, and enums by name. */
 final class AvroValues {
@@ -16,6 +17,14 @@ final class AvroValues {
 
     static Instant instant(long micros) {
         return micros == Long.MAX_VALUE ? Instant.MAX : Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
+    }
+
+    static @Nullable Long microsOrNull(@Nullable Instant time) {
+        return time == null ? null : micros(time);
+    }
+
+    static @Nullable Instant instantOrNull(@Nullable Long micros) {
+        return micros == null ? null : instant(micros);
     }
 
     static long micros(Duration duration) {

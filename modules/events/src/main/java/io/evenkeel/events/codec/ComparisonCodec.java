@@ -29,8 +29,8 @@ final class ComparisonCodec {
 
     private static ComparedIndex encode(IndexData index) {
         return new ComparedIndex(index.name(), index.exists(), index.all().count(),
-                AvroValues.micros(index.all().newest()), index.due().count(), AvroValues.micros(index.due().newest()),
-                AvroValues.micros(index.newestUncopied()));
+                AvroValues.microsOrNull(index.all().newest()), index.due().count(),
+                AvroValues.microsOrNull(index.due().newest()), AvroValues.microsOrNull(index.newestUncopied()));
     }
 
     static DataComparison decode(io.evenkeel.events.avro.DataComparison avro) {
@@ -45,9 +45,9 @@ final class ComparisonCodec {
 
     private static IndexData decode(ComparedIndex avro) {
         return new IndexData(avro.getName(), avro.getExists(),
-                new Documents(avro.getDocuments(), AvroValues.instant(avro.getNewestMicros())),
-                new Documents(avro.getDueDocuments(), AvroValues.instant(avro.getNewestDueMicros())),
-                AvroValues.instant(avro.getNewestUncopiedMicros()));
+                new Documents(avro.getDocuments(), AvroValues.instantOrNull(avro.getNewestMicros())),
+                new Documents(avro.getDueDocuments(), AvroValues.instantOrNull(avro.getNewestDueMicros())),
+                AvroValues.instantOrNull(avro.getNewestUncopiedMicros()));
     }
 
     static io.evenkeel.events.avro.QueueReading encode(QueueReading reading) {
@@ -56,7 +56,8 @@ final class ComparisonCodec {
                 reading.index(), AvroValues.micros(reading.age()),
                 backlog == null
                         ? null
-                        : new QueueBacklog(backlog.writes(), AvroValues.micros(backlog.oldest()), backlog.rejected()),
+                        : new QueueBacklog(backlog.writes(), AvroValues.microsOrNull(backlog.oldest()),
+                                backlog.rejected()),
                 reading.needsRestore(), reading.problem());
     }
 
@@ -66,8 +67,8 @@ final class ComparisonCodec {
                 AvroValues.duration(avro.getAgeAtSendMicros()),
                 backlog == null
                         ? null
-                        : new QueueReading.Backlog(backlog.getWrites(), AvroValues.instant(backlog.getOldestMicros()),
-                                backlog.getRejected()),
+                        : new QueueReading.Backlog(backlog.getWrites(),
+                                AvroValues.instantOrNull(backlog.getOldestMicros()), backlog.getRejected()),
                 avro.getNeedsRestore(), avro.getProblem());
     }
 }

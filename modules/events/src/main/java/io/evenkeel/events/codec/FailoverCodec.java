@@ -77,17 +77,18 @@ final class FailoverCodec {
     private static io.evenkeel.events.avro.@Nullable MetricHistory encode(@Nullable MetricHistory metric) {
         return metric == null
                 ? null
-                : new io.evenkeel.events.avro.MetricHistory(AvroValues.micros(metric.lastZero()),
-                        AvroValues.micros(metric.lastOne()), AvroValues.micros(metric.previousOne()),
-                        AvroValues.micros(metric.failback()));
+                : new io.evenkeel.events.avro.MetricHistory(AvroValues.microsOrNull(metric.lastZero()),
+                        AvroValues.microsOrNull(metric.lastOne()), AvroValues.microsOrNull(metric.previousOne()),
+                        AvroValues.microsOrNull(metric.failback()));
     }
 
     private static @Nullable MetricHistory decode(io.evenkeel.events.avro.@Nullable MetricHistory avro) {
         return avro == null
                 ? null
-                : new MetricHistory(AvroValues.instant(avro.getLastZeroMicros()),
-                        AvroValues.instant(avro.getLastOneMicros()), AvroValues.instant(avro.getPreviousOneMicros()),
-                        AvroValues.instant(avro.getFailbackMicros()));
+                : new MetricHistory(AvroValues.instantOrNull(avro.getLastZeroMicros()),
+                        AvroValues.instantOrNull(avro.getLastOneMicros()),
+                        AvroValues.instantOrNull(avro.getPreviousOneMicros()),
+                        AvroValues.instantOrNull(avro.getFailbackMicros()));
     }
 
     private static @Nullable String switchingTo(ServicePhase phase) {

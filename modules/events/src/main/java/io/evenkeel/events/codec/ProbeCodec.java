@@ -108,8 +108,10 @@ final class ProbeCodec {
     }
 
     static ProbeSource source(io.evenkeel.events.avro.ProbeSource avro) {
+        // Programs of others publish results too. An empty reason must not make all of their failures void.
+        String doubt = avro.getUnreliableReason();
         return new ProbeSource(avro.getVantage(), cut(avro.getZone()), cut(avro.getAgent()), cut(avro.getBootId()),
-                avro.getCounter(), cut(avro.getUnreliableReason()));
+                avro.getCounter(), doubt == null || doubt.isEmpty() ? null : cut(doubt));
     }
 
     private static Outcome outcome(io.evenkeel.events.avro.ProbeResult avro) {

@@ -80,29 +80,30 @@ public record DataProbe(ServiceId service, CatchUp catchUp, List<Cluster> cluste
             var due = reader.readUpTo(index, now.minus(catchUp.maxLag()));
             var all = reader.readAll(index).documents();
             requireUsableTime(index, all, now);
-            var uncopied = other.map(there -> findUncopied(there, index, due)).orElse(Instant.EPOCH);
+            var uncopied = other.flatMap(there -> findUncopied(there, index, due)).orElse(null);
             indices.add(new IndexData(index, due.indexExists(), all, due.documents(), uncopied));
             followers.addAll(reader.findFollowers(index));
         }
         return new Side(cluster, indices, followers);
     }
 
-    private static Instant findUncopied(IndexReader other, String index, IndexReader.Hits due) {
+    private static Optional<Instant> findUncopied(IndexReader other, String index, IndexReader.Hits due) {
         try {
             return other.findNewestLacking(index, due);
         } catch (IOException _) {
             // Reading the other cluster reports its problem.
-            return Instant.EPOCH;
+            return Optional.empty();
         }
     }
 
     private void requireUsableTime(String index, Documents all, Instant now) throws IOException {
-        if (all.count() > 0 && all.newest().equals(Instant.EPOCH)) {
+        var newest = all.newest();
+        if (all.count() > 0 && newest == null) {
             throw new IOException("no document of " + index + " has the date field " + catchUp.timeField()
                     + ". Check catchUp.timeField");
         }
         // Such documents become due too late, which would hide a lag.
-        if (all.newest().isAfter(now.plus(catchUp.maxLag()).plus(catchUp.maxAge()))) {
+        if (newest != null && newest.isAfter(now.plus(catchUp.maxLag()).plus(catchUp.maxAge()))) {
             throw new IOException(catchUp.timeField() + " of a document in " + index
                     + " is in the future. Check the document, and the clocks of writers and agents");
         }

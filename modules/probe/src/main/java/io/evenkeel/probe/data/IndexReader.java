@@ -18,7 +18,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 
 /** Reads indices through one node. An incomplete result is an {@link IOException}, never a smaller number. */
 public record IndexReader(ProbeHttp http, String url, String timeField) {
@@ -31,10 +33,10 @@ public record IndexReader(ProbeHttp http, String url, String timeField) {
     private static final String FOLLOWING = "index.xpack.ccr.following_index";
     private static final String LEADER = "index.plugins.replication.follower.leader_index";
 
-    /** @param times of the newest documents by id, newest first */
+    /** @param times of the newest documents that have one, by id, newest first */
     record Hits(boolean indexExists, long count, SequencedMap<String, Instant> times) {
         Documents documents() {
-            return new Documents(count, times.isEmpty() ? Instant.EPOCH : times.firstEntry().getValue());
+            return new Documents(count, times.isEmpty() ? null : times.firstEntry().getValue());
         }
     }
 
@@ -54,8 +56,8 @@ public record IndexReader(ProbeHttp http, String url, String timeField) {
         return search(index, Map.of("bool", Map.of("must_not", newer)), SAMPLE_SIZE);
     }
 
-    /** The time of the newest of these documents that is absent or older here; EPOCH if none is. */
-    Instant findNewestLacking(String index, Hits sample) throws IOException {
+    /** The time of the newest of these documents that is absent or older here; empty if none is. */
+    Optional<Instant> findNewestLacking(String index, Hits sample) throws IOException {
         var ids = new ArrayList<String>();
         int length = 0;
         for (String id : sample.times().keySet()) {
@@ -69,10 +71,13 @@ public record IndexReader(ProbeHttp http, String url, String timeField) {
                 .entrySet()
                 .stream()
                 .limit(ids.size())
-                .filter(document -> here.getOrDefault(document.getKey(), Instant.MIN).isBefore(document.getValue()))
+                .filter(document -> isOlder(here.get(document.getKey()), document.getValue()))
                 .map(Map.Entry::getValue)
-                .findFirst()
-                .orElse(Instant.EPOCH);
+                .findFirst();
+    }
+
+    private static boolean isOlder(@Nullable Instant copy, Instant original) {
+        return copy == null || copy.isBefore(original);
     }
 
     List<String> findFollowers(String index) throws IOException {
@@ -101,9 +106,12 @@ public record IndexReader(ProbeHttp http, String url, String timeField) {
         }
         var times = new LinkedHashMap<String, Instant>();
         for (var hit : result.at("/hits/hits")) {
-            // The value of a date_nanos field has a fraction.
-            long millis = new BigDecimal(hit.path("fields").path(timeField).path(0).asText("0")).longValue();
-            times.putIfAbsent(hit.path("_id").asText(), Instant.ofEpochMilli(millis));
+            var time = hit.path("fields").path(timeField).path(0);
+            if (time.isValueNode() && !time.isNull()) {
+                // The value of a date_nanos field has a fraction.
+                long millis = new BigDecimal(time.asText()).longValue();
+                times.putIfAbsent(hit.path("_id").asText(), Instant.ofEpochMilli(millis));
+            }
         }
         return new Hits(result.at("/_shards/total").asInt() > 0, result.at("/hits/total/value").asLong(), times);
     }

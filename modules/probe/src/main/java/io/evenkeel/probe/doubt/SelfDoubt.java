@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects that the agent is cut off: everything that it probes fails, and at least {@value #AT_LEAST} of it is
@@ -59,12 +60,12 @@ public final class SelfDoubt {
         sweep(now);
     }
 
-    /** Why failures of this cluster's targets are unreliable now; empty when they are not. */
-    public synchronized String reason(String cluster) {
+    /** Why failures of this cluster's targets are unreliable now; null when they are not. */
+    public synchronized @Nullable String reason(String cluster) {
         int unrelated = all.targets() - groups.getOrDefault(cluster, NONE).targets();
         return all.failing() == all.targets() && unrelated >= AT_LEAST
                 ? unrelated + " of " + unrelated + " targets of other clusters fail"
-                : "";
+                : null;
     }
 
     private void count(Newest newest, int sign) {

@@ -20,7 +20,7 @@ final class SelfDoubtTest {
         fail("b/n3", "b");
 
         assertThat(doubt.reason("a")).isEqualTo("3 of 3 targets of other clusters fail");
-        assertThat(doubt.reason("b")).as("one target is no proof").isEmpty();
+        assertThat(doubt.reason("b")).as("one target is no proof").isNull();
     }
 
     @Test
@@ -31,11 +31,11 @@ final class SelfDoubtTest {
         assertThat(doubt.reason("a")).isNotEmpty();
 
         answer("b/n2", "b");
-        assertThat(doubt.reason("a")).isEmpty();
+        assertThat(doubt.reason("a")).isNull();
 
         fail("b/n2", "b");
         answer("a/n2", "a");
-        assertThat(doubt.reason("a")).as("a neighbour's answer came over the same network").isEmpty();
+        assertThat(doubt.reason("a")).as("a neighbour's answer came over the same network").isNull();
     }
 
     @Test
@@ -45,8 +45,8 @@ final class SelfDoubtTest {
             fail("b/n" + i, "b");
         }
 
-        assertThat(doubt.reason("b")).isEmpty();
-        assertThat(doubt.reason("a")).isEmpty();
+        assertThat(doubt.reason("b")).isNull();
+        assertThat(doubt.reason("a")).isNull();
     }
 
     @Test
@@ -54,15 +54,15 @@ final class SelfDoubtTest {
         fail("a/n1", "a");
         fail("a/n2", "a");
         fail("a/n3", "a");
-        assertThat(doubt.reason("a")).isEmpty();
+        assertThat(doubt.reason("a")).isNull();
 
         fail("http://r1", SelfDoubt.REFERENCES);
-        assertThat(doubt.reason("a")).isEmpty();
+        assertThat(doubt.reason("a")).isNull();
         fail("http://r2", SelfDoubt.REFERENCES);
         assertThat(doubt.reason("a")).isEqualTo("2 of 2 targets of other clusters fail");
 
         answer("http://r1", SelfDoubt.REFERENCES);
-        assertThat(doubt.reason("a")).isEmpty();
+        assertThat(doubt.reason("a")).isNull();
     }
 
     @Test
@@ -72,7 +72,7 @@ final class SelfDoubtTest {
         fail("b/n1", "b");
         fail("b/n1", "b");
 
-        assertThat(doubt.reason("a")).isEmpty();
+        assertThat(doubt.reason("a")).isNull();
     }
 
     @Test
@@ -82,7 +82,7 @@ final class SelfDoubtTest {
         fail("a/n1", "a");
         fail("b/n1", "b");
         fail("b/n2", "b");
-        assertThat(doubt.reason("a")).isEmpty();
+        assertThat(doubt.reason("a")).isNull();
 
         pass(Duration.ofSeconds(11));
         fail("a/n1", "a");
@@ -92,7 +92,7 @@ final class SelfDoubtTest {
 
     @Test
     void withoutAnyTargetThereIsNoDoubt() {
-        assertThat(doubt.reason("a")).isEmpty();
+        assertThat(doubt.reason("a")).isNull();
     }
 
     private void pass(Duration time) {

@@ -14,6 +14,7 @@ import io.evenkeel.events.Keys;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.topology.commit.PromptCommits;
 import io.evenkeel.topology.decision.DecisionInputs;
+import io.evenkeel.topology.state.PartitionClock;
 import io.evenkeel.topology.state.StateStores;
 import io.evenkeel.topology.state.StoredRows;
 import io.evenkeel.topology.state.StoredTables;
@@ -38,7 +39,7 @@ final class AlertProcessor extends ContextualProcessor<String, Object, String, O
     private final PromptCommits commits;
     private KeyValueStore<String, byte[]> store;
     private AlertState state = new AlertState(Partitioning.SPREAD::forCluster);
-    private Instant now = Instant.EPOCH;
+    private PartitionClock clock = new PartitionClock();
 
     private AlertProcessor(Rules rules, PromptCommits commits) {
         this.rules = rules;
@@ -67,15 +68,14 @@ final class AlertProcessor extends ContextualProcessor<String, Object, String, O
     public void init(ProcessorContext<String, Object> context) {
         super.init(context);
         store = context.getStateStore(STORE);
-        now = Instant.EPOCH;
+        clock = new PartitionClock();
         state = new AlertState(Partitioning.SPREAD::forCluster);
         StoredTables.load(state.tables(), StoredRows.in(store));
     }
 
     @Override
     public void process(Record<String, Object> record) {
-        var appended = Instant.ofEpochMilli(record.timestamp());
-        now = appended.isAfter(now) ? appended : now;
+        clock.advance(record.timestamp());
         input(record).ifPresent(input -> apply(record, input));
     }
 
@@ -91,10 +91,10 @@ final class AlertProcessor extends ContextualProcessor<String, Object, String, O
     }
 
     private void apply(Record<String, Object> record, AlertInput input) {
-        var alerts = rules.apply(state, input, now);
+        var alerts = rules.apply(state, input, clock.now());
         StoredTables.save(state.tables(), store::put);
         for (var alert : alerts) {
-            context().forward(new Record<>(Keys.of(alert), alert, now.toEpochMilli()), AlertTopology.ALERTS);
+            context().forward(new Record<>(Keys.of(alert), alert, clock.now().toEpochMilli()), AlertTopology.ALERTS);
             notify(record.key(), new NotificationInput.Alerted(alert));
         }
         if (input instanceof AlertInput.Shared(var shared)) {
@@ -106,6 +106,6 @@ final class AlertProcessor extends ContextualProcessor<String, Object, String, O
     }
 
     private void notify(String key, NotificationInput input) {
-        context().forward(new Record<>(key, input, now.toEpochMilli()), AlertTopology.NOTIFICATION);
+        context().forward(new Record<>(key, input, clock.now().toEpochMilli()), AlertTopology.NOTIFICATION);
     }
 }

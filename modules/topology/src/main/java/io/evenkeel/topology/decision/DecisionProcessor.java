@@ -14,6 +14,7 @@ import io.evenkeel.events.Tick;
 import io.evenkeel.topology.commit.PromptCommits;
 import io.evenkeel.topology.policy.PolicyInForce;
 import io.evenkeel.topology.policy.PolicySource;
+import io.evenkeel.topology.state.PartitionClock;
 import io.evenkeel.topology.state.StateStores;
 import io.evenkeel.topology.state.StoredRows;
 import io.evenkeel.topology.state.StoredTables;
@@ -30,6 +31,7 @@ import org.apache.kafka.streams.processor.api.ProcessorSupplier;
 import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.StoreBuilder;
+import org.jspecify.annotations.Nullable;
 
 /** Runs {@link DecisionRules}. The state is in memory. Changes go to the store as well, to survive a restart. */
 final class DecisionProcessor extends ContextualProcessor<String, Object, String, Object> {
@@ -42,8 +44,8 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
     private final Map<ServiceId, ServiceStatus> published = new HashMap<>();
     private KeyValueStore<String, byte[]> store;
     private DecisionState state = new DecisionState(Partitioning.SPREAD::forCluster);
-    private Instant now = Instant.EPOCH;
-    private Instant repeatAt = Instant.EPOCH;
+    private PartitionClock clock = new PartitionClock();
+    private @Nullable Instant repeatAt;
 
     private DecisionProcessor(PolicySource policies, PromptCommits commits) {
         this.policies = new PolicyInForce(policies);
@@ -68,7 +70,7 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
     public void init(ProcessorContext<String, Object> context) {
         super.init(context);
         store = context.getStateStore(DecisionTopology.STORE);
-        now = Instant.EPOCH;
+        clock = new PartitionClock();
         published.clear();
         policies.load(store);
         state = new DecisionState(Partitioning.SPREAD::forCluster);
@@ -77,13 +79,12 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
 
     @Override
     public void process(Record<String, Object> record) {
-        var appended = Instant.ofEpochMilli(record.timestamp());
-        now = appended.isAfter(now) ? appended : now;
+        clock.advance(record.timestamp());
         if (record.value() instanceof Tick tick) {
             policies.adopt(tick, store);
         }
-        if (!now.isBefore(repeatAt)) {
-            repeatAt = now.plus(REPEAT_EVERY);
+        if (repeatAt == null || !clock.now().isBefore(repeatAt)) {
+            repeatAt = clock.now().plus(REPEAT_EVERY);
             published.clear();
         }
         DecisionInputs.of(record).ifPresent(input -> applyOrIsolate(input));
@@ -119,7 +120,7 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
     }
 
     private void apply(DecisionInput input) {
-        var outputs = DecisionRules.apply(state, policies.now().decision(), input, now);
+        var outputs = DecisionRules.apply(state, policies.now().decision(), input, clock.now());
         StoredTables.save(state.tables(), store::put);
         outputs.forEach(this::forward);
         if (publishServiceStates() || !outputs.isEmpty()) {
@@ -139,7 +140,7 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
 
     /** The headers let applications follow a service without Avro and without the schema registry. */
     private void forward(ServiceStatus status) {
-        var record = new Record<String, Object>(Keys.of(status), status, now.toEpochMilli());
+        var record = new Record<String, Object>(Keys.of(status), status, clock.now().toEpochMilli());
         record.headers()
                 .add("evenkeel.active", status.active().value().getBytes(UTF_8))
                 .add("evenkeel.version", Long.toString(status.version()).getBytes(UTF_8))
@@ -148,6 +149,6 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
     }
 
     private void forward(Object event, String sink) {
-        context().forward(new Record<>(Keys.of(event), event, now.toEpochMilli()), sink);
+        context().forward(new Record<>(Keys.of(event), event, clock.now().toEpochMilli()), sink);
     }
 }

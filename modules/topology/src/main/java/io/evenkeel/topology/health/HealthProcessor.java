@@ -26,6 +26,7 @@ import org.apache.kafka.streams.processor.api.ProcessorSupplier;
 import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.StoreBuilder;
+import org.jspecify.annotations.Nullable;
 
 /** Runs {@link PartitionHealth} as a Kafka Streams processor: stores the changed rows and publishes the outputs. */
 final class HealthProcessor extends ContextualProcessor<String, Object, String, Object> {
@@ -40,7 +41,7 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
     private final PromptCommits commits;
     private KeyValueStore<String, byte[]> store;
     private PartitionHealth partition;
-    private Instant progressAt = Instant.EPOCH;
+    private @Nullable Instant progressAt;
 
     private HealthProcessor(PolicySource policies, HealthMeters meters, PromptCommits commits) {
         this.policies = new PolicyInForce(policies);
@@ -67,7 +68,7 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
         super.init(context);
         store = context.getStateStore(STORE);
         partition = new PartitionHealth(cluster -> policies.now().of(cluster));
-        progressAt = Instant.EPOCH;
+        progressAt = null;
         policies.load(store);
         restore();
         partition.checkAll();
@@ -113,7 +114,7 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
     }
 
     private void progress() {
-        if (!partition.now().isBefore(progressAt.plus(PROGRESS_EVERY))) {
+        if (progressAt == null || !partition.now().isBefore(progressAt.plus(PROGRESS_EVERY))) {
             progressAt = partition.now();
             forward(new HealthProgress(context().taskId().partition(), partition.now()), HealthTopology.PROGRESS);
         }

@@ -11,6 +11,8 @@ import io.evenkeel.topology.health.HealthInputs;
 import io.evenkeel.topology.policy.PolicySource;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the rules to past records of one cluster again, with the policies that were in force, or with another one.
@@ -21,7 +23,7 @@ public final class ClusterReplay {
     private final PolicySource source;
     private PolicyPointer pointer = PolicyPointer.NONE;
     private PolicySet policies;
-    private EvaluationTime moment = EvaluationTime.NONE;
+    private @Nullable EvaluationTime moment;
 
     /** @param source {@link PolicySource#fixed} applies one policy to all records */
     public ClusterReplay(ClusterId cluster, PolicySource source) {
@@ -32,7 +34,7 @@ public final class ClusterReplay {
 
     /** Applies the next record: an event of this cluster, or a tick. */
     public List<HealthOutput> apply(Instant appended, Object event) {
-        moment = moment.next(appended);
+        moment = EvaluationTime.next(moment, appended);
         if (event instanceof Tick(_, _, var newest, _) && newest.version() > pointer.version()) {
             pointer = newest;
             source.find(newest).ifPresent(policy -> policies = policy);
@@ -44,8 +46,9 @@ public final class ClusterReplay {
         return cluster;
     }
 
-    public EvaluationTime moment() {
-        return moment;
+    /** Empty before the first record. */
+    public Optional<EvaluationTime> moment() {
+        return Optional.ofNullable(moment);
     }
 
     public PolicySet policies() {

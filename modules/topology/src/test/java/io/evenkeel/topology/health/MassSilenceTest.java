@@ -92,7 +92,7 @@ class MassSilenceTest {
         for (int cluster = 0; cluster < CLUSTERS; cluster++) {
             for (int node = 0; node < NODES; node++) {
                 write(new NodeProbed(new NodeId(id(cluster), "n" + node), "i-" + node,
-                        new ProbeSource("va", "z1", "agent", "boot", ++counter, ""), ProbeResult.Purpose.SCHEDULED,
+                        new ProbeSource("va", "z1", "agent", "boot", ++counter), ProbeResult.Purpose.SCHEDULED,
                         new Outcome.Success(),
                         new Timing(Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofSeconds(15))));
             }

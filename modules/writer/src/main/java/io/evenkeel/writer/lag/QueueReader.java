@@ -79,7 +79,7 @@ public final class QueueReader implements QueueProbe {
         var times = new TreeSet<Instant>();
         long writes = topic.lag(findUnapplied(copy, topic.reached(last), topic.ends(), times::add));
         // Without a record, the rest is an open transaction, which no consumer can apply yet.
-        return new QueueReading.Backlog(times.isEmpty() ? 0 : writes, times.isEmpty() ? Instant.EPOCH : times.first(),
+        return new QueueReading.Backlog(times.isEmpty() ? 0 : writes, times.isEmpty() ? null : times.first(),
                 rejections.countOneSided(copy));
     }
 

@@ -57,10 +57,11 @@ final class Rejections {
         // Again after the offsets, because a dead letter is stored before its commit.
         readToEnd();
         var ofPeer = lettersOf(peer);
-        var since = clients.checkpoints().start(copy).map(CheckpointLog.Start::at).orElse(Instant.EPOCH);
+        var since = clients.checkpoints().start(copy).map(CheckpointLog.Start::at).orElse(null);
         return lettersOf(copy).entrySet()
                 .stream()
-                .filter(letter -> !letter.getValue().isBefore(since) && letter.getKey().precedes(reached))
+                .filter(letter -> (since == null || !letter.getValue().isBefore(since))
+                        && letter.getKey().precedes(reached))
                 .filter(letter -> !stillLacks(peer, letter.getKey(), ofPeer.get(letter.getKey())))
                 .count();
     }

@@ -46,8 +46,8 @@ record ReplayStart(Snapshot snapshot, List<Long> offsets, boolean isConfirmed, S
                 offsets = topic.origin();
             }
             // Offsets go back if the source itself starts a replay.
-            var around = checkpoints.subMap(before == null ? Instant.MIN : before.getKey(), true,
-                    after == null ? Instant.MAX : after.getKey(), true);
+            var fromBefore = before == null ? checkpoints : checkpoints.tailMap(before.getKey(), true);
+            var around = after == null ? fromBefore : fromBefore.headMap(after.getKey(), true);
             for (var checkpoint : around.values()) {
                 boolean isSameTopic = checkpoint.topicId().equals(topic.id());
                 hasOlderTopic |= !isSameTopic;

@@ -8,14 +8,18 @@ import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.policy.FactUse;
+import io.evenkeel.core.decision.policy.SafetyPolicy;
+import io.evenkeel.core.decision.policy.SafetyPolicy.Facts.Use;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.ClusterFacts.Copies;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.KnownFacts;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -26,9 +30,10 @@ import java.util.stream.Collectors;
  * The gates on facts about one node. A fact that is missing or too old blocks, or is skipped while facts are optional.
  *
  * @param command the replacement of the node
- * @param now broker time
+ * @param ages time since a group of facts was read; empty if it never was
  */
-record FactGates(KnownFacts known, FactUse use, ReplaceInstance command, Instant now) {
+record FactGates(ClusterFacts known, FactUse use, ReplaceInstance command,
+        Function<FactGroup, Optional<Duration>> ages) {
 
     /**
      * Processes of the Auto Scaling group without which no replacement starts. If one is suspended, someone is at work.
@@ -36,15 +41,15 @@ record FactGates(KnownFacts known, FactUse use, ReplaceInstance command, Instant
     private static final Set<String> HANDS_OFF = Set.of("Launch", "Terminate", "HealthCheck", "ReplaceUnhealthy");
 
     static FactGates of(GateContext.NodeAction context) {
-        return new FactGates(context.state().facts(context.clusterId()), context.factUse(), context.command(),
-                context.now());
+        var known = context.state().facts(context.clusterId());
+        return new FactGates(known.facts(), context.factUse(), context.command(),
+                group -> known.age(group, context.now()));
     }
 
     /** For facts read right before the call: they are never too old. */
     static FactGates justRead(ClusterFacts read, FactUse use, ReplaceInstance command) {
-        var readAt = new TreeMap<FactGroup, Instant>();
-        read.ages().keySet().forEach(group -> readAt.put(group, Instant.EPOCH));
-        return new FactGates(new KnownFacts(read, readAt), use, command, Instant.EPOCH);
+        return new FactGates(read, use, command,
+                group -> read.ages().containsKey(group) ? Optional.of(Duration.ZERO) : Optional.empty());
     }
 
     private String node() {
@@ -227,9 +232,9 @@ record FactGates(KnownFacts known, FactUse use, ReplaceInstance command, Instant
     }
 
     private GateAnswer answer(GateName gate, FactGroup group, Function<ClusterFacts, GateAnswer> fresh) {
-        var age = known.age(group, now);
+        var age = ages.apply(group);
         if (use != FactUse.OFF && age.isPresent() && age.get().compareTo(KnownFacts.MAX_AGE) <= 0) {
-            return fresh.apply(known.facts());
+            return fresh.apply(known);
         }
         String why = age.map(old -> "facts are " + old.toSeconds() + " s old, at most " + KnownFacts.MAX_AGE.toSeconds()
                 + " s are allowed").orElse("no agent has read these facts");

@@ -72,8 +72,8 @@ public sealed interface GateContext {
          * hold or a maintenance does not count.
          */
         default Instant failingSince() {
-            var ended = state().lastStopEnded(subjects());
-            return ended.isAfter(fault().firstFailureAt()) ? ended : fault().firstFailureAt();
+            var firstFailure = fault().firstFailureAt();
+            return state().lastStopEnded(subjects()).filter(firstFailure::isBefore).orElse(firstFailure);
         }
     }
 

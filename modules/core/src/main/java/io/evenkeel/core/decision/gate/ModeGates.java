@@ -52,7 +52,7 @@ final class ModeGates {
     static GateAnswer armed(GateContext.Automatic context) {
         return armedBy(context).map(by -> yes(GateName.ARMED, by)).orElseGet(() -> {
             var fault = context.fault();
-            var runs = context.state().dryRuns(fault).including(fault, context.now());
+            var runs = context.state().dryRunsIncluding(fault, context.now());
             return no(GateName.ARMED, "dry run: would have acted " + runs.times() + " times here since " + runs.since())
                     .endedBy(arm(context));
         });

@@ -9,7 +9,6 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
-import java.time.Instant;
 
 /** May the service fail over, and is its standby healthy? */
 final class ServiceGates {
@@ -43,15 +42,14 @@ final class ServiceGates {
     static GateAnswer standby(GateContext.Move context) {
         var standby = context.state().cluster(context.to());
         var proof = context.policy().standbyProof();
-        var known = standby.since().equals(Instant.EPOCH)
-                ? Duration.ZERO
-                : Duration.between(standby.since(), context.now());
+        var since = standby.since();
+        var known = since == null ? Duration.ZERO : Duration.between(since, context.now());
         String numbers = standby.cluster() + " is " + standby.state() + " for " + known.toSeconds() + " s, "
                 + proof.toSeconds() + " s needed";
-        if (!standby.servesSearches()) {
+        if (since == null || !standby.servesSearches()) {
             return notYet(GateName.STANDBY, numbers);
         }
-        var provedAt = standby.since().plus(proof);
+        var provedAt = since.plus(proof);
         return context.now().isBefore(provedAt)
                 ? waitUntil(provedAt, GateName.STANDBY, numbers)
                 : yes(GateName.STANDBY, numbers);

@@ -27,7 +27,8 @@ public record ClusterCapacity(ClusterSituation situation, KnownFacts known) {
                 .filter(group -> counted.test(group.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
-        boolean fresh = known.readAt().getOrDefault(FactGroup.SCALING, Instant.MIN).isAfter(since);
+        var readAt = known.readAt().get(FactGroup.SCALING);
+        boolean fresh = readAt != null && readAt.isAfter(since);
         return fresh && !groups.isEmpty() && known.facts().instance(without).isEmpty()
                 && groups.stream()
                         .allMatch(group -> group.isComplete() && group.instances()

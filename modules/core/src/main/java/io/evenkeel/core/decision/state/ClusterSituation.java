@@ -18,19 +18,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The current state of a cluster, its nodes and its vantages, as their newest transitions reported it.
  *
  * @param cause of the state
+ * @param since when it came into this state; null before its first transition
  * @param votes of the vantages on the cluster as a whole
  * @param nodes by name
  * @param vantages by name
  * @param zones nodes counted by zone, since a failing node needs the counts of all clusters
  */
-public record ClusterSituation(ClusterId cluster, ClusterState state, ClusterCause cause, Instant since, long version,
-        List<Vote> votes, SortedMap<String, NodeSituation> nodes, SortedMap<String, VantageState> vantages,
-        SortedMap<String, NodeCount> zones) {
+public record ClusterSituation(ClusterId cluster, ClusterState state, ClusterCause cause, @Nullable Instant since,
+        long version, List<Vote> votes, SortedMap<String, NodeSituation> nodes,
+        SortedMap<String, VantageState> vantages, SortedMap<String, NodeCount> zones) {
 
     private static final Duration KEEP_RETIRED = Duration.ofDays(1);
 
@@ -42,7 +44,7 @@ public record ClusterSituation(ClusterId cluster, ClusterState state, ClusterCau
     }
 
     static ClusterSituation unknown(ClusterId cluster) {
-        return new ClusterSituation(cluster, ClusterState.UNKNOWN, ClusterCause.NONE, Instant.EPOCH, 0, List.of(),
+        return new ClusterSituation(cluster, ClusterState.UNKNOWN, ClusterCause.NONE, null, 0, List.of(),
                 new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
     }
 

@@ -16,7 +16,6 @@ import io.evenkeel.core.time.Durations;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -77,18 +76,15 @@ public final class Comparisons {
     }
 
     public void noteOutage(ClusterTransition transition) {
+        var known = awayAt.get(transition.cluster().value());
         if ((isAway(transition.from()) || isAway(transition.to()))
-                && transition.at().isAfter(lastAway(transition.cluster()))) {
+                && (known == null || transition.at().isAfter(known))) {
             awayAt.put(transition.cluster().value(), transition.at());
         }
     }
 
     private static boolean isAway(ClusterState state) {
         return state == ClusterState.FAILED || state == ClusterState.QUORUM_LOST;
-    }
-
-    private Instant lastAway(ClusterId cluster) {
-        return Objects.requireNonNullElse(awayAt.get(cluster.value()), Instant.EPOCH);
     }
 
     /** Judges a cluster while the other one takes writes. */
@@ -110,7 +106,7 @@ public final class Comparisons {
         }
         for (var queue : service.queues()) {
             verdicts.add(queue(target, queue.index())
-                    .map(known -> known.judge(queue, lastAway(target), target.equals(service.standby()), now))
+                    .map(known -> known.judge(queue, awayAt.get(target.value()), target.equals(service.standby()), now))
                     .orElseGet(() -> new DataVerdict.Unknown(target + "/" + queue.index() + " was never checked")));
         }
         return verdicts.isEmpty()
@@ -132,7 +128,8 @@ public final class Comparisons {
                 || !covers(reading, service.standby(), catchUp)) {
             return unknown(service, target, "was never compared");
         }
-        if (reading.at().isBefore(lastAway(target))) {
+        var lastAway = awayAt.get(target.value());
+        if (lastAway != null && reading.at().isBefore(lastAway)) {
             return unknown(service, target, "was not compared since its outage");
         }
         if (reading.at().plus(catchUp.maxAge()).isBefore(upTo)) {
@@ -176,8 +173,10 @@ public final class Comparisons {
     }
 
     private Optional<Side> side(Service service, ClusterId cluster) {
+        if (service.catchUp() == null) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(bySide.get(service.id() + "@" + cluster))
-                .filter(_ -> service.catchUp() != null)
                 .flatMap(reading -> reading.comparison().side(cluster));
     }
 
@@ -197,7 +196,7 @@ public final class Comparisons {
                 .stream()
                 .flatMap(reading -> reading.comparison().side(cluster).stream())
                 .flatMap(side -> side.indices().stream())
-                .filter(index -> index.newestUncopied().isAfter(after))
+                .filter(index -> index.newestUncopied() != null && index.newestUncopied().isAfter(after))
                 .map(IndexData::name)
                 .toList();
     }

@@ -121,14 +121,13 @@ public final class DecisionState {
         }
     }
 
-    /** When the newest stop on one of these subjects ended; {@link Instant#EPOCH} if there was none. */
-    public Instant lastStopEnded(List<String> subjects) {
+    /** When the newest stop on one of these subjects ended; empty if there was none. */
+    public Optional<Instant> lastStopEnded(List<String> subjects) {
         return Stream.concat(subjects.stream(), Stream.of(StandingOrder.EVERYTHING))
                 .map(endedStops::get)
                 .filter(Objects::nonNull)
                 .map(EndedStop::at)
-                .max(Comparator.naturalOrder())
-                .orElse(Instant.EPOCH);
+                .max(Comparator.naturalOrder());
     }
 
     /** Open faults, by {@link Fault#key()}. */
@@ -226,9 +225,13 @@ public final class DecisionState {
         return oneTimeOrders.contains(DONE + order.id());
     }
 
-    public DryRuns dryRuns(Fault fault) {
+    /** The dry runs on the subject of this fault, with the fault itself. Counts each fault once. */
+    public DryRuns dryRunsIncluding(Fault fault, Instant now) {
         var known = dryRuns.get(dryRunKey(fault));
-        return known == null ? DryRuns.NONE : known;
+        if (known == null) {
+            return new DryRuns(1, now, fault.incident());
+        }
+        return fault.judgement().dryRun() ? known : new DryRuns(known.times() + 1, known.since(), fault.incident());
     }
 
     public void put(Fault fault, DryRuns next) {

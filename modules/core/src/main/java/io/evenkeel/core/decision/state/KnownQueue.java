@@ -6,6 +6,7 @@ import io.evenkeel.core.text.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The newest reading of a queued index in one cluster.
@@ -17,7 +18,9 @@ public record KnownQueue(QueueReading reading, Instant at) {
     /** The age of the oldest write that was not applied, in whole seconds; empty if Kafka could not be read. */
     public Optional<Duration> lag() {
         return Optional.ofNullable(reading.backlog())
-                .map(backlog -> backlog.writes() == 0 ? 0 : Duration.between(backlog.oldest(), at).toSeconds())
+                .map(backlog -> backlog.writes() == 0 || backlog.oldest() == null
+                        ? 0
+                        : Duration.between(backlog.oldest(), at).toSeconds())
                 .map(seconds -> Duration.ofSeconds(Math.max(0, seconds)));
     }
 
@@ -44,10 +47,10 @@ public record KnownQueue(QueueReading reading, Instant at) {
     }
 
     /**
-     * @param awayAt when the last outage of the cluster began or ended
+     * @param awayAt when the last outage of the cluster began or ended; null if it had none
      * @param toleratesRejected whether dead letters are only reported
      */
-    DataVerdict judge(WriteQueue queue, Instant awayAt, boolean toleratesRejected, Instant now) {
+    DataVerdict judge(WriteQueue queue, @Nullable Instant awayAt, boolean toleratesRejected, Instant now) {
         var backlog = reading.backlog();
         if (reading.needsRestore()) {
             return new DataVerdict.Behind(name() + " needs restore: " + reading.problem());
@@ -55,7 +58,7 @@ public record KnownQueue(QueueReading reading, Instant at) {
         if (backlog == null || !reading.problem().isEmpty()) {
             return new DataVerdict.Unknown(name() + " cannot be checked: " + reading.problem());
         }
-        if (at.isBefore(awayAt)) {
+        if (awayAt != null && at.isBefore(awayAt)) {
             return new DataVerdict.Unknown(name() + " was not checked since the outage of " + reading.cluster());
         }
         if (isOutdated(queue, now)) {

@@ -3,17 +3,18 @@ package io.evenkeel.core.health.event;
 import io.evenkeel.core.cluster.ClusterId;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A change of the state of a cluster, of its cause, or of the vantages that see its outage. Fields as in
  * {@link NodeTransition}.
  *
  * @param firstFailureAt if it is FAILED or OVERLOADED: since when clients cannot use it
- * @param ruleError the exception of a rule; the cluster is UNKNOWN then. Otherwise empty
+ * @param ruleError the exception of a rule; the cluster is UNKNOWN then. Otherwise null
  */
 public record ClusterTransition(ClusterId cluster, ClusterState from, ClusterState to, ClusterCause cause, Instant at,
         long version, long previousVersion, Instant firstFailureAt, String reason, Voters voters, List<Vote> votes,
-        List<Evidence> evidence, String policyRevision, String ruleError) {
+        List<Evidence> evidence, String policyRevision, @Nullable String ruleError) {
 
     public ClusterTransition {
         votes = List.copyOf(votes);
@@ -25,7 +26,7 @@ public record ClusterTransition(ClusterId cluster, ClusterState from, ClusterSta
             long previousVersion, Instant firstFailureAt, String reason, Voters voters, List<Vote> votes,
             List<Evidence> evidence, String policyRevision) {
         this(cluster, from, to, ClusterCause.NONE, at, version, previousVersion, firstFailureAt, reason, voters, votes,
-                evidence, policyRevision, "");
+                evidence, policyRevision, null);
     }
 
     /** Whether the outage continues, and only the vantages that see it have changed. */

@@ -1,5 +1,6 @@
 package io.evenkeel.core.health.event;
 
+import io.evenkeel.core.time.Instants;
 import java.time.Instant;
 
 /** Versions of transitions: microseconds, so that they keep growing after a loss of state. */
@@ -9,11 +10,6 @@ public final class Versions {
 
     /** Greater than the previous one, and no less than the time. */
     public static long next(long previous, Instant now) {
-        return Math.max(previous + 1, micros(now));
-    }
-
-    /** Microseconds since 1970. */
-    public static long micros(Instant time) {
-        return time.getEpochSecond() * 1_000_000L + time.getNano() / 1_000;
+        return Math.max(previous + 1, Instants.micros(now));
     }
 }
