@@ -24,10 +24,8 @@ record StopCheck(BrakeFile brakeFile, Supplier<CompletableFuture<Void>> readOrde
      * @return the gate that blocks the call, and its numbers; empty when all pass
      */
     Optional<String> refusal(ActionRequest request, long newestEpoch) {
-        return brakeFile.refusal()
-                .filter(_ -> !request.command().cleansUp())
-                .or(this::unreadOrders)
-                .or(() -> signals.refusal(request, newestEpoch));
+        var brake = request.command().cleansUp() ? Optional.<String>empty() : brakeFile.refusal();
+        return brake.or(this::unreadOrders).or(() -> signals.refusal(request, newestEpoch));
     }
 
     private Optional<String> unreadOrders() {

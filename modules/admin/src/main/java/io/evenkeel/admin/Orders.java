@@ -271,7 +271,7 @@ public final class Orders {
             if (!failed.isRegistryDown()) {
                 throw failed;
             }
-            return Optional.of(incident).filter(history::knows);
+            return history.knows(incident) ? Optional.of(incident) : Optional.empty();
         }
     }
 
@@ -290,9 +290,10 @@ public final class Orders {
                 throw failed;
             }
             // The version is unknown then. The other gates still see whether the failure is the same.
-            var id = History.parse(incident)
-                    .filter(_ -> history.hasDecision(incident))
-                    .orElseThrow(() -> noDecision(incident));
+            var id = History.parse(incident).orElseThrow(() -> noDecision(incident));
+            if (!history.hasDecision(incident)) {
+                throw noDecision(incident);
+            }
             approved = new Approved(approval(incident, service.isEmpty() ? id.subject() : service, 0, lasting, author),
                     null);
         }

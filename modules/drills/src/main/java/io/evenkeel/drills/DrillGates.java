@@ -95,8 +95,10 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
                     "before.active is " + before.active() + ", but " + site.service().id() + " runs on its " + role);
         }
         int dataNodes = dataNodes(active).size();
-        return Optional.of("before.dataNodes is " + before.dataNodes() + ", but " + active + " has " + dataNodes)
-                .filter(_ -> dataNodes < before.dataNodes());
+        if (dataNodes < before.dataNodes()) {
+            return Optional.of("before.dataNodes is " + before.dataNodes() + ", but " + active + " has " + dataNodes);
+        }
+        return Optional.empty();
     }
 
     private List<NodeTarget> dataNodes(ClusterId cluster) {

@@ -215,14 +215,18 @@ public final class DrillRunner {
     }
 
     private Optional<String> whyNotDetected() {
-        return Optional.of("Evenkeel has not noticed the fault").filter(_ -> !detected);
+        return detected ? Optional.empty() : Optional.of("Evenkeel has not noticed the fault");
     }
 
     private void awaitHealthy(String name, int nodes) throws InterruptedException {
-        await(name,
-                () -> now.whyUnhealthy()
-                        .or(() -> Optional.of("a node of " + target.cluster() + " is missing")
-                                .filter(_ -> now.cluster(target.cluster()).nodes().size() < nodes)));
+        await(name, () -> now.whyUnhealthy().or(() -> whyIncomplete(nodes)));
+    }
+
+    private Optional<String> whyIncomplete(int nodes) {
+        if (now.cluster(target.cluster()).nodes().size() < nodes) {
+            return Optional.of("a node of " + target.cluster() + " is missing");
+        }
+        return Optional.empty();
     }
 
     private void goBack(Instant readBackAt) throws InterruptedException {
@@ -284,20 +288,22 @@ public final class DrillRunner {
         detected |= measurement.hasFault() && now.hasDetected(target);
         now.whyUnprotected()
                 .or(() -> now.realFailure(record.run()))
-                .or(() -> clients.outageOver(drill.abort().outage()).filter(_ -> measurement.hasFault()))
-                .or(() -> Optional
-                        .of("the drill has taken longer than " + Durations.text(drill.abort().after()) + waitsFor)
-                        .filter(_ -> Instant.now().isAfter(abortAt)))
+                .or(() -> measurement.hasFault() ? clients.outageOver(drill.abort().outage()) : Optional.empty())
                 .ifPresent(reason -> {
                     throw new Ended(DrillRun.Status.ABORTED, reason);
                 });
+        if (Instant.now().isAfter(abortAt)) {
+            throw new Ended(DrillRun.Status.ABORTED,
+                    "the drill has taken longer than " + Durations.text(drill.abort().after()) + waitsFor);
+        }
     }
 
     private Optional<String> whyNotOn(ClusterId cluster) {
-        return Optional
-                .of(site.service().id() + " does not run on " + cluster + ". See: "
-                        + CommandLine.of(new Remedy.Explain(Subject.of(site.service().id()))))
-                .filter(_ -> !now.active().equals(Optional.of(cluster)));
+        if (now.active().equals(Optional.of(cluster))) {
+            return Optional.empty();
+        }
+        return Optional.of(site.service().id() + " does not run on " + cluster + ". See: "
+                + CommandLine.of(new Remedy.Explain(Subject.of(site.service().id()))));
     }
 
     private ClusterId other() {

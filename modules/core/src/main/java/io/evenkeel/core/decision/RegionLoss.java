@@ -77,11 +77,13 @@ public record RegionLoss(Service service, ClusterId active, List<Vantage> vantag
 
     private Optional<String> lostSwitch() {
         var metric = service.metric();
-        if (metric == null) {
-            return Optional.of("the API of Route 53 is in " + region + ". Use the strategy cloudwatch-alarm")
-                    .filter(_ -> region.equals(ROUTE_53_API));
+        if (metric == null && region.equals(ROUTE_53_API)) {
+            return Optional.of("the API of Route 53 is in " + region + ". Use the strategy cloudwatch-alarm");
         }
-        return Optional.of("the metric is in " + region).filter(_ -> region.equals(metric.region()));
+        if (metric != null && region.equals(metric.region())) {
+            return Optional.of("the metric is in " + region);
+        }
+        return Optional.empty();
     }
 
     /** Without a quorum, both clusters are UNKNOWN. */

@@ -1,7 +1,6 @@
 package io.evenkeel.core.health;
 
 import io.evenkeel.core.health.policy.HealthDefaults;
-import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.core.probe.ProbeResult.Outcome;

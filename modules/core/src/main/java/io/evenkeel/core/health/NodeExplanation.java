@@ -7,7 +7,6 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.policy.Flapping;
 import io.evenkeel.core.health.policy.NodePolicy;
-import io.evenkeel.core.health.policy.NodeRole;
 import io.evenkeel.core.probe.FailureReason;
 import java.time.Instant;
 import java.util.List;

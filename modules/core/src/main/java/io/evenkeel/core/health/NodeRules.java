@@ -89,7 +89,9 @@ public final class NodeRules {
             return node;
         }
         // After a silence the older results are too old to count.
-        var tally = known == null || known.isSilent(moment, policy.staleAfter()) ? NodeTally.empty(sender, observed) : known;
+        var tally = known == null || known.isSilent(moment, policy.staleAfter())
+                ? NodeTally.empty(sender, observed)
+                : known;
         return node.with(tally.plus(result, sender, observed, policy.node(), Doubts.of(result)));
     }
 

@@ -50,7 +50,10 @@ public record PolicySet(HealthPolicy others, SortedMap<String, HealthPolicy> clu
         if (before.checksData() && !after.checksData()) {
             return Optional.of("would fail over without a check of its data");
         }
-        return Optional.of("would lose its fallback").filter(_ -> before.hasFallback() && !after.hasFallback());
+        if (before.hasFallback() && !after.hasFallback()) {
+            return Optional.of("would lose its fallback");
+        }
+        return Optional.empty();
     }
 
     /** The same policies in dry run. */

@@ -88,8 +88,8 @@ final class NaiveNode {
             }
         }
         boolean failure = result.outcome() instanceof Outcome.Failure;
-        boolean doubted = failure
-                && (result.source().doubt() != null || result.timing().lateness().compareTo(HealthDefaults.MAX_LATENESS) > 0);
+        boolean doubted = failure && (result.source().doubt() != null
+                || result.timing().lateness().compareTo(HealthDefaults.MAX_LATENESS) > 0);
         boolean twice =
                 failure && !all.isEmpty() && !all.getLast().result().source().bootId().equals(result.source().bootId())
                         && observed.isBefore(all.getLast().observed().plus(result.timing().interval().dividedBy(2)))

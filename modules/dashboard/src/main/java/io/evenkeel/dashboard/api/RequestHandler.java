@@ -79,8 +79,11 @@ final class RequestHandler {
         }
         return switch (path) {
             case "/openapi.json" -> Optional.of(PageFiles.openApi());
-            case "/", "/ui" -> Optional.of(ApiResponse.of(302, Map.of()).with("Location", "/ui/"))
-                    .filter(_ -> BrowserRules.header(exchange, "Accept").contains("text/html"));
+            case "/",
+                    "/ui" ->
+                BrowserRules.header(exchange, "Accept").contains("text/html")
+                        ? Optional.of(ApiResponse.of(302, Map.of()).with("Location", "/ui/"))
+                        : Optional.empty();
             default -> PageFiles.find(path).map(file -> BrowserRules.checkHost(exchange).orElse(file));
         };
     }

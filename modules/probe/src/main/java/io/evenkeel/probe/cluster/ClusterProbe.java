@@ -117,11 +117,12 @@ public final class ClusterProbe implements AutoCloseable {
     }
 
     private static ClusterView withEndpoint(ClusterView nodes, NodeAnswers endpoint) {
-        String detail = endpoint.endpointProblem()
-                .filter(_ -> !nodes.canary().isOutage())
-                .map(problem -> OneLine
-                        .line("endpoint " + problem + (nodes.detail().isEmpty() ? "" : "; " + nodes.detail())))
-                .orElse(nodes.detail());
+        String detail = nodes.canary().isOutage()
+                ? nodes.detail()
+                : endpoint.endpointProblem()
+                        .map(problem -> OneLine
+                                .line("endpoint " + problem + (nodes.detail().isEmpty() ? "" : "; " + nodes.detail())))
+                        .orElse(nodes.detail());
         return new ClusterView(nodes.nodesTried(), nodes.nodesAnswered(), nodes.canary(), nodes.colour(),
                 nodes.master(), nodes.members(), nodes.login(), detail,
                 new ClusterView.Endpoint(endpoint.url(), endpoint.endpointProof()));

@@ -170,8 +170,10 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
         if (node.whyNeverReplaced().isPresent()) {
             return Optional.of("use dedicated master nodes, and only roles that Evenkeel knows");
         }
-        return Optional.of("set node.attr.instance_id on each, and list its group in autoScalingGroups")
-                .filter(_ -> node.autoScalingGroup().isEmpty());
+        if (node.autoScalingGroup().isEmpty()) {
+            return Optional.of("set node.attr.instance_id on each, and list its group in autoScalingGroups");
+        }
+        return Optional.empty();
     }
 
     List<Finding> vantages() throws InterruptedException, ExecutionException {

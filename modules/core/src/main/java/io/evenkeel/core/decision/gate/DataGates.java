@@ -33,12 +33,15 @@ final class DataGates {
 
     /** A cluster in an outage cannot be read, so the last comparison before the outage still counts. */
     private static Instant writtenUntil(GateContext.Move move) {
+        if (!OUTAGES.contains(move.state().cluster(move.from()).state())) {
+            return move.now();
+        }
         return move.state()
                 .faults()
                 .values()
                 .stream()
                 .filter(fault -> fault.action() == Action.FAIL_OVER && fault.cluster().equals(move.from()))
-                .filter(_ -> OUTAGES.contains(move.state().cluster(move.from()).state()))
+
                 .map(Fault::firstFailureAt)
                 .max(Comparator.naturalOrder())
                 .orElse(move.now());

@@ -94,7 +94,7 @@ public final class Gates {
         return switch (context) {
             case GateContext.OrderedSwitch move -> SWITCH.stream().map(gate -> gate.ask(move)).toList();
             case GateContext.OrderedReplacement node ->
-                Stream.concat(ORDERED_REPLACEMENT.stream(), IF_DEAD.stream().filter(_ -> node.isDead()))
+                Stream.concat(ORDERED_REPLACEMENT.stream(), node.isDead() ? IF_DEAD.stream() : Stream.empty())
                         .map(gate -> gate.ask(node))
                         .toList();
         };

@@ -21,9 +21,10 @@ final class PreflightGates {
 
     /** @param answer the node's answer to a probe from here; empty when it could not be probed */
     static GateAnswer noSignOfLife(Optional<Outcome> answer, FactUse use) {
-        return answer.filter(_ -> use != FactUse.OFF)
-                .map(PreflightGates::silence)
-                .orElseGet(() -> unknown(GateName.EVIDENCE, "the node could not be probed", use));
+        if (use == FactUse.OFF || answer.isEmpty()) {
+            return unknown(GateName.EVIDENCE, "the node could not be probed", use);
+        }
+        return silence(answer.get());
     }
 
     private static GateAnswer silence(Outcome answer) {
