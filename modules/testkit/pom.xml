@@ -30,6 +30,7 @@
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>autoscaling</artifactId><scope>test</scope></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>eventbridge</artifactId><scope>test</scope></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sns</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>co.elastic.clients</groupId><artifactId>elasticsearch-java</artifactId><scope>test</scope></dependency>
     <!-- As a pom: orders the build, and puts nothing on the class path. -->
     <dependency>
       <groupId>io.evenkeel</groupId><artifactId>evenkeel-lab-plugin</artifactId><version>${project.version}</version>
