@@ -1,10 +1,10 @@
 package io.evenkeel.cli.writer;
 
-import static io.evenkeel.cli.writer.TestIndex.eventually;
-import static io.evenkeel.cli.writer.TwoClusters.BOTH;
-import static io.evenkeel.cli.writer.TwoClusters.PRIMARY;
-import static io.evenkeel.cli.writer.TwoClusters.STANDBY;
 import static io.evenkeel.core.alert.AlertName.WRITES_DELAYED;
+import static io.evenkeel.writer.testing.TestIndex.eventually;
+import static io.evenkeel.writer.testing.TwoClusters.BOTH;
+import static io.evenkeel.writer.testing.TwoClusters.PRIMARY;
+import static io.evenkeel.writer.testing.TwoClusters.STANDBY;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +20,8 @@ import io.evenkeel.testkit.kafka.KafkaBroker;
 import io.evenkeel.testkit.process.ChildCommand;
 import io.evenkeel.testkit.process.ChildProcess;
 import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.writer.testing.TestIndex;
+import io.evenkeel.writer.testing.TwoClusters;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -86,12 +88,11 @@ final class WriterProcessFaultIT {
     private int startWriter() throws IOException {
         int port = FreePorts.find();
         var folder = clusters.processes().folder();
-        var file =
-                Files.writeString(folder.resolve(port + ".yaml"), index.configuration(registry.url().toString(), port));
+        var file = Files.writeString(folder.resolve(port + ".yaml"),
+                WriterConfig.of(index, clusters, registry.url().toString(), port));
         var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
+                "-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
                 Evenkeel.class.getName()));
-        command.add(1, "-Xmx64m");
         command.addAll(List.of("writer", "--config", file.toString()));
         writers.add(clusters.processes()
                 .start(new ChildCommand("writer", command, Map.of(), folder, folder.resolve(port + ".log"))));

@@ -1,36 +1,36 @@
-package io.evenkeel.cli.writer;
+package io.evenkeel.writer.testing;
 
-import static io.evenkeel.cli.writer.TwoClusters.BOTH;
-import static io.evenkeel.cli.writer.TwoClusters.PRIMARY;
-import static io.evenkeel.cli.writer.TwoClusters.STANDBY;
+import static io.evenkeel.writer.testing.TwoClusters.BOTH;
+import static io.evenkeel.writer.testing.TwoClusters.PRIMARY;
+import static io.evenkeel.writer.testing.TwoClusters.STANDBY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.evenkeel.cli.Evenkeel;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicBootstrap;
-import io.evenkeel.server.config.ConfigFile;
-import io.evenkeel.server.writer.WriterSetup;
+import io.evenkeel.testkit.elasticsearch.NodeLogin;
 import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.writer.ClusterAccess;
 import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.apply.CopyStatus;
 import io.evenkeel.writer.apply.QueueWriter;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import io.evenkeel.writer.lag.QueueReader;
-import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import io.evenkeel.writer.restore.Restore;
+import io.evenkeel.writer.restore.RestoreRequest;
 import java.net.URI;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -61,22 +61,23 @@ import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
 
 /** A queued index of one test: its topics, its producer, the documents that it must have, and a writer in this JVM. */
-final class TestIndex implements AutoCloseable {
+public final class TestIndex implements AutoCloseable {
 
-    static final int PARTITIONS = 2;
+    public static final ServiceId SERVICE = new ServiceId("search");
+    public static final int PARTITIONS = 2;
     private static final Duration CHECKPOINT_INTERVAL = Duration.ofMillis(200);
 
-    final String name = "products-" + UUID.randomUUID().toString().substring(0, 8);
-    final Topics topics = new Topics(SharedKafka.topicPrefix());
-    final String topic = topics.prefix() + "writes.search." + name;
-    final Admin admin;
-    URI standbyUrl;
-    int epoch = 1;
-    /** The value of the key {@code groups}. */
-    String groups = "{}";
+    public final String name = "products-" + UUID.randomUUID().toString().substring(0, 8);
+    public final Topics topics = new Topics(SharedKafka.topicPrefix());
+    public final String topic = topics.prefix() + "writes.search." + name;
+    public final KafkaSettings kafka;
+    public final Admin admin;
+    public URI standbyUrl;
+    public int epoch = 1;
+    /** See {@link QueuedIndex#groups}. */
+    public Map<ClusterId, String> groups = Map.of();
 
     private final TwoClusters clusters;
-    private final KafkaSettings kafka;
     private final Map<String, JsonNode> expected = new HashMap<>();
     private final List<Future<RecordMetadata>> sent = new ArrayList<>();
     private KafkaProducer<String, String> producer;
@@ -85,7 +86,7 @@ final class TestIndex implements AutoCloseable {
     private @Nullable WriterClients readerClients;
     private @Nullable QueueReader reader;
 
-    TestIndex(TwoClusters clusters, String bootstrapServers) throws InterruptedException {
+    public TestIndex(TwoClusters clusters, String bootstrapServers) throws InterruptedException {
         this.clusters = clusters;
         standbyUrl = clusters.url(STANDBY);
         kafka = new KafkaSettings(Map.of("bootstrap.servers", bootstrapServers));
@@ -94,7 +95,7 @@ final class TestIndex implements AutoCloseable {
         producer = newProducer();
     }
 
-    static void eventually(ThrowingRunnable assertion) {
+    public static void eventually(ThrowingRunnable assertion) {
         await().atMost(Duration.ofMinutes(2))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(100))
@@ -112,7 +113,7 @@ final class TestIndex implements AutoCloseable {
                 (short) 1);
     }
 
-    void createTopicAgain() throws Exception {
+    public void createTopicAgain() throws Exception {
         producer.close();
         admin.deleteTopics(List.of(topic)).all().get();
         eventually(() -> assertThat(admin.listTopics().names().get()).doesNotContain(topic));
@@ -121,7 +122,7 @@ final class TestIndex implements AutoCloseable {
     }
 
     /** Does what retention does. */
-    void deleteAllRecords() throws Exception {
+    public void deleteAllRecords() throws Exception {
         flush();
         for (int partition = 0; partition < PARTITIONS; partition++) {
             admin.deleteRecords(Map.of(new TopicPartition(topic, partition), RecordsToDelete.beforeOffset(-1)))
@@ -130,89 +131,75 @@ final class TestIndex implements AutoCloseable {
         }
     }
 
-    String configuration(String registry, int metricsPort) {
-        return """
-                kafka: {bootstrapServers: "%s", topicPrefix: %s, replicationFactor: 1}
-                schemaRegistry: {url: "%s", autoRegister: true}
-                vantages: [{name: a, zone: a}]
-                clusters: [{id: primary, seeds: ["%s"], %s}, {id: standby, seeds: ["%s"], %s}]
-                services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false}}]
-                writer:
-                  indices: [{service: search, name: %s, partitions: %d, epoch: %d, groups: %s}]
-                  clusters: {primary: {%s}, standby: {%s}}
-                  metrics: {port: %d}
-                """
-                .formatted(kafka.bootstrapServers(), topics.prefix(), registry, clusters.url(PRIMARY),
-                        clusters.access(), standbyUrl, clusters.access(), name, PARTITIONS, epoch, groups,
-                        clusters.login(), clusters.login(), metricsPort);
-    }
-
-    private String configuration() {
-        return configuration("http://127.0.0.1:1", 0);
-    }
-
-    WriterSettings settings() {
-        var usual = WriterSetup.forWriter(ConfigFile.parse("test.yaml", configuration()));
+    public WriterSettings settings() {
+        var index = new QueuedIndex(SERVICE, name, topics.writes(SERVICE, name, PARTITIONS, Duration.ofDays(7)), epoch,
+                PRIMARY, STANDBY, CatchUp.MAX_LAG, groups);
         var quick = new KafkaSettings(Map.of("bootstrap.servers", kafka.bootstrapServers(), "fetch.max.wait.ms", "50",
                 "retry.backoff.ms", "20"));
-        return new WriterSettings(quick, topics, usual.indices(), usual.clusters(), CHECKPOINT_INTERVAL);
+        return new WriterSettings(quick, topics, List.of(index),
+                Map.of(PRIMARY, access(clusters.url(PRIMARY)), STANDBY, access(standbyUrl)), CHECKPOINT_INTERVAL);
     }
 
-    IndexCopy copy(ClusterId cluster) {
+    private static ClusterAccess access(URI url) {
+        return new ClusterAccess(List.of(url), () -> NodeLogin.HEADER, NodeLogin::tls);
+    }
+
+    public IndexCopy copy(ClusterId cluster) {
         return new IndexCopy(settings().indices().getFirst(), cluster);
     }
 
-    /** Runs a command of Evenkeel, and returns its output. */
-    String command(int exitCode, String line) throws IOException {
-        var file = Files.writeString(clusters.processes().folder().resolve(name + ".yaml"), configuration());
-        var arguments = Stream.concat(Stream.of(line.split(" ", -1)), Stream.of("--config", file.toString()));
-        var output = new StringWriter();
-        int actual = Evenkeel.commandLine()
-                .setOut(new PrintWriter(output))
-                .setErr(new PrintWriter(output))
-                .execute(arguments.toArray(String[]::new));
-        assertThat(actual).as("%s", output).isEqualTo(exitCode);
-        return output.toString();
+    /** Of all indices whose names start with that of this one. The repository has that name too. */
+    public void takeSnapshot(ClusterId source) {
+        String repository = "/_snapshot/" + name;
+        BOTH.forEach(cluster -> clusters.call(cluster, "PUT", repository + "?verify=false",
+                "{\"type\": \"fs\", \"settings\": {\"location\": \"%s\", \"readonly\": %s}}".formatted(name,
+                        !cluster.equals(source))));
+        clusters.call(source, "PUT", repository + "/nightly?wait_for_completion=true",
+                "{\"indices\": \"" + name + "*\", \"include_global_state\": false}");
+    }
+
+    public Restore restoreOfPrimary() {
+        return new Restore(settings(), new RestoreRequest(PRIMARY, List.of(), name, null, STANDBY, false));
     }
 
     /** The index forgets a delete at once, as it does after a restart. So only the order of writes protects it. */
-    void create(ClusterId cluster) {
+    public void create(ClusterId cluster) {
         call(cluster, "PUT", "", """
                 {"settings": {"number_of_shards": 2, "number_of_replicas": 0, "gc_deletes": "0s"},
                  "mappings": {"dynamic": false, "properties": {"price": {"type": "long"}}}}""");
     }
 
-    void createBehindAlias(ClusterId cluster) {
+    public void createBehindAlias(ClusterId cluster) {
         call(cluster, "PUT", "-000001", """
                 {"settings": {"number_of_replicas": 0}, "aliases": {"%s": {"is_write_index": true}}}"""
                 .formatted(name));
     }
 
     /** @param suffix follows the name of the index in the path */
-    JsonNode call(ClusterId cluster, String method, String suffix, String body) {
+    public JsonNode call(ClusterId cluster, String method, String suffix, String body) {
         return clusters.call(cluster, method, "/" + name + suffix, body);
     }
 
-    void set(ClusterId cluster, String setting, Object value) {
+    public void set(ClusterId cluster, String setting, Object value) {
         call(cluster, "PUT", "/_settings", "{\"index." + setting + "\": \"" + value + "\"}");
     }
 
-    boolean exists(ClusterId cluster) {
+    public boolean exists(ClusterId cluster) {
         return !call(cluster, "GET", "*", "").isEmpty();
     }
 
-    void write(String id, String document) {
+    public void write(String id, String document) {
         expected.put(id, Json.tree(document));
         send(null, id, document);
     }
 
-    void delete(String id) {
+    public void delete(String id) {
         expected.remove(id);
         send(null, id, null);
     }
 
     /** Changes some of 1,000 documents. Every fourth change is a delete. */
-    void change(int count) {
+    public void change(int count) {
         var random = new SplittableRandom(sent.size());
         for (int i = 0; i < count; i++) {
             String id = "id-" + random.nextInt(1_000);
@@ -225,48 +212,48 @@ final class TestIndex implements AutoCloseable {
     }
 
     /** Sends a record without expecting it in the index. */
-    void send(@Nullable Integer partition, String key, @Nullable String value) {
+    public void send(@Nullable Integer partition, String key, @Nullable String value) {
         sent.add(producer.send(new ProducerRecord<>(topic, partition, key, value)));
     }
 
     /** Returns when Kafka has acknowledged every record. */
-    void flush() throws Exception {
+    public void flush() throws Exception {
         for (var record : sent) {
             record.get();
         }
     }
 
     /** Creates the index where it is missing, starts the writer, and lets it apply some writes. */
-    void startAndFill() throws Exception {
+    public void startAndFill() throws Exception {
         BOTH.stream().filter(cluster -> !exists(cluster)).forEach(this::create);
         startWriter();
         change(100);
         assertApplied(PRIMARY, STANDBY);
     }
 
-    void startWriter() {
+    public void startWriter() {
         statuses = BOTH.stream().map(cluster -> new CopyStatus(copy(cluster), InstantSource.system())).toList();
         writer = new QueueWriter(settings(), statuses.stream().filter(status -> status.copy().hasOwnGroup()).toList());
     }
 
-    void stopWriter() {
+    public void stopWriter() {
         if (writer != null) {
             writer.close();
             writer = null;
         }
     }
 
-    CopyStatus status(ClusterId cluster) {
+    public CopyStatus status(ClusterId cluster) {
         return statuses.get(BOTH.indexOf(cluster));
     }
 
-    void awaitAlert(ClusterId cluster, AlertName alert, String reason) {
+    public void awaitAlert(ClusterId cluster, AlertName alert, String reason) {
         var status = status(cluster);
         eventually(() -> assertThat(status.alerts().get(alert)).as("%s", status.whyNotReady()).contains(reason));
     }
 
     /** Waits for a checkpoint that is later than this moment, by more than a restore allows for wrong clocks. */
-    void awaitCheckpoint(ClusterId cluster) {
+    public void awaitCheckpoint(ClusterId cluster) {
         var later = Instant.now().plus(CHECKPOINT_INTERVAL.multipliedBy(5));
         try (var clients = new WriterClients(settings())) {
             eventually(() -> assertThat(clients.checkpoints().history(copy(cluster)).tailMap(later))
@@ -275,7 +262,7 @@ final class TestIndex implements AutoCloseable {
     }
 
     /** What {@code run} reads for the gates. */
-    QueueReader reader() {
+    public QueueReader reader() {
         if (reader == null) {
             var clients = new WriterClients(settings());
             readerClients = clients;
@@ -284,17 +271,17 @@ final class TestIndex implements AutoCloseable {
         return reader;
     }
 
-    QueueReading read(ClusterId cluster) throws InterruptedException {
+    public QueueReading read(ClusterId cluster) throws InterruptedException {
         return reader().read(copy(cluster));
     }
 
-    QueueReading.Backlog backlog(ClusterId cluster) throws InterruptedException {
+    public QueueReading.Backlog backlog(ClusterId cluster) throws InterruptedException {
         var reading = read(cluster);
         return requireNonNull(reading.backlog(), reading.problem());
     }
 
     /** From the offsets alone, as any tool for consumer groups sees it. */
-    long lag(ClusterId cluster) throws Exception {
+    public long lag(ClusterId cluster) throws Exception {
         var committed = admin.listConsumerGroupOffsets(copy(cluster).group()).partitionsToOffsetAndMetadata().get();
         var latest = IntStream.range(0, PARTITIONS)
                 .boxed()
@@ -303,7 +290,7 @@ final class TestIndex implements AutoCloseable {
                 - committed.values().stream().mapToLong(OffsetAndMetadata::offset).sum();
     }
 
-    List<String> members(ClusterId cluster) throws Exception {
+    public List<String> members(ClusterId cluster) throws Exception {
         return admin.describeConsumerGroups(List.of(topic + "." + cluster))
                 .all()
                 .get()
@@ -315,7 +302,7 @@ final class TestIndex implements AutoCloseable {
     }
 
     /** Waits for a lag of 0, and then compares every id once. */
-    void assertApplied(ClusterId... targets) throws Exception {
+    public void assertApplied(ClusterId... targets) throws Exception {
         flush();
         for (var cluster : targets) {
             eventually(() -> assertThat(lag(cluster))
@@ -328,7 +315,7 @@ final class TestIndex implements AutoCloseable {
         }
     }
 
-    Map<String, JsonNode> documents(ClusterId cluster) {
+    public Map<String, JsonNode> documents(ClusterId cluster) {
         call(cluster, "POST", "/_refresh", "");
         var documents = new HashMap<String, JsonNode>();
         var page = call(cluster, "GET", "/_search?size=5000&scroll=1m", "");
@@ -341,7 +328,7 @@ final class TestIndex implements AutoCloseable {
     }
 
     /** Each as its value and its headers in one text. */
-    List<String> deadLetters(ClusterId cluster) {
+    public List<String> deadLetters(ClusterId cluster) {
         var letters = new ArrayList<String>();
         var partitions = IntStream.range(0, Topics.SPREAD)
                 .mapToObj(number -> new TopicPartition(topics.deadLetters().name(), number))

@@ -1,4 +1,4 @@
-package io.evenkeel.cli.writer;
+package io.evenkeel.writer.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,14 +8,14 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Plays a sink of another project: it applies the topic to the standby, and commits plain offsets. */
-final class OtherConsumer implements AutoCloseable {
+public final class OtherConsumer implements AutoCloseable {
 
-    static final String GROUP_SUFFIX = "-sink";
+    public static final String GROUP_SUFFIX = "-sink";
 
     private final Thread thread;
     private volatile boolean closed;
 
-    OtherConsumer(TestIndex index) {
+    public OtherConsumer(TestIndex index) {
         thread = Thread.ofPlatform().start(() -> run(index));
     }
 

@@ -1,4 +1,4 @@
-package io.evenkeel.cli.writer;
+package io.evenkeel.writer.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.ClusterId;
@@ -29,11 +29,11 @@ import java.util.Map;
  * <p>
  * {@code -Dwriter.engine=opensearch-3} tests another engine of the lab.
  */
-final class TwoClusters implements AutoCloseable {
+public final class TwoClusters implements AutoCloseable {
 
-    static final ClusterId PRIMARY = new ClusterId("primary");
-    static final ClusterId STANDBY = new ClusterId("standby");
-    static final List<ClusterId> BOTH = List.of(PRIMARY, STANDBY);
+    public static final ClusterId PRIMARY = new ClusterId("primary");
+    public static final ClusterId STANDBY = new ClusterId("standby");
+    public static final List<ClusterId> BOTH = List.of(PRIMARY, STANDBY);
 
     private final LabProcesses processes;
     private final List<ElasticsearchNode> nodes = new ArrayList<>();
@@ -42,7 +42,7 @@ final class TwoClusters implements AutoCloseable {
     private final Path password;
 
     /** Returns before the nodes are up. */
-    TwoClusters(Path folder) throws IOException {
+    public TwoClusters(Path folder) throws IOException {
         processes = LabProcesses.over(folder);
         var engine = Engine.valueOf(
                 System.getProperty("writer.engine", "elasticsearch-9").toUpperCase(Locale.ROOT).replace('-', '_'));
@@ -64,34 +64,34 @@ final class TwoClusters implements AutoCloseable {
         urls = nodes.stream().map(ElasticsearchNode::url).toList();
     }
 
-    void awaitGreen() {
+    public void awaitGreen() {
         nodes.forEach(node -> ElasticsearchHealth.awaitGreen(List.of(node), Duration.ofMinutes(5), _ -> {}));
     }
 
     /** The keys of a login in the configuration. A node without security ignores it. */
-    String login() {
+    public String login() {
         return "user: %s, password: {file: %s}".formatted(NodeLogin.USER, password);
     }
 
     /** The keys of a cluster in the configuration, apart from its addresses. */
-    String access() {
+    public String access() {
         return login() + (distribution.engine().isSecured() ? ", caCertificate: " + distribution.certificate() : "");
     }
 
-    LabProcesses processes() {
+    public LabProcesses processes() {
         return processes;
     }
 
-    ElasticsearchNode node(ClusterId cluster) {
+    public ElasticsearchNode node(ClusterId cluster) {
         return nodes.get(BOTH.indexOf(cluster));
     }
 
-    URI url(ClusterId cluster) {
+    public URI url(ClusterId cluster) {
         return urls.get(BOTH.indexOf(cluster));
     }
 
     /** Throws unless the request succeeds. */
-    JsonNode call(ClusterId cluster, String method, String path, String body) {
+    public JsonNode call(ClusterId cluster, String method, String path, String body) {
         return Json.tree(Indices.call(url(cluster), method, path, body));
     }
 

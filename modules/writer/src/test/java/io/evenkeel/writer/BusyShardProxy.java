@@ -1,4 +1,4 @@
-package io.evenkeel.cli.writer;
+package io.evenkeel.writer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

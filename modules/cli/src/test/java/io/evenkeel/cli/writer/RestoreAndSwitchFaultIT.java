@@ -1,0 +1,259 @@
+package io.evenkeel.cli.writer;
+
+import static io.evenkeel.core.alert.AlertName.RESTORE_NEEDED;
+import static io.evenkeel.core.alert.AlertName.WRITES_REJECTED;
+import static io.evenkeel.writer.testing.TestIndex.eventually;
+import static io.evenkeel.writer.testing.TwoClusters.BOTH;
+import static io.evenkeel.writer.testing.TwoClusters.PRIMARY;
+import static io.evenkeel.writer.testing.TwoClusters.STANDBY;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.actions.Effect;
+import io.evenkeel.actions.elasticsearch.AdminAccess;
+import io.evenkeel.actions.elasticsearch.ElasticsearchTasks;
+import io.evenkeel.cli.Evenkeel;
+import io.evenkeel.core.action.CallResult;
+import io.evenkeel.core.action.Command;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.writer.apply.RejectedWrites;
+import io.evenkeel.writer.testing.OtherConsumer;
+import io.evenkeel.writer.testing.TestIndex;
+import io.evenkeel.writer.testing.TwoClusters;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * {@code evenkeel restore}, and the step of a switch that waits for queued writes. All tests share one broker and two
+ * clusters.
+ */
+final class RestoreAndSwitchFaultIT {
+
+    @AutoClose
+    private static TwoClusters clusters;
+
+    @AutoClose
+    private TestIndex index;
+
+    @BeforeAll
+    static void startClusters() throws IOException {
+        clusters = new TwoClusters(Files.createTempDirectory("evenkeel-writer"));
+        clusters.awaitGreen();
+    }
+
+    @BeforeEach
+    void createTopics() throws InterruptedException {
+        index = new TestIndex(clusters, SharedKafka.bootstrapServers());
+    }
+
+    private String command(int exitCode, String line) throws IOException {
+        var file = Files.writeString(clusters.processes().folder().resolve(index.name + ".yaml"),
+                WriterConfig.of(index, clusters, "http://127.0.0.1:1", 0));
+        var arguments = Stream.concat(Stream.of(line.split(" ", -1)), Stream.of("--config", file.toString()));
+        var output = new StringWriter();
+        int actual = Evenkeel.commandLine()
+                .setOut(new PrintWriter(output))
+                .setErr(new PrintWriter(output))
+                .execute(arguments.toArray(String[]::new));
+        assertThat(actual).as("%s", output).isEqualTo(exitCode);
+        return output.toString();
+    }
+
+    @Test
+    void aWriteThatOneMappingRejectsIsReportedAndCanBeReplayed() throws Exception {
+        index.startAndFill();
+        index.call(STANDBY, "PUT", "/_mapping", "{\"dynamic\": \"strict\"}");
+
+        index.write("new", "{\"colour\": \"red\"}");
+
+        index.assertApplied(PRIMARY);
+        index.awaitAlert(STANDBY, WRITES_REJECTED, "[colour]");
+        assertThat(new RejectedWrites(index.settings()).summarize()).containsOnlyKeys(index.copy(STANDBY));
+        assertThat(index.backlog(PRIMARY).rejected()).isZero();
+        eventually(() -> assertThat(awaitingStep().read()).isEqualTo(
+                new CallResult.Blocked("standby/" + index.name + " lacks 1 writes that only it has rejected")));
+        assertThat(command(1, "restore standby --replay-only --yes")).contains("DIFFERS");
+        assertThat(index.backlog(STANDBY).rejected()).isEqualTo(1);
+        index.call(STANDBY, "PUT", "/_mapping", "{\"dynamic\": false}");
+        command(0, "restore standby --replay-only --yes");
+        index.assertApplied(STANDBY);
+        assertThat(index.backlog(STANDBY).rejected()).isZero();
+    }
+
+    /** The step of a planned switch that waits for the standby. */
+    private Effect awaitingStep() {
+        var settings = index.settings();
+        var service = new DecisionPolicy.Service(TestIndex.SERVICE, PRIMARY, STANDBY)
+                .with(List.of(settings.indices().getFirst().policy()));
+        var access = requireNonNull(settings.clusters().get(STANDBY));
+        var task = new Command.ClusterTask(Command.ClusterTask.Kind.AWAIT_CATCH_UP,
+                new Command.FailOver(TestIndex.SERVICE, PRIMARY, STANDBY, 1));
+        return new ElasticsearchTasks(
+                List.of(new AdminAccess(STANDBY, access.urls(), access.authorization(), access.tls())), index.reader(),
+                revision -> Optional.of(DecisionPolicy.defaults(revision, List.of(service))), Duration.ofSeconds(30))
+                .effect(task, "r1")
+                .orElseThrow();
+    }
+
+    private void leaveStandbyToAnotherConsumer() {
+        index.groups = Map.of(STANDBY, index.name + OtherConsumer.GROUP_SUFFIX);
+        BOTH.forEach(index::create);
+    }
+
+    @Test
+    void aSwitchEndsUnderLoadWithAnotherConsumerAndEveryEarlierWriteIsSearchable() throws Exception {
+        leaveStandbyToAnotherConsumer();
+        index.set(STANDBY, "refresh_interval", -1);
+        IntStream.range(0, 300).forEach(i -> index.write("early-" + i, "{\"price\": -1}"));
+        index.flush();
+        var step = awaitingStep();
+        assertThat(step.read().detail()).endsWith("lacks 300 writes from before the switch");
+
+        try (var _ = new OtherConsumer(index)) {
+            try (var load = Executors.newSingleThreadScheduledExecutor()) {
+                var _ = load.scheduleAtFixedRate(() -> index.change(50), 0, 100, TimeUnit.MILLISECONDS);
+                eventually(() -> assertThat(step.read()).isInstanceOf(CallResult.Done.class));
+                assertThat(index.call(STANDBY, "POST", "/_count", "{\"query\": {\"term\": {\"price\": -1}}}")
+                        .path("count")
+                        .asInt()).isEqualTo(300);
+            }
+            index.assertApplied(STANDBY);
+        }
+
+        index.change(10);
+        index.flush();
+        assertThat(step.read()).as("later writes do not count").isInstanceOf(CallResult.Done.class);
+    }
+
+    @Test
+    void theMarkerOfATransactionIsNoLag() throws Exception {
+        leaveStandbyToAnotherConsumer();
+        try (var producer = new KafkaProducer<>(index.settings().kafka().transactionalProducer("test", index.name),
+                new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            var _ = producer.send(new ProducerRecord<>(index.topic, 0, "a", "{}"));
+            producer.commitTransaction();
+        }
+        eventually(() -> assertThat(index.backlog(STANDBY).writes()).isPositive());
+
+        index.admin
+                .alterConsumerGroupOffsets(index.copy(STANDBY).group(),
+                        Map.of(new TopicPartition(index.topic, 0), new OffsetAndMetadata(1)))
+                .all()
+                .get();
+
+        assertThat(index.backlog(STANDBY).writes()).isZero();
+        assertThat(awaitingStep().read()).isInstanceOf(CallResult.Done.class);
+    }
+
+    @Test
+    void anIndexOfAnotherConsumerNeedsARestoreWithoutLagAndGetsIt() throws Exception {
+        leaveStandbyToAnotherConsumer();
+        index.startWriter();
+        index.change(100);
+        index.assertApplied(PRIMARY);
+        String restore = "restore standby --replay-only --yes";
+        try (var _ = new OtherConsumer(index)) {
+            index.assertApplied(STANDBY);
+            assertThat(index.read(STANDBY).problem()).isEmpty();
+
+            index.call(STANDBY, "DELETE", "", "");
+            index.create(STANDBY);
+
+            assertThat(index.backlog(STANDBY).writes()).isZero();
+            assertThat(index.read(STANDBY).needsRestore()).isTrue();
+            assertThat(command(1, restore)).contains("has members. Stop them");
+        }
+
+        var restored = new FutureTask<>(() -> command(0, restore));
+        Thread.startVirtualThread(restored);
+        eventually(() -> assertThat(index.read(STANDBY).needsRestore()).isFalse());
+        try (var _ = new OtherConsumer(index)) {
+            restored.get(2, TimeUnit.MINUTES);
+            index.assertApplied(STANDBY);
+        }
+    }
+
+    @Test
+    void aNewStandbyGetsTheAliasAndTheIndicesWithoutATopic() throws Exception {
+        index.createBehindAlias(PRIMARY);
+        index.call(PRIMARY, "PUT", "-direct/_doc/1", "{}");
+        index.startWriter();
+        index.change(100);
+        index.assertApplied(PRIMARY);
+        index.takeSnapshot(PRIMARY);
+        index.change(100);
+        String restore = "restore standby --repository " + index.name;
+
+        assertThat(command(0, restore)).contains("min old). It has no topic", "add --yes");
+        assertThat(index.exists(STANDBY)).isFalse();
+        assertThat(command(0, restore + " --yes")).contains("100%", "sampled documents differ");
+
+        index.assertApplied(STANDBY);
+        assertThat(index.call(STANDBY, "GET", "-direct/_doc/1", "").path("found").asBoolean()).isTrue();
+        assertThat(Json.tree(command(0, restore + " --output json")).findValuesAsText("plan")).hasSize(2)
+                .allMatch(plan -> plan.startsWith("keep"));
+    }
+
+    @Test
+    void aRestoreResumesItsOwnIndexAndOverwritesNoOther() throws Exception {
+        index.startAndFill();
+        index.takeSnapshot(STANDBY);
+        String command = "restore primary --yes --repository " + index.name;
+        index.call(PRIMARY, "POST", "/_close", "");
+        assertThat(command(1, command)).contains("curl -X DELETE " + clusters.url(PRIMARY) + "/" + index.name);
+        index.call(PRIMARY, "DELETE", "", "");
+        index.change(100);
+
+        try (var restore = index.restoreOfPrimary()) {
+            var plan = restore.plan().getFirst();
+            assertThatThrownBy(() -> restore.run(plan, (_, _, _) -> {
+                throw new IllegalStateException("crash");
+            })).hasMessage("crash");
+        }
+        index.awaitAlert(PRIMARY, RESTORE_NEEDED, "new history");
+        command(0, command);
+
+        index.assertApplied(PRIMARY);
+    }
+
+    @Test
+    void aSnapshotThatIsOlderThanTheTopicNeedsConsent() throws Exception {
+        index.startAndFill();
+        index.takeSnapshot(STANDBY);
+        index.write("lost", "{}");
+        index.assertApplied(PRIMARY, STANDBY);
+        index.deleteAllRecords();
+        index.call(PRIMARY, "DELETE", "", "");
+        String command = "restore primary --yes --repository " + index.name;
+
+        assertThat(command(1, command)).contains("writes that Kafka has deleted", "--accept-loss");
+        assertThat(index.exists(PRIMARY)).isFalse();
+        assertThat(command(1, command + " --accept-loss")).contains("DIFFERS");
+        assertThat(index.documents(PRIMARY)).isNotEmpty().doesNotContainKey("lost");
+    }
+}

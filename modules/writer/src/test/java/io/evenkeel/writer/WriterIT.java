@@ -1,0 +1,276 @@
+package io.evenkeel.writer;
+
+import static io.evenkeel.core.alert.AlertName.RESTORE_NEEDED;
+import static io.evenkeel.core.alert.AlertName.WRITES_DELAYED;
+import static io.evenkeel.core.alert.AlertName.WRITES_STOPPED;
+import static io.evenkeel.writer.testing.TestIndex.eventually;
+import static io.evenkeel.writer.testing.TwoClusters.BOTH;
+import static io.evenkeel.writer.testing.TwoClusters.PRIMARY;
+import static io.evenkeel.writer.testing.TwoClusters.STANDBY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.core.action.Command;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.writer.checkpoint.WriterClients;
+import io.evenkeel.writer.restore.SnapshotAges;
+import io.evenkeel.writer.testing.TestIndex;
+import io.evenkeel.writer.testing.TwoClusters;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The writer and the restore, with indices and topics that break. All tests share one broker and two clusters. */
+final class WriterIT {
+
+    @AutoClose
+    private static TwoClusters clusters;
+
+    @AutoClose
+    private TestIndex index;
+
+    @BeforeAll
+    static void startClusters() throws IOException {
+        clusters = new TwoClusters(Files.createTempDirectory("evenkeel-writer"));
+        clusters.awaitGreen();
+    }
+
+    @BeforeEach
+    void createTopics() throws InterruptedException {
+        index = new TestIndex(clusters, SharedKafka.bootstrapServers());
+    }
+
+    @Test
+    void aStandbyWithAFullDiskDoesNotStopThePrimaryAndCatchesUp() throws Exception {
+        index.startAndFill();
+        var members = index.members(STANDBY);
+        var blockedAt = Instant.now();
+
+        // The block that Elasticsearch sets at the flood stage.
+        index.set(STANDBY, "blocks.read_only_allow_delete", true);
+        index.change(500);
+
+        index.assertApplied(PRIMARY);
+        index.awaitAlert(STANDBY, WRITES_DELAYED, "429 cluster_block_exception");
+        eventually(() -> assertThat(index.status(STANDBY).lag()).hasValue(500));
+        assertThat(index.backlog(STANDBY).writes()).isEqualTo(500);
+        assertThat(index.backlog(STANDBY).oldest()).isBetween(blockedAt, Instant.now());
+        assertThat(index.backlog(PRIMARY)).isEqualTo(new QueueReading.Backlog(0, null, 0));
+        index.set(STANDBY, "blocks.read_only_allow_delete", false);
+        index.assertApplied(STANDBY);
+        assertThat(index.members(STANDBY)).isEqualTo(members);
+        assertThat(index.deadLetters(STANDBY)).isEmpty();
+        eventually(() -> assertThat(index.status(STANDBY).alerts()).containsEntry(WRITES_DELAYED, ""));
+    }
+
+    @Test
+    void aRetriedWriteDoesNotReviveADeletedDocument() throws Exception {
+        try (var proxy = new BusyShardProxy(clusters.url(STANDBY))) {
+            BOTH.forEach(index::create);
+            index.standbyUrl = proxy.url();
+            index.write("gone", "{}");
+            index.delete("gone");
+            index.flush();
+
+            index.startWriter();
+
+            index.assertApplied(STANDBY);
+            assertThat(proxy.hasRejected()).isTrue();
+        }
+    }
+
+    @Test
+    void badRecordsBecomeDeadLettersAndTheRestIsApplied() throws Exception {
+        index.write("indented \"ü\"\n", "{\r\n  \"price\": 1\n}\n");
+        index.write("victim", "{}");
+        index.send(null, "injection", "{}\n{\"delete\":{\"_id\":\"victim\"}}");
+        index.send(null, "x".repeat(513), "{}");
+        index.send(0, "in both partitions", null);
+        index.send(1, "in both partitions", null);
+
+        index.startAndFill();
+
+        assertThat(index.deadLetters(PRIMARY)).allMatch(letter -> letter.contains("topic=" + index.topic))
+                .satisfiesExactlyInAnyOrder(letter -> assertThat(letter).contains("victim", "exactly one JSON object"),
+                        letter -> assertThat(letter).contains("1 to 512 bytes, but has 513"),
+                        letter -> assertThat(letter).contains("partitioner=murmur2_random"));
+        assertThat(index.backlog(STANDBY).rejected()).as("both have rejected them").isZero();
+    }
+
+    @Test
+    void largeBatchesAreSplitAndATooLargeDocumentBecomesADeadLetter() throws Exception {
+        for (int i = 0; i < 150; i++) {
+            index.write("large-" + i, "{\"text\": \"" + "x".repeat(10_000) + "\"}");
+        }
+        // Kafka takes it, but not with the headers of a dead letter.
+        index.send(null, "huge", "{\"text\": \"" + "x".repeat((1 << 20) - 200) + "\"}");
+        index.flush();
+
+        index.startAndFill();
+
+        assertThat(index.deadLetters(PRIMARY)).singleElement()
+                .asString()
+                .contains("http.max_content_length", "truncated=true");
+    }
+
+    @Test
+    void aClusterThatReturnsEmptyNeedsARestoreAndGetsNoIndex() throws Exception {
+        index.startAndFill();
+
+        index.call(PRIMARY, "DELETE", "", "");
+        assertThat(index.backlog(PRIMARY).writes()).isZero();
+        assertThat(index.read(PRIMARY).needsRestore()).isTrue();
+        assertThat(index.reader().findLoss(new Command.FailOver(TestIndex.SERVICE, STANDBY, PRIMARY, 1))).isPresent();
+        index.change(10);
+
+        index.awaitAlert(PRIMARY, RESTORE_NEEDED, "does not exist");
+        index.assertApplied(STANDBY);
+        assertThat(index.exists(PRIMARY)).isFalse();
+        eventually(() -> assertThat(index.members(PRIMARY)).isEmpty());
+        index.create(PRIMARY);
+        index.awaitAlert(PRIMARY, RESTORE_NEEDED, "new history");
+        assertThat(index.documents(PRIMARY)).isEmpty();
+    }
+
+    @Test
+    void aStandbyThatLacksOlderDocumentsNeedsARestore() throws Exception {
+        BOTH.forEach(index::create);
+        index.call(PRIMARY, "PUT", "/_doc/old", "{}");
+        index.write("old", "{\"price\": 2}");
+        index.change(10);
+
+        index.startWriter();
+
+        index.assertApplied(PRIMARY);
+        index.awaitAlert(STANDBY, RESTORE_NEEDED, "had 1 before the first queued write");
+        assertThat(index.documents(STANDBY)).isEmpty();
+    }
+
+    @Test
+    void expiredOffsetsResumeFromTheCheckpointButAGapNeedsARestore() throws Exception {
+        index.startAndFill();
+        index.set(STANDBY, "blocks.write", true);
+        index.change(10);
+        index.assertApplied(PRIMARY);
+        index.awaitCheckpoint(PRIMARY);
+        index.stopWriter();
+        eventually(() -> assertThat(index.members(PRIMARY)).isEmpty());
+
+        index.admin.deleteConsumerGroups(List.of(index.copy(PRIMARY).group())).all().get();
+        index.deleteAllRecords();
+        index.change(20);
+        index.startWriter();
+
+        index.assertApplied(PRIMARY);
+        index.awaitAlert(STANDBY, RESTORE_NEEDED, "Kafka has deleted 10 writes");
+    }
+
+    @Test
+    void aChangedTopicStopsTheWriterUntilANewOneHasAHigherEpoch() throws Exception {
+        index.startAndFill();
+
+        index.admin.createPartitions(Map.of(index.topic, NewPartitions.increaseTo(3))).all().get();
+        index.awaitAlert(PRIMARY, WRITES_STOPPED, "has grown from 2 to 3 partitions");
+        index.createTopicAgain();
+        index.change(500);
+        index.awaitAlert(PRIMARY, WRITES_STOPPED, "Set the epoch of the index to 2");
+        index.stopWriter();
+        index.epoch = 2;
+
+        index.startAndFill();
+        assertThat(index.deadLetters(PRIMARY)).isEmpty();
+    }
+
+    @Test
+    void aRolloverStopsTheWriterWithoutACommit() throws Exception {
+        index.createBehindAlias(PRIMARY);
+        index.startAndFill();
+        var before = index.documents(PRIMARY);
+
+        index.call(PRIMARY, "POST", "/_rollover", "");
+        index.change(10);
+
+        index.awaitAlert(PRIMARY, WRITES_STOPPED, "is an alias of 2 indices");
+        index.assertApplied(STANDBY);
+        assertThat(index.lag(PRIMARY)).isEqualTo(10);
+        assertThat(index.documents(PRIMARY)).isEqualTo(before);
+    }
+
+    @Test
+    void aForeignVersionOrAnAsyncTranslogStopsTheWriter() throws Exception {
+        index.startAndFill();
+
+        index.set(STANDBY, "translog.durability", "async");
+        index.call(PRIMARY, "PUT", "/_doc/a?version_type=external&version=1795341720000", "{}");
+        index.write("a", "{\"price\": 1}");
+
+        index.awaitAlert(STANDBY, WRITES_STOPPED, "index.translog.durability");
+        index.awaitAlert(PRIMARY, WRITES_STOPPED, "has version 1795341720000");
+        assertThat(index.lag(PRIMARY)).isEqualTo(1);
+    }
+
+    @Test
+    void anAlertFiresWithoutASnapshotOfHalfTheRetention() throws Exception {
+        index.startAndFill();
+        var indices = index.settings().indices();
+        try (var clients = new WriterClients(index.settings())) {
+            var ages = new SnapshotAges(clients);
+            assertThat(ages.check(indices, Instant.now()).getFirst().status()).isEqualTo(Alert.Status.FIRING);
+
+            index.takeSnapshot(STANDBY);
+
+            assertThat(ages.check(indices, Instant.now().plus(Duration.ofHours(83))).getFirst().status())
+                    .isEqualTo(Alert.Status.RESOLVED);
+            assertThat(ages.check(indices, Instant.now().plus(Duration.ofHours(85))).getFirst().lines())
+                    .anyMatch(line -> line.startsWith("standby: the newest is from"));
+        }
+    }
+
+    @Test
+    void aClusterThatIsDownAtTheFirstCheckRaisesNoAlertAboutSnapshots() throws Exception {
+        index.startAndFill();
+        var settings = index.settings();
+        var access = new HashMap<>(settings.clusters());
+        access.computeIfPresent(STANDBY, (_, real) -> new ClusterAccess(List.of(URI.create("http://127.0.0.1:1")),
+                real.authorization(), real.tls()));
+
+        try (var clients = new WriterClients(new WriterSettings(settings.kafka(), settings.topics(), settings.indices(),
+                access, WriterSettings.CHECKPOINT_INTERVAL))) {
+            assertThat(new SnapshotAges(clients).check(settings.indices(), Instant.now())).isEmpty();
+        }
+    }
+
+    @Test
+    void aSnapshotOfALaggingClusterIsReplayedFromItsOffsets() throws Exception {
+        index.startAndFill();
+        index.deleteAllRecords();
+        index.set(STANDBY, "default_pipeline", "missing-in-the-standby");
+        clusters.call(PRIMARY, "PUT", "/_ingest/pipeline/missing-in-the-standby", "{\"processors\": []}");
+        index.change(500);
+        index.assertApplied(PRIMARY);
+        index.awaitCheckpoint(STANDBY);
+        index.takeSnapshot(STANDBY);
+        index.call(PRIMARY, "DELETE", "", "");
+        index.awaitAlert(PRIMARY, RESTORE_NEEDED, "does not exist");
+
+        try (var restore = index.restoreOfPrimary()) {
+            var plan = restore.plan().getFirst();
+            assertThat(plan.description()).contains("replay 500 writes");
+            assertThat(restore.run(plan, (_, _, _) -> {}).succeeded()).isTrue();
+        }
+
+        index.assertApplied(PRIMARY);
+        eventually(() -> assertThat(index.status(PRIMARY).needsRestore()).isFalse());
+    }
+}
