@@ -482,8 +482,8 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn verify -Pfaults: only the slow tests that really kill processes. Run it after mvn verify. -->
-      <id>faults</id>
+      <!-- mvn verify -Pslow: only the tests that kill processes, or use programs that .ci/install.sh installs. -->
+      <id>slow</id>
       <properties><skipUnitTests>true</skipUnitTests></properties>
       <build>
         <plugins>
@@ -491,25 +491,10 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
-              <includes combine.self="override"><include>**/*FaultIT.java</include></includes>
+              <includes combine.self="override"><include>**/*FaultIT.java</include><include>**/*ClientIT.java</include></includes>
               <excludes combine.self="override"/>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn verify -Pclients: only the tests with clients that are no part of this project and must be installed. -->
-      <id>clients</id>
-      <properties><skipUnitTests>true</skipUnitTests></properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <includes combine.self="override"><include>**/*ClientIT.java</include></includes>
-              <excludes combine.self="override"/>
+              <!-- -Dit.test names a class of one module. -->
+              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             </configuration>
           </plugin>
         </plugins>

@@ -1,6 +1,22 @@
-# Sourced by run and full: goes to the root of the checkout and installs the programs that the tests need.
+# Sourced by the other scripts: goes to the root of the checkout, installs the programs that the tests need, and defines
+# the commands that the scripts share.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+
+step() { # title, command...
+  local began=$SECONDS code=0
+  printf '\n=== %s\n' "$1"
+  "${@:2}" || code=$?
+  printf '=== %s: %s after %d s\n' "$1" "$([ $code = 0 ] && echo passed || echo FAILED)" $((SECONDS - began))
+  return $code
+}
+
+# On JDK 25, Maven needs no new process for each compilation.
+maven() { JAVA_HOME=$(./evenkeel --java-home) mvn -B -ntp "$@"; }
+# One module after the other, because servers that start at the same time miss their timeouts.
+slow_tests() { maven -T1 -Dquick verify -Pslow "$@"; }
+# Seeds 0 to 23 cover every kind of world. They are the same each time, so that only a change of the code can break them.
+simulate() { maven -Dquick -pl modules/core test -Dseeds=24 "$@"; }
 
 apt_install() {
   local root=()
