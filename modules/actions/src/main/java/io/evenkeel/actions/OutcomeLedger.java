@@ -2,6 +2,7 @@ package io.evenkeel.actions;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ClaimLedger;
+import io.evenkeel.events.Keys;
 import io.evenkeel.events.kafka.TopicReader;
 import java.time.Instant;
 import java.util.Queue;
@@ -25,7 +26,7 @@ final class OutcomeLedger implements TopicReader.Listener<ActionOutcome> {
     /** Its request is skipped, because the record may have been a claim or an end. */
     @Override
     public void unreadable(String key, Instant appendedAt) {
-        var requestId = key.substring(key.indexOf('/') + 1);
+        var requestId = Keys.requestIdOf(key);
         arrived.add(to -> to.observeUnreadable(requestId));
     }
 

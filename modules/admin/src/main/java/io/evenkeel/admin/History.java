@@ -24,7 +24,6 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +34,6 @@ import org.jspecify.annotations.Nullable;
 public final class History {
     /** The time in an id may come from another clock than the append times of the incident's records. */
     private static final Duration CLOCK_SKEW = Duration.ofHours(1);
-    /** A second incident that begins with the same alert has a number at the end. */
-    private static final Pattern NUMBER = Pattern.compile("\\+\\d+$");
 
     private final Topics topics;
     private final EventLog log;
@@ -46,15 +43,6 @@ public final class History {
         this.topics = topics;
         this.log = log;
         this.clock = clock;
-    }
-
-    /** Whether a text has the form of an incident's id. */
-    public static boolean isIncident(String text) {
-        return parse(text).isPresent();
-    }
-
-    public static Optional<IncidentId> parse(String incident) {
-        return IncidentId.parse(NUMBER.matcher(incident).replaceFirst(""));
     }
 
     /** The error for an unknown incident. */
@@ -67,11 +55,10 @@ public final class History {
      * have failed later. So the key of a firing alert without decisions stands for the newest incident of its subject.
      */
     public List<Decision> decisions(String incident) {
-        var subject = parse(incident).map(IncidentId::subject);
-        var byIncident =
-                readSince(topics.decisions(), incident, key -> parse(key).map(IncidentId::subject).equals(subject))
-                        .stream()
-                        .collect(Collectors.groupingBy(LogRecord::key, TreeMap::new, Collectors.toList()));
+        var subject = IncidentId.parse(incident).map(IncidentId::subject);
+        var byIncident = readSince(topics.decisions(), incident,
+                key -> IncidentId.parse(key).map(IncidentId::subject).equals(subject)).stream()
+                .collect(Collectors.groupingBy(LogRecord::key, TreeMap::new, Collectors.toList()));
         var records = byIncident.getOrDefault(incident, List.of());
         if (records.isEmpty() && byIncident.higherKey(incident) != null && fires(incident)) {
             records = byIncident.lastEntry().getValue();
@@ -165,7 +152,7 @@ public final class History {
 
     private List<LogRecord> readSince(TopicSpec topic, String incident, Predicate<String> keys) {
         var found = new ArrayList<LogRecord>();
-        parse(incident).ifPresent(id -> {
+        IncidentId.parse(incident).ifPresent(id -> {
             var from = Collections.min(List.of(id.openedAt(), clock.instant())).minus(CLOCK_SKEW);
             log.readPeriod(topic, 0, from, null, (record, _) -> {
                 if (keys.test(record.key())) {

@@ -11,6 +11,7 @@ import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.OperationOptions;
 import io.evenkeel.core.order.StandingOrder;
@@ -290,7 +291,7 @@ public final class Orders {
                 throw failed;
             }
             // The version is unknown then. The other gates still see whether the failure is the same.
-            var id = History.parse(incident).orElseThrow(() -> noDecision(incident));
+            var id = IncidentId.parse(incident).orElseThrow(() -> noDecision(incident));
             if (!history.hasDecision(incident)) {
                 throw noDecision(incident);
             }

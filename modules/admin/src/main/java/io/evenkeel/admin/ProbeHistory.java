@@ -2,6 +2,7 @@ package io.evenkeel.admin;
 
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.Topics;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The past inputs of HEALTH for some clusters. Records that cannot be decoded are skipped, as HEALTH does. */
@@ -19,7 +21,7 @@ public final class ProbeHistory {
 
     private final Topics topics;
     private final EventLog log;
-    private final Set<String> clusters;
+    private final Set<Subject> clusters;
 
     /** Gets the inputs in the order in which they were appended. */
     @FunctionalInterface
@@ -34,7 +36,7 @@ public final class ProbeHistory {
     ProbeHistory(Topics topics, EventLog log, Set<String> clusters) {
         this.topics = topics;
         this.log = log;
-        this.clusters = Set.copyOf(clusters);
+        this.clusters = clusters.stream().map(Subject.Named::new).collect(Collectors.toUnmodifiableSet());
     }
 
     /**
@@ -79,6 +81,6 @@ public final class ProbeHistory {
     }
 
     private boolean isWanted(String key) {
-        return clusters.isEmpty() || clusters.contains(key.split("/", 2)[0]);
+        return clusters.isEmpty() || clusters.contains(Subject.parse(key).withoutNode());
     }
 }

@@ -8,6 +8,7 @@ import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.events.Keys;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import java.time.Duration;
@@ -72,9 +73,9 @@ final class RecentChanges {
         });
     }
 
-    /** A policy has several records, with the keys {@code revision/part}. */
+    /** A policy has several records. */
     private Optional<String> describePolicy(LogRecord record) {
-        return Optional.of("policy " + record.key().split("/", 2)[0] + " was published")
+        return Optional.of("policy " + Keys.revisionOf(record.key()) + " was published")
                 .filter(text -> changes.stream().map(Change::text).noneMatch(text::equals));
     }
 

@@ -4,6 +4,7 @@ import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
 import io.evenkeel.admin.log.TopicTable;
 import io.evenkeel.core.alert.AlertState;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.state.ClusterSituation;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.health.ClusterHealth;
@@ -19,6 +20,7 @@ import io.evenkeel.events.TopicContents;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.topology.health.HealthStoreKeys;
 import io.evenkeel.topology.run.Changelogs;
 import io.evenkeel.topology.state.StoredRows;
 import io.evenkeel.topology.state.StoredTables;
@@ -127,7 +129,8 @@ public final class Recovery {
         published.forEach((key, record) -> {
             var target = record.event(Object.class).filter(event -> contents.accepts(topics.targets().name(), event));
             boolean wasRead = upTo != null && record.appendedAt().plusSeconds(2).isBefore(upTo);
-            if (wasRead && !known.containsKey(key) && fleet.config().hasCluster(key.split("/", 2)[0])) {
+            if (wasRead && !known.containsKey(key)
+                    && fleet.config().hasCluster(Subject.parse(key).withoutNode().toString())) {
                 target.ifPresent(repeated::add);
             }
             if (record.isTombstone() || target.isPresent()) {
@@ -183,7 +186,8 @@ public final class Recovery {
     private List<ClusterHealth> healthState() {
         var stored = StoredRows.in(rows(Changelogs.health(topics)));
         var clusters = fleet.config().clusters().stream().map(ClusterHealth::new).toList();
-        clusters.forEach(cluster -> StoredTables.load(cluster.tables(), stored.under(cluster.id() + "/")));
+        clusters.forEach(
+                cluster -> StoredTables.load(cluster.tables(), stored.under(HealthStoreKeys.prefix(cluster.id()))));
         return clusters;
     }
 

@@ -2,6 +2,7 @@ package io.evenkeel.cli;
 
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.OrderRefusedException;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.config.ConfigException;
@@ -89,6 +90,7 @@ public final class Evenkeel implements Runnable {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExpandAtFiles(false)
                 .registerConverter(Duration.class, Evenkeel::duration)
+                .registerConverter(Subject.class, Subject::parse)
                 .setParameterExceptionHandler(Evenkeel::correct)
                 .setExecutionExceptionHandler(Evenkeel::explain);
     }

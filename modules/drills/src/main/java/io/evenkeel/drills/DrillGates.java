@@ -6,6 +6,7 @@ import io.evenkeel.admin.OrderDraft;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeSearch;
 import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.drill.DrillRun;
@@ -149,8 +150,10 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
         }
         if (!wanted.isEmpty()) {
             try {
-                String name = wanted.startsWith(cluster + "/") ? wanted.substring(wanted.indexOf('/') + 1) : wanted;
-                candidates = List.of(NodeSearch.find(cluster, name, candidates));
+                var node = Subject.parse(wanted) instanceof Subject.Node named && named.cluster().equals(cluster)
+                        ? named
+                        : new Subject.Node(cluster, wanted);
+                candidates = List.of(NodeSearch.find(node, candidates));
             } catch (IllegalArgumentException unknown) {
                 return new Answer.Refused("--node must name a data node, but " + unknown.getMessage(), true);
             }
@@ -180,7 +183,7 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
         }
         String name = target.node().toString();
         var outlook = WhatIf
-                .of(present, AssumedLoss.of(name, present.state()), site.probeInterval(),
+                .of(present, AssumedLoss.of(Subject.of(target.node()), present.state()), site.probeInterval(),
                         policy.actAfter().plus(LOOK_AHEAD))
                 .outlooks()
                 .stream()

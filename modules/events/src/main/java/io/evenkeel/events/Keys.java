@@ -26,7 +26,7 @@ import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.ProbeResult;
 
-/** Record keys, as text. */
+/** Writes record keys, and reads them where the value of a record is missing or must not be decoded. */
 public final class Keys {
 
     private Keys() {}
@@ -72,6 +72,16 @@ public final class Keys {
     /** Key of {@code action-outcomes}. */
     public static String outcome(String serialKey, String requestId) {
         return serialKey + "/" + requestId;
+    }
+
+    /** The request id in a key of {@code action-outcomes}. */
+    public static String requestIdOf(String outcomeKey) {
+        return outcomeKey.substring(outcomeKey.indexOf('/') + 1);
+    }
+
+    /** The revision in a key of {@code policies}. */
+    public static String revisionOf(String policyKey) {
+        return policyKey.split("/", 2)[0];
     }
 
     /** The text whose hash selects the partition: the cluster id or the serial key, and otherwise the record key. */

@@ -3,6 +3,7 @@ package io.evenkeel.channels.delivery;
 import static java.util.stream.Collectors.toSet;
 
 import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.notification.Notification;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.kafka.EventPublisher;
 import java.time.Duration;
@@ -94,7 +95,7 @@ final class Receipts implements AutoCloseable {
         }
         return found.stream()
                 .filter(each -> each.channel().equals(parts.name()) && each.outcome().isEnd())
-                .map(each -> each.incident() + "#" + each.sequence())
+                .map(each -> Notification.id(each.incident(), each.sequence()))
                 .collect(toSet());
     }
 

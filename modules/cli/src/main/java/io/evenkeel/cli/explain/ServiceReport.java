@@ -18,27 +18,26 @@ import java.util.stream.Stream;
 /** {@code evenkeel why SERVICE} as text: where its traffic goes, and what is wrong with its clusters. */
 record ServiceReport(PrintWriter out, Instant now) {
 
-    static boolean concerns(Alert alert, String service, List<EvenkeelConfig.Service> services) {
-        return alert.label(Labels.SERVICE).equals(service) || services.stream()
-                .filter(known -> known.id().value().equals(service))
+    static boolean concerns(Alert alert, ServiceId service, List<EvenkeelConfig.Service> services) {
+        return alert.label(Labels.SERVICE).equals(service.value()) || services.stream()
+                .filter(known -> known.id().equals(service))
                 .flatMap(known -> Stream.of(known.primary(), known.standby()))
                 .anyMatch(cluster -> cluster.value().equals(alert.label(Labels.CLUSTER)));
     }
 
-    void print(String service, Optional<ServiceStatus> status, List<Alert> alerts) {
+    void print(ServiceId service, Optional<ServiceStatus> status, List<Alert> alerts) {
         out.println(status.map(known -> known.describe() + " since " + known.since())
                 .orElse(service + " is not known to any run process yet"));
         status.map(ServiceStatus::steering)
                 .filter(Steering::route53Decides)
                 .ifPresent(steering -> out.println("  Route 53's own checks decide: " + steering.reason()));
-        out.println("  to see whether it could fail over now: "
-                + CommandLine.of(new Remedy.CheckFailover(new ServiceId(service))));
+        out.println("  to see whether it could fail over now: " + CommandLine.of(new Remedy.CheckFailover(service)));
         out.println();
         if (alerts.isEmpty()) {
             out.println("No alert about it or its clusters fires.");
         }
         alerts.stream()
                 .sorted(Alert.MOST_URGENT_FIRST)
-                .forEach(new AlertReport(out, new Remedy.Explain(new Subject.Named(service)), now)::print);
+                .forEach(new AlertReport(out, new Remedy.Explain(Subject.of(service)), now)::print);
     }
 }

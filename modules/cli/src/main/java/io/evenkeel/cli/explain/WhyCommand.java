@@ -16,6 +16,7 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.health.ClusterExplanation;
 import io.evenkeel.core.health.ClusterHealth;
 import io.evenkeel.core.health.EvaluationTime;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.NodeExplanation;
 import io.evenkeel.core.health.NodeHealth;
 import io.evenkeel.core.health.event.ClusterStatus;
@@ -61,7 +62,7 @@ public final class WhyCommand implements Callable<Integer> {
     private CommandSpec spec;
     @Parameters(paramLabel = "SUBJECT",
             description = "a cluster, CLUSTER/NODE, a service, the name of an alert, or the id of an incident, which has an @")
-    private String subject = "";
+    private String asked = "";
     @Option(names = "--window", paramLabel = "DURATION",
             description = "how far back to read probe results; default: 17 probe intervals, at least 10m")
     private @Nullable Duration window;
@@ -71,24 +72,35 @@ public final class WhyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws JsonProcessingException {
         var read = config.read();
-        boolean isCluster = read.clusters().stream().anyMatch(known -> known.id().value().equals(subject));
         try (var session = config.openSession(read)) {
-            if (History.isIncident(subject)) {
-                incident(session);
-            } else if (!isCluster && read.services().stream().anyMatch(known -> known.id().value().equals(subject))) {
-                service(read, session);
-            } else if (!isCluster && AlertName.labels().contains(subject)) {
-                firingAlerts(session);
+            if (IncidentId.parse(asked).isPresent()) {
+                incident(session, asked);
             } else {
-                clusterOrNode(read, session);
+                explain(read, session, Subject.parse(asked));
             }
             session.fleet().age().warning().ifPresent(spec.commandLine().getErr()::println);
         }
         return 0;
     }
 
-    private void clusterOrNode(EvenkeelConfig read, AdminSession session) throws JsonProcessingException {
-        var cluster = cluster();
+    private void explain(EvenkeelConfig read, AdminSession session, Subject subject) throws JsonProcessingException {
+        if (subject instanceof Subject.Named(var name)
+                && read.clusterIds().stream().noneMatch(id -> id.value().equals(name))) {
+            if (read.services().stream().anyMatch(known -> known.id().value().equals(name))) {
+                service(read, session, new ServiceId(name));
+                return;
+            }
+            if (AlertName.labels().contains(name)) {
+                firingAlerts(session, name);
+                return;
+            }
+        }
+        clusterOrNode(read, session, subject);
+    }
+
+    private void clusterOrNode(EvenkeelConfig read, AdminSession session, Subject subject)
+            throws JsonProcessingException {
+        var cluster = cluster(subject);
         var from = session.fleet().now().minus(window(read, cluster));
         var replay = new ClusterReplay(cluster, session.fleet().policies());
         long records = session.history()
@@ -101,62 +113,60 @@ public final class WhyCommand implements Callable<Integer> {
                     : "there is no cluster or service '" + cluster + "'. Clusters in " + config.file() + ": "
                             + String.join(", ", read.clusters().stream().map(known -> known.id().value()).toList()));
         }
-        if (subject.indexOf('/') > 0) {
-            node(session, replay, from, records);
+        if (subject instanceof Subject.Node node) {
+            node(session, node(node, replay.cluster()), replay, from, records);
         } else {
             cluster(session, replay, from, records);
         }
     }
 
-    private void incident(AdminSession session) throws JsonProcessingException {
-        var decisions = session.history().decisions(subject);
-        var alerts = session.history().alerts(subject);
+    private void incident(AdminSession session, String incident) throws JsonProcessingException {
+        var decisions = session.history().decisions(incident);
+        var alerts = session.history().alerts(incident);
         if (decisions.isEmpty() && alerts.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), History.unknown(subject));
+            throw new ParameterException(spec.commandLine(), History.unknown(incident));
         }
         var out = spec.commandLine().getOut();
         if (output.isJson()) {
             output.printJson(decisions.isEmpty() ? alerts : decisions);
             return;
         }
-        alerts.forEach(new AlertReport(out, new Remedy.ExplainIncident(subject), session.fleet().now())::print);
+        alerts.forEach(new AlertReport(out, new Remedy.ExplainIncident(incident), session.fleet().now())::print);
         if (!decisions.isEmpty()) {
             new IncidentReport(out, session.fleet().now()).print(decisions);
         }
     }
 
-    private void firingAlerts(AdminSession session) throws JsonProcessingException {
-        var alerts =
-                session.fleet().alerts().stream().filter(alert -> alert.label(Labels.NAME).equals(subject)).toList();
+    private void firingAlerts(AdminSession session, String name) throws JsonProcessingException {
+        var alerts = session.fleet().alerts().stream().filter(alert -> alert.label(Labels.NAME).equals(name)).toList();
         var out = spec.commandLine().getOut();
         if (output.isJson()) {
             output.printJson(alerts);
         } else if (alerts.isEmpty()) {
-            out.println("no " + subject + " alert fires. To list all that do: evenkeel alerts");
+            out.println("no " + name + " alert fires. To list all that do: evenkeel alerts");
         } else {
             alerts.forEach(
-                    new AlertReport(out, new Remedy.Explain(Subject.parse(subject)), session.fleet().now())::print);
+                    new AlertReport(out, new Remedy.Explain(new Subject.Named(name)), session.fleet().now())::print);
         }
     }
 
-    private void service(EvenkeelConfig read, AdminSession session) throws JsonProcessingException {
-        var status = session.fleet().service(new ServiceId(subject));
+    private void service(EvenkeelConfig read, AdminSession session, ServiceId service) throws JsonProcessingException {
+        var status = session.fleet().service(service);
         var alerts = session.fleet()
                 .alerts()
                 .stream()
-
-                .filter(alert -> ServiceReport.concerns(alert, subject, read.services()))
+                .filter(alert -> ServiceReport.concerns(alert, service, read.services()))
                 .toList();
         if (output.isJson()) {
-            output.printJson(Map.of("service", subject, "state", status.stream().toList(), "alerts", alerts));
+            output.printJson(Map.of("service", service.value(), "state", status.stream().toList(), "alerts", alerts));
         } else {
-            new ServiceReport(spec.commandLine().getOut(), session.fleet().now()).print(subject, status, alerts);
+            new ServiceReport(spec.commandLine().getOut(), session.fleet().now()).print(service, status, alerts);
         }
     }
 
-    private ClusterId cluster() {
+    private ClusterId cluster(Subject subject) {
         try {
-            return new ClusterId(subject.split("/", 2)[0]);
+            return new ClusterId(subject.withoutNode().toString());
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(),
                     "SUBJECT must be a cluster id or CLUSTER/NODE: " + e.getMessage(), e);
@@ -177,9 +187,8 @@ public final class WhyCommand implements Callable<Integer> {
         return enough.compareTo(SHORTEST) > 0 ? enough : SHORTEST;
     }
 
-    private void node(AdminSession session, ClusterReplay replay, Instant from, long records)
+    private void node(AdminSession session, NodeId id, ClusterReplay replay, Instant from, long records)
             throws JsonProcessingException {
-        var id = node(replay.cluster());
         var explanation =
                 replay.cluster().explain(id.name(), replay.policies().of(id.cluster()), moment(replay)).orElseThrow();
         var status = session.fleet().node(id);
@@ -187,7 +196,7 @@ public final class WhyCommand implements Callable<Integer> {
             print(status, explanation, replay, from, records);
         } else {
             new NodeReport(spec.commandLine().getOut(), moment(replay).now()).print(status, explanation);
-            printAlerts(session, id.toString());
+            printAlerts(session, Subject.of(id));
             footer(status.map(NodeStatus::state).map(Enum::name), explanation.state().name(), from, records);
         }
     }
@@ -196,12 +205,9 @@ public final class WhyCommand implements Callable<Integer> {
         return replay.moment().orElseGet(() -> EvaluationTime.of(Instant.now()));
     }
 
-    private NodeId node(ClusterHealth cluster) {
+    private NodeId node(Subject.Node node, ClusterHealth cluster) {
         try {
-            return NodeSearch
-                    .find(cluster.id(), subject.split("/", 2)[1],
-                            cluster.nodes().stream().map(NodeHealth::target).toList())
-                    .node();
+            return NodeSearch.find(node, cluster.nodes().stream().map(NodeHealth::target).toList()).node();
         } catch (IllegalArgumentException unclear) {
             throw new ParameterException(spec.commandLine(), unclear.getMessage(), unclear);
         }
@@ -224,7 +230,7 @@ public final class WhyCommand implements Callable<Integer> {
                     .sorted(Comparator.comparing((NodeExplanation node) -> node.target().node()))
                     .toList();
             new ClusterReport(spec.commandLine().getOut(), moment(replay).now()).print(status, explanation, nodes);
-            printAlerts(session, id.value());
+            printAlerts(session, Subject.of(id));
             footer(status.map(ClusterStatus::state).map(Enum::name), explanation.state().name(), from, records);
         }
     }
@@ -232,7 +238,7 @@ public final class WhyCommand implements Callable<Integer> {
     private void print(Optional<?> status, Object explanation, ClusterReplay replay, Instant from, long records)
             throws JsonProcessingException {
         var report = new LinkedHashMap<String, Object>();
-        report.put("subject", subject);
+        report.put("subject", asked);
         report.put("now", moment(replay).now());
         report.put("state", status.<Object>map(known -> known).orElse(List.of()));
         report.put("explanation", explanation);
@@ -242,15 +248,15 @@ public final class WhyCommand implements Callable<Integer> {
     }
 
     /** They say what Evenkeel does about a failure, or why it does nothing. */
-    private void printAlerts(AdminSession session, String about) {
+    private void printAlerts(AdminSession session, Subject about) {
         var out = spec.commandLine().getOut();
         out.println();
         session.fleet()
                 .alerts()
                 .stream()
-                .filter(alert -> alert.subject().equals(about))
+                .filter(alert -> alert.subject().equals(about.toString()))
                 .sorted(Alert.MOST_URGENT_FIRST)
-                .forEach(new AlertReport(out, new Remedy.Explain(Subject.parse(about)), session.fleet().now())::print);
+                .forEach(new AlertReport(out, new Remedy.Explain(about), session.fleet().now())::print);
     }
 
     private void footer(Optional<String> state, String replayed, Instant from, long records) {

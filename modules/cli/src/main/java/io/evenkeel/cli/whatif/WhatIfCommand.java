@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.core.whatif.AssumedLoss;
 import io.evenkeel.core.whatif.DecisionSnapshot;
@@ -38,7 +39,7 @@ public final class WhatIfCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
     @Parameters(paramLabel = "SUBJECT", description = "CLUSTER/NODE, cluster id, zone:NAME, or region:NAME")
-    private String subject = "";
+    private Subject subject = Subject.EVERYTHING;
     @Option(names = "--ahead", paramLabel = "DURATION", defaultValue = "10m",
             description = "how far to look ahead, 1s to 2h; default: ${DEFAULT-VALUE}")
     private Duration horizon = Duration.ZERO;

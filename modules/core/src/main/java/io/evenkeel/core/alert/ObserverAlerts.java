@@ -115,9 +115,9 @@ final class ObserverAlerts {
     void onTick() {
         checkHealth();
         checkVerdicts();
-        check("*/blind", AlertName.BLIND, isBlind(),
+        check("blind", AlertName.BLIND, isBlind(),
                 AlertTexts.blind(state.clusters().values(), state.vantages().values()));
-        check("*/actions", AlertName.ACTIONS_STALLED,
+        check("actions", AlertName.ACTIONS_STALLED,
                 state.begun()
                         .rows()
                         .entrySet()
@@ -126,7 +126,7 @@ final class ObserverAlerts {
                                 && begun.getValue().isBefore(step.now().minus(CLAIM_WITHIN))),
                 AlertTexts.actionsStalled());
         var pagers = step.policy().pagers();
-        check("*/pagers", AlertName.PAGERS_FAILED,
+        check("pagers", AlertName.PAGERS_FAILED,
                 !pagers.isEmpty() && pagers.stream().allMatch(channel -> state.begun().contains(CHANNEL + channel)),
                 AlertTexts.noPager(pagers));
     }
@@ -166,7 +166,8 @@ final class ObserverAlerts {
     }
 
     /** Until it has lasted for two minutes, the alert only explains others. */
-    private void check(String subject, AlertName name, boolean isWrong, AlertText text) {
+    private void check(String part, AlertName name, boolean isWrong, AlertText text) {
+        String subject = "*/" + part;
         if (!isWrong) {
             state.begun().remove(subject);
             step.resolve(subject, "It works again");
@@ -174,8 +175,8 @@ final class ObserverAlerts {
         }
         var since = begin(subject);
         boolean isLong = !step.now().isBefore(since.plus(BLIND_AFTER));
-        step.report(new Problem(subject, new IncidentId(subject.substring(2), since).toString(),
-                isLong ? Severity.PAGE : Severity.INFO, Labels.of(name), text, since));
+        step.report(new Problem(subject, new IncidentId(part, since).toString(), isLong ? Severity.PAGE : Severity.INFO,
+                Labels.of(name), text, since));
     }
 
     private Instant begin(String key) {

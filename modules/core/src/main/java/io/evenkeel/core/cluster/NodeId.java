@@ -15,11 +15,10 @@ public record NodeId(ClusterId cluster, String name) implements Comparable<NodeI
      * @throws IllegalArgumentException if there is no slash, or a part is not a valid name
      */
     public static NodeId parse(String key) {
-        int slash = key.indexOf('/');
-        if (slash < 0) {
-            throw new IllegalArgumentException("node key must be cluster/name, was '" + key + "'");
+        if (Subject.parse(key) instanceof Subject.Node node) {
+            return node.id();
         }
-        return new NodeId(new ClusterId(key.substring(0, slash)), key.substring(slash + 1));
+        throw new IllegalArgumentException("node key must be cluster/name, was '" + key + "'");
     }
 
     /** For a {@code node.name}, which may be any text. Replaces the characters that a key can't have with {@code _}. */

@@ -12,11 +12,13 @@ public final class NodeSearch {
     /**
      * Finds one node of a cluster.
      *
-     * @param text its name in our topics, its node id or its {@code node.name}
+     * @param node with its name in our topics, its node id or its {@code node.name}
      * @param targets the known nodes of the cluster
      * @throws IllegalArgumentException if none or several match, with the names to choose from
      */
-    public static NodeTarget find(ClusterId cluster, String text, Collection<NodeTarget> targets) {
+    public static NodeTarget find(Subject.Node node, Collection<NodeTarget> targets) {
+        var cluster = node.cluster();
+        String text = node.name();
         var identified = targets.stream().filter(target -> target.member().id().equals(text)).findFirst();
         if (identified.isPresent()) {
             return identified.get();

@@ -34,6 +34,11 @@ public sealed interface Subject {
      */
     record Node(ClusterId cluster, String name) implements Subject {
 
+        /** @throws IllegalArgumentException if no node can have this name in our topics */
+        public NodeId id() {
+            return new NodeId(cluster, name);
+        }
+
         @Override
         public String toString() {
             return cluster + "/" + name;
@@ -44,6 +49,17 @@ public sealed interface Subject {
     record Zone(String name) implements Subject {
 
         private static final String PREFIX = "zone:";
+
+        @Override
+        public String toString() {
+            return PREFIX + name;
+        }
+    }
+
+    /** An AWS Region: {@code region:NAME}. */
+    record Region(String name) implements Subject {
+
+        private static final String PREFIX = "region:";
 
         @Override
         public String toString() {
@@ -86,6 +102,9 @@ public sealed interface Subject {
         }
         if (text.startsWith(Zone.PREFIX)) {
             return new Zone(text.substring(Zone.PREFIX.length()));
+        }
+        if (text.startsWith(Region.PREFIX)) {
+            return new Region(text.substring(Region.PREFIX.length()));
         }
         return text.equals(EVERYTHING.toString()) ? EVERYTHING : new Named(text);
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.core.health;
 
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.time.Instants;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
  */
 public record IncidentId(String subject, Instant openedAt) {
 
-    private static final Pattern TEXT = Pattern.compile("(.+)@([0-9]{1,18})");
+    private static final Pattern TEXT = Pattern.compile("(.+)@([0-9]{1,18})(\\+[0-9]+)?");
 
     public IncidentId {
         openedAt = openedAt.truncatedTo(ChronoUnit.MICROS);
@@ -31,7 +32,12 @@ public record IncidentId(String subject, Instant openedAt) {
         return new IncidentId(transition.cluster().value(), transition.firstFailureAt());
     }
 
-    /** Empty for a text that is not the id of an incident. */
+    /** The id of another incident that begins with the same alert as {@code first}. */
+    public static String numbered(String first, int number) {
+        return first + "+" + number;
+    }
+
+    /** Ignores the number of {@link #numbered}. Empty for a text that is not the id of an incident. */
     public static Optional<IncidentId> parse(String text) {
         var parts = TEXT.matcher(text);
         if (!parts.matches()) {
@@ -39,6 +45,11 @@ public record IncidentId(String subject, Instant openedAt) {
         }
         var openedAt = Instants.ofMicros(Long.parseLong(parts.group(2)));
         return Optional.of(new IncidentId(parts.group(1), openedAt));
+    }
+
+    /** The cluster or the service that fails, or whose node fails. Other incidents give a name that nothing has. */
+    public Subject owner() {
+        return Subject.parse(subject).withoutNode();
     }
 
     @Override

@@ -81,6 +81,10 @@ public record Notification(String incident, int sequence, int page, Kind kind, A
 
     /** The same on every redelivery. */
     public String id() {
+        return id(incident, sequence);
+    }
+
+    public static String id(String incident, int sequence) {
         return incident + "#" + sequence;
     }
 }

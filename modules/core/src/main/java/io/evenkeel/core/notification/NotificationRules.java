@@ -7,6 +7,7 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.notification.Notification.Kind;
 import io.evenkeel.core.notification.NotificationState.SentHeartbeat;
 import io.evenkeel.core.order.OneTimeOrder;
@@ -287,7 +288,7 @@ public final class NotificationRules {
     private String unused(String incident) {
         String name = incident;
         for (int i = 2; isUsed(name); i++) {
-            name = incident + "+" + i;
+            name = IncidentId.numbered(incident, i);
         }
         return name;
     }

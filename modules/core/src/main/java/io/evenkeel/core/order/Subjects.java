@@ -4,6 +4,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeSearch;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import java.util.Collection;
 import java.util.stream.Stream;
 
@@ -59,7 +60,7 @@ public record Subjects(Collection<ClusterId> clusters, Collection<ServiceId> ser
         }
         return nodes.has(subject)
                 ? subject
-                : NodeSearch.find(cluster.get(), subject.substring(slash + 1),
+                : NodeSearch.find(new Subject.Node(cluster.get(), subject.substring(slash + 1)),
                         nodes.all().stream().filter(target -> target.node().cluster().equals(cluster.get())).toList())
                         .node()
                         .toString();

@@ -1,9 +1,9 @@
 package io.evenkeel.core.whatif;
 
-import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeSearch;
 import io.evenkeel.core.cluster.Regions;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.state.ClusterSituation;
 import io.evenkeel.core.decision.state.DecisionState;
@@ -24,10 +24,7 @@ import java.util.stream.Stream;
  * @param nodes refuse connections
  * @param zones their vantages are lost too
  */
-public record AssumedLoss(String subject, SortedSet<NodeId> nodes, SortedSet<String> zones) {
-
-    private static final String ZONE = "zone:";
-    private static final String REGION = "region:";
+public record AssumedLoss(Subject subject, SortedSet<NodeId> nodes, SortedSet<String> zones) {
 
     public AssumedLoss {
         nodes = Collections.unmodifiableSortedSet(new TreeSet<>(nodes));
@@ -35,34 +32,34 @@ public record AssumedLoss(String subject, SortedSet<NodeId> nodes, SortedSet<Str
     }
 
     /**
-     * Reads {@code cluster/node}, a cluster id, {@code zone:NAME} or {@code region:NAME}.
+     * The loss of a node, a cluster, a zone or a Region.
      *
      * @throws IllegalArgumentException for an unknown name, with the known ones
      */
-    public static AssumedLoss of(String subject, DecisionState state) {
-        if (subject.startsWith(ZONE)) {
-            return ofZones(subject, subject.substring(ZONE.length())::equals, state);
-        }
-        if (subject.startsWith(REGION)) {
-            return ofZones(subject, zone -> Regions.ofZone(zone).equals(subject.substring(REGION.length())), state);
-        }
-        return subject.indexOf('/') > 0 ? ofNode(subject, state) : ofCluster(subject, state);
+    public static AssumedLoss of(Subject subject, DecisionState state) {
+        return switch (subject) {
+            case Subject.Zone(var name) -> ofZones(subject, name::equals, state);
+            case Subject.Region(var name) -> ofZones(subject, zone -> Regions.ofZone(zone).equals(name), state);
+            case Subject.Node node -> ofNode(node, state);
+            case Subject.Named _,
+                    Subject.Everything _,
+                    Subject.Matching _ -> ofCluster(subject, state);
+        };
     }
 
-    private static AssumedLoss ofNode(String subject, DecisionState state) {
-        String[] parts = subject.split("/", 2);
-        var targets = nodesOf(known(parts[0], state)).map(NodeSituation::target).toList();
-        var node = NodeSearch.find(new ClusterId(parts[0]), parts[1], targets).node();
+    private static AssumedLoss ofNode(Subject.Node subject, DecisionState state) {
+        var targets = nodesOf(known(subject.withoutNode(), state)).map(NodeSituation::target).toList();
+        var node = NodeSearch.find(subject, targets).node();
         return new AssumedLoss(subject, new TreeSet<>(Set.of(node)), new TreeSet<>());
     }
 
-    private static AssumedLoss ofCluster(String subject, DecisionState state) {
+    private static AssumedLoss ofCluster(Subject subject, DecisionState state) {
         return new AssumedLoss(subject, nodesOf(known(subject, state)).map(node -> node.target().node())
                 .collect(Collectors.toCollection(TreeSet::new)), new TreeSet<>());
     }
 
-    private static ClusterSituation known(String cluster, DecisionState state) {
-        var known = state.clusters().get(cluster);
+    private static ClusterSituation known(Subject cluster, DecisionState state) {
+        var known = state.clusters().get(cluster.toString());
         if (known == null) {
             throw new IllegalArgumentException("there is no cluster '" + cluster + "'; there are: "
                     + String.join(", ", state.clusters().rows().keySet()));
@@ -70,7 +67,7 @@ public record AssumedLoss(String subject, SortedSet<NodeId> nodes, SortedSet<Str
         return known;
     }
 
-    private static AssumedLoss ofZones(String subject, Predicate<String> wanted, DecisionState state) {
+    private static AssumedLoss ofZones(Subject subject, Predicate<String> wanted, DecisionState state) {
         var all = state.clusters()
                 .values()
                 .stream()
@@ -96,7 +93,7 @@ public record AssumedLoss(String subject, SortedSet<NodeId> nodes, SortedSet<Str
 
     /** Empty unless a whole Region is lost. */
     Optional<String> region() {
-        return subject.startsWith(REGION) ? Optional.of(subject.substring(REGION.length())) : Optional.empty();
+        return subject instanceof Subject.Region(var name) ? Optional.of(name) : Optional.empty();
     }
 
     private static Stream<NodeSituation> nodesOf(ClusterSituation cluster) {

@@ -22,26 +22,27 @@ class NodeSearchTest {
     @ParameterizedTest
     @CsvSource({"data 1, a1", "data_1, a1", "a1, a1", "es-b2, b2", "c3, c3"})
     void aNodeIsFoundByItsNameItsIdAndItsNodeName(String text, String id) {
-        assertThat(NodeSearch.find(CLUSTER, text, NODES).member().id()).isEqualTo(id);
+        assertThat(NodeSearch.find(new Subject.Node(CLUSTER, text), NODES).member().id()).isEqualTo(id);
     }
 
     @Test
     void aNameOfSeveralNodesListsTheirIds() {
-        assertThatThrownBy(() -> NodeSearch.find(CLUSTER, "es", NODES)).hasMessage("2 nodes of search have the name "
-                + "'es'. Use the node id of one of these: es-b2 (node id b2, i-b2), es-c3 (node id c3, i-c3)");
+        assertThatThrownBy(() -> NodeSearch.find(new Subject.Node(CLUSTER, "es"), NODES))
+                .hasMessage("2 nodes of search have the name "
+                        + "'es'. Use the node id of one of these: es-b2 (node id b2, i-b2), es-c3 (node id c3, i-c3)");
     }
 
     @Test
     void aNodeWithTheNameOfAnEarlierOneMakesBothAmbiguous() {
         var nodes = List.of(node("es", "a1", "es"), node("es-b2", "b2", "es"));
-        assertThatThrownBy(() -> NodeSearch.find(CLUSTER, "es", nodes)).hasMessageContaining(
+        assertThatThrownBy(() -> NodeSearch.find(new Subject.Node(CLUSTER, "es"), nodes)).hasMessageContaining(
                 "2 nodes of search have the name 'es'. Use the node id of one of these: es (node id a1, i-a1), es-b2 (node id b2, i-b2)");
-        assertThat(NodeSearch.find(CLUSTER, "a1", nodes).node().name()).isEqualTo("es");
+        assertThat(NodeSearch.find(new Subject.Node(CLUSTER, "a1"), nodes).node().name()).isEqualTo("es");
     }
 
     @Test
     void anUnknownNameListsAllNodes() {
-        assertThatThrownBy(() -> NodeSearch.find(CLUSTER, "es-9", NODES))
+        assertThatThrownBy(() -> NodeSearch.find(new Subject.Node(CLUSTER, "es-9"), NODES))
                 .hasMessage("there is no node 'es-9' in search. There are: data_1, es-b2, es-c3");
     }
 }

@@ -13,7 +13,8 @@ class SubjectTest {
     void eachTextHasOneSubjectAndIsWrittenAsItWasRead() {
         Map.of("*", Subject.EVERYTHING, "primary", Subject.of(PRIMARY), "primary/data-1",
                 Subject.of(new NodeId(PRIMARY, "data-1")), "zone:eu-west-1a", new Subject.Zone("eu-west-1a"),
-                "cluster=~prod-.*,node!=a/b", new Subject.Matching("cluster=~prod-.*,node!=a/b"))
+                "region:eu-west-1", new Subject.Region("eu-west-1"), "cluster=~prod-.*,node!=a/b",
+                new Subject.Matching("cluster=~prod-.*,node!=a/b"))
                 .forEach((text, subject) -> assertThat(Subject.parse(text)).isEqualTo(subject).hasToString(text));
     }
 

@@ -4,6 +4,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionRules;
@@ -184,7 +185,7 @@ final class Fleet {
 
     Timeline without(String subject, Duration horizon) {
         var policies = new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(), policy);
-        return WhatIf.of(new DecisionSnapshot(state, policies, now), AssumedLoss.of(subject, state), _ -> INTERVAL,
-                horizon);
+        return WhatIf.of(new DecisionSnapshot(state, policies, now), AssumedLoss.of(Subject.parse(subject), state),
+                _ -> INTERVAL, horizon);
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.event.Decision;
@@ -241,8 +242,8 @@ class WhatIfTest {
     @Test
     void aRegionDoesNotMatchLongerNames() {
         var fleet = inRegions("us-east-10a");
-        assertThat(AssumedLoss.of("region:us-east-1", fleet.state()).zones()).containsExactly("us-east-1a",
-                "us-east-1b", "us-east-1c");
+        assertThat(AssumedLoss.of(Subject.parse("region:us-east-1"), fleet.state()).zones())
+                .containsExactly("us-east-1a", "us-east-1b", "us-east-1c");
     }
 
     @Test
@@ -289,9 +290,11 @@ class WhatIfTest {
     @Test
     void anUnknownNameIsRejectedWithTheKnownOnes() {
         var state = Fleet.inThreeZones().state();
-        assertThatThrownBy(() -> AssumedLoss.of("primary/d9", state))
+        assertThatThrownBy(() -> AssumedLoss.of(Subject.parse("primary/d9"), state))
                 .hasMessageContaining("There are: d1, d2, d3, m1, m2, m3");
-        assertThatThrownBy(() -> AssumedLoss.of("prim", state)).hasMessageContaining("there are: primary, standby");
-        assertThatThrownBy(() -> AssumedLoss.of("zone:zz", state)).hasMessageContaining("zones: za, zb, zc");
+        assertThatThrownBy(() -> AssumedLoss.of(Subject.parse("prim"), state))
+                .hasMessageContaining("there are: primary, standby");
+        assertThatThrownBy(() -> AssumedLoss.of(Subject.parse("zone:zz"), state))
+                .hasMessageContaining("zones: za, zb, zc");
     }
 }

@@ -3,6 +3,7 @@ package io.evenkeel.dashboard.api;
 import io.evenkeel.admin.status.ClusterDetail;
 import io.evenkeel.admin.status.Overview;
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.whatif.AssumedLoss;
@@ -31,7 +32,7 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
                 Route.get("cluster", Keys.of("name"), (_, given) -> cluster(given.text("name"))),
                 Route.get("incident", Keys.of("id"), (_, given) -> incident(given.text("id"))),
                 Route.get("can-failover", Keys.of("service"), (_, given) -> canFailOver(given.text("service"))),
-                Route.get("what-if", Keys.of("subject"), (_, given) -> whatIf(given.text("subject"))));
+                Route.get("what-if", Keys.of("subject"), (_, given) -> whatIf(Subject.parse(given.text("subject")))));
     }
 
     /** Splits an overview into the parts that the event stream sends separately. */
@@ -78,7 +79,7 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
                 .orElseGet(() -> notFound("service", name));
     }
 
-    private ApiResponse whatIf(String subject) {
+    private ApiResponse whatIf(Subject subject) {
         var present = ports.fleet().decision();
         AssumedLoss loss;
         try {

@@ -6,6 +6,7 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.OperationStep;
@@ -102,7 +103,7 @@ public record Course(List<Milestone> stages, int pages, int actions, List<Entry>
     /** If a whole cluster fails, its single nodes would only hide what matters. */
     private static List<PastEvent> relevant(List<PastEvent> events, Set<String> names) {
         var own = events.stream()
-                .filter(past -> subjects(past.event()).anyMatch(subject -> names.contains(subject.split("/", 2)[0])))
+                .filter(past -> subjects(past.event()).anyMatch(subject -> names.contains(subject.toString())))
                 .toList();
         boolean clusterFails = own.stream()
                 .anyMatch(past -> past.event() instanceof ClusterTransition cluster
@@ -135,15 +136,17 @@ public record Course(List<Milestone> stages, int pages, int actions, List<Entry>
         return sent.kind().isIncident() && sent.severity() == Alert.Severity.PAGE && sent.firing() > 0;
     }
 
-    private static Stream<String> subjects(Object event) {
+    /** Clusters and services. An event about a node counts for its cluster. */
+    private static Stream<Subject> subjects(Object event) {
         return switch (event) {
-            case NodeTransition node -> Stream.of(node.node().toString());
-            case ClusterTransition cluster -> Stream.of(cluster.cluster().value());
-            case FailoverTransition move -> Stream.of(move.service().value());
-            case Decision decision -> Stream.of(decision.subject());
+            case NodeTransition node -> Stream.of(Subject.of(node.node().cluster()));
+            case ClusterTransition cluster -> Stream.of(Subject.of(cluster.cluster()));
+            case FailoverTransition move -> Stream.of(Subject.of(move.service()));
+            case Decision decision -> Stream.of(Subject.parse(decision.subject()).withoutNode());
             case ActionOutcome outcome ->
-                IncidentId.parse(outcome.request().incident()).map(IncidentId::subject).stream();
-            case Alert alert -> Stream.of(alert.label(Labels.CLUSTER), alert.label(Labels.SERVICE));
+                IncidentId.parse(outcome.request().incident()).map(IncidentId::owner).stream();
+            case Alert alert ->
+                Stream.of(alert.label(Labels.CLUSTER), alert.label(Labels.SERVICE)).map(Subject.Named::new);
             case Notification sent -> sent.alerts().stream().flatMap(Course::subjects);
             default -> Stream.empty();
         };

@@ -1,7 +1,6 @@
 package io.evenkeel.drills.report;
 
 import io.evenkeel.admin.AdminSession;
-import io.evenkeel.admin.History;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.decision.event.Decision;
@@ -31,7 +30,7 @@ public final class IncidentReports {
         var history = session.history();
         var alerts = history.alerts(incident);
         var decisions = history.decisions(incident);
-        var id = History.parse(incident);
+        var id = IncidentId.parse(incident);
         if (id.isEmpty() || (alerts.isEmpty() && decisions.isEmpty())) {
             return Optional.empty();
         }
@@ -52,7 +51,7 @@ public final class IncidentReports {
 
     /** Its cluster or service, and the services and clusters that belong to that. */
     private static Set<String> names(IncidentId id, List<Alert> alerts, List<DecisionPolicy.Service> services) {
-        var own = new HashSet<>(List.of(id.subject().split("/", 2)[0]));
+        var own = new HashSet<>(List.of(id.owner().toString()));
         alerts.forEach(alert -> own.addAll(List.of(alert.label(Labels.CLUSTER), alert.label(Labels.SERVICE))));
         own.remove("");
         var names = new HashSet<>(own);

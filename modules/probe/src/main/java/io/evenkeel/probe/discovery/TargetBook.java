@@ -5,6 +5,7 @@ import io.evenkeel.core.cluster.ClusterUuids;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
 import io.evenkeel.core.cluster.SharedParts;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.probe.discovery.TargetPlan.Known;
 import io.evenkeel.probe.discovery.TargetPlan.Present;
@@ -34,8 +35,7 @@ public final class TargetBook {
 
     /** The cluster in a key of {@code targets}, which is {@code cluster} or {@code cluster/node}. */
     public static String clusterOf(String key) {
-        int slash = key.indexOf('/');
-        return slash < 0 ? key : key.substring(0, slash);
+        return Subject.parse(key).withoutNode().toString();
     }
 
     /**

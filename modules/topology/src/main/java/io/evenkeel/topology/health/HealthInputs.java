@@ -1,8 +1,8 @@
 package io.evenkeel.topology.health;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.Tick;
@@ -21,8 +21,9 @@ public final class HealthInputs {
             case NodeTarget target -> new HealthInput.NodeExpected(target);
             case HealthInput.ClusterExpected expected -> expected;
             case Tick _ -> new HealthInput.Ticked();
-            case Tombstone gone when isNode(gone) -> new HealthInput.NodeForgotten(NodeId.parse(gone.key()));
-            case Tombstone gone -> new HealthInput.ClusterExpected(new ClusterId(gone.key()), List.of());
+            case Tombstone gone -> Subject.parse(gone.key()) instanceof Subject.Node node
+                    ? new HealthInput.NodeForgotten(node.id())
+                    : new HealthInput.ClusterExpected(new ClusterId(gone.key()), List.of());
             default -> throw new IllegalStateException("not an input of HEALTH: " + event.getClass().getName());
         };
     }
@@ -37,13 +38,10 @@ public final class HealthInputs {
             case ProbeResult result -> result.cluster();
             case NodeTarget target -> target.node().cluster();
             case HealthInput.ClusterExpected expected -> expected.cluster();
-            case Tombstone gone when isNode(gone) -> NodeId.parse(gone.key()).cluster();
-            case Tombstone gone -> new ClusterId(gone.key());
+            case Tombstone gone -> Subject.parse(gone.key()) instanceof Subject.Node node
+                    ? node.id().cluster()
+                    : new ClusterId(gone.key());
             default -> throw new IllegalStateException("no cluster in " + event.getClass().getName());
         };
-    }
-
-    private static boolean isNode(Tombstone gone) {
-        return gone.key().indexOf('/') > 0;
     }
 }

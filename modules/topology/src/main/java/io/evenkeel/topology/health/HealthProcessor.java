@@ -1,6 +1,5 @@
 package io.evenkeel.topology.health;
 
-import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.health.HealthOutput;
 import io.evenkeel.core.health.PartitionHealth;
 import io.evenkeel.core.health.event.ClusterStatus;
@@ -74,18 +73,14 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
         partition.checkAll();
     }
 
-    /** A key is {@code CLUSTER/TABLE/ROW}. */
     private void restore() {
         try (var entries = store.all()) {
-            entries.forEachRemaining(entry -> {
-                int slash = entry.key.indexOf('/');
-                if (slash > 0) {
-                    partition.cluster(new ClusterId(entry.key.substring(0, slash)));
-                }
-            });
+            entries.forEachRemaining(entry -> HealthStoreKeys.cluster(entry.key).ifPresent(partition::cluster));
         }
         var stored = StoredRows.in(store);
-        partition.clusters().forEach(cluster -> StoredTables.load(cluster.tables(), stored.under(cluster.id() + "/")));
+        partition.clusters()
+                .forEach(cluster -> StoredTables.load(cluster.tables(),
+                        stored.under(HealthStoreKeys.prefix(cluster.id()))));
     }
 
     @Override
@@ -122,7 +117,7 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
 
     private void follow(PartitionHealth.Change change) {
         StoredTables.save(change.cluster().tables(),
-                (key, value) -> store.put(change.cluster().id() + "/" + key, value));
+                (key, value) -> store.put(HealthStoreKeys.prefix(change.cluster().id()) + key, value));
         change.outputs().forEach(this::write);
     }
 
