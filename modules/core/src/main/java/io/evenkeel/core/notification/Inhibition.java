@@ -16,13 +16,13 @@ import java.util.stream.Stream;
  * @param targets names of alerts
  * @param equal labels that source and target must both have, with the same value
  */
-public record Inhibition(Set<String> sources, Set<String> targets, List<String> equal) {
+record Inhibition(Set<String> sources, Set<String> targets, List<String> equal) {
 
     private static final Set<String> NODE = names(AlertName.NODE_DOWN, AlertName.NODE_UNREACHABLE,
             AlertName.NODE_FLAPPING, AlertName.NODE_UNKNOWN, AlertName.REPLACEMENT_INCOMPLETE);
 
     /** The alert with the widest cause inhibits the others. */
-    public static final List<Inhibition> ALL = List.of(
+    static final List<Inhibition> ALL = List.of(
             new Inhibition(names(AlertName.BLIND),
                     names(AlertName.VANTAGE_SILENT, AlertName.VANTAGE_UNRELIABLE, AlertName.CLUSTER_UNKNOWN,
                             AlertName.NODE_UNKNOWN),
@@ -36,7 +36,7 @@ public record Inhibition(Set<String> sources, Set<String> targets, List<String> 
             new Inhibition(names(AlertName.CLUSTER_UNKNOWN), names(AlertName.NODE_UNKNOWN), List.of(Labels.CLUSTER)),
             new Inhibition(names(AlertName.ZONE_IMPAIRED), NODE, List.of(Labels.ZONE)));
 
-    public Inhibition {
+    Inhibition {
         sources = Set.copyOf(sources);
         targets = Set.copyOf(targets);
         equal = List.copyOf(equal);
@@ -51,7 +51,7 @@ public record Inhibition(Set<String> sources, Set<String> targets, List<String> 
     }
 
     /** Whether it inhibits an alert while a source with the same labels fires. */
-    public boolean mayInhibit(Alert alert) {
+    boolean mayInhibit(Alert alert) {
         return targets.contains(alert.label(Labels.NAME)) && !isSource(alert) && hasLabels(alert);
     }
 
