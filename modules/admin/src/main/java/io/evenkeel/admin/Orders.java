@@ -344,8 +344,8 @@ public final class Orders {
     }
 
     private static OrderRefusedException noDecision(String incident) {
-        return new OrderRefusedException(
-                "there is no decision about an incident '" + incident + "'. To see the incidents: evenkeel alerts");
+        return new OrderRefusedException("there is no decision about an incident '" + incident
+                + "'. To see the incidents: " + CommandLine.of(new Remedy.ListAlerts()));
     }
 
     private OneTimeOrder approval(String incident, String subject, long version, Duration lasting, Author author) {

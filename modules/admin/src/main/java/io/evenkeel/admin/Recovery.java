@@ -14,6 +14,8 @@ import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.TopicContents;
@@ -62,7 +64,7 @@ public final class Recovery {
     public void disarm(String evidence) {
         LOG.atWarn()
                 .addKeyValue("reason", evidence)
-                .addKeyValue("next", "evenkeel arm '*' --reason TEXT")
+                .addKeyValue("next", CommandLine.of(new Remedy.Arm(Subject.EVERYTHING, null)))
                 .log("orders may have been lost, dry run until a person arms");
         publish(topics.standingOrders(), StandingOrder.afterLoss(evidence, fleet.now()));
     }

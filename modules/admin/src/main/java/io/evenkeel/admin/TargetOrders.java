@@ -8,6 +8,8 @@ import io.evenkeel.core.cluster.NodeTarget.Phase;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeStatus;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.events.kafka.NotAcknowledgedException;
@@ -87,7 +89,7 @@ public final class TargetOrders {
     public Optional<String> accept(String cluster) throws InterruptedException {
         var known = fleet.clusterTarget(cluster)
                 .orElseThrow(() -> new OrderRefusedException("no agent has found a cluster '" + cluster
-                        + "'. Check the name, and the agents: evenkeel doctor"));
+                        + "'. Check the name, and the agents: " + CommandLine.of(new Remedy.Diagnose())));
         if (known.uuids().found().isEmpty()) {
             return Optional.empty();
         }

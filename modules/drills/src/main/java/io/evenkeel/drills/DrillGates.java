@@ -12,6 +12,8 @@ import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.KnownFacts;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.whatif.AssumedLoss;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import io.evenkeel.core.whatif.WhatIf;
@@ -85,7 +87,7 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
                 .filter(run -> run.isOpen() && !run.id().equals(ownRun))
                 .findFirst()
                 .map(run -> "the drill " + run.drill() + " of " + run.by()
-                        + " has not ended. If its process is dead, run: evenkeel drill undo");
+                        + " has not ended. If its process is dead, run: " + CommandLine.of(new Remedy.UndoDrill()));
     }
 
     private Optional<String> whyNotAsRequired(ClusterId active) {

@@ -254,7 +254,8 @@ public final class DrillRunner {
             undo();
             return Optional.empty();
         } catch (StageFailure failed) {
-            return Optional.of("The fault is not undone: " + failed.getMessage() + ". Try again: evenkeel drill undo");
+            return Optional.of("The fault is not undone: " + failed.getMessage() + ". Try again: "
+                    + CommandLine.of(new Remedy.UndoDrill()));
         }
     }
 
@@ -263,7 +264,8 @@ public final class DrillRunner {
         try {
             record.change(change);
         } catch (RuntimeException failed) {
-            stages.print("Kafka does not know this step. When it works again, run: evenkeel drill undo");
+            stages.print("Kafka does not know this step. When it works again, run: "
+                    + CommandLine.of(new Remedy.UndoDrill()));
         }
     }
 

@@ -16,6 +16,8 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.notification.FiringAlert;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,7 +72,7 @@ record Situation(DataAge age, Optional<ClusterId> active, List<ClusterRow> clust
     /** Why Evenkeel could not help now. */
     Optional<String> whyUnprotected() {
         if (age.isOld()) {
-            return Optional.of("Evenkeel has no recent data. Run: evenkeel doctor");
+            return Optional.of("Evenkeel has no recent data. Run: " + CommandLine.of(new Remedy.Diagnose()));
         }
         return stops.stream()
                 .findFirst()

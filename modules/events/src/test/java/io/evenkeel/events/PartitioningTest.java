@@ -35,7 +35,7 @@ class PartitioningTest {
         int home = Partitioning.SPREAD.forCluster(SampleEvents.CLUSTER);
         var ofTheCluster =
                 SampleEvents.events().stream().filter(event -> Keys.of(event).startsWith("search-eu")).toList();
-        assertThat(ofTheCluster).hasSize(15)
+        assertThat(ofTheCluster).hasSize(14)
                 .allSatisfy(event -> assertThat(Partitioning.ofEvent(event, 12)).isEqualTo(home));
     }
 

@@ -2,6 +2,8 @@ package io.evenkeel.admin.status;
 
 import io.evenkeel.admin.DataAge;
 import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.ReportTimes;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +40,7 @@ public record Headline(Verdict verdict, String text) {
     }
 
     private static Headline unknown(String why) {
-        return new Headline(Verdict.UNKNOWN, "UNKNOWN: " + why + ". Run: evenkeel doctor");
+        return new Headline(Verdict.UNKNOWN, "UNKNOWN: " + why + ". Run: " + CommandLine.of(new Remedy.Diagnose()));
     }
 
     private static String outage(DataAge age) {

@@ -21,6 +21,7 @@ import io.evenkeel.core.health.NodeExplanation;
 import io.evenkeel.core.health.NodeHealth;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.NodeStatus;
+import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.probe.ProbePace;
@@ -109,7 +110,8 @@ public final class WhyCommand implements Callable<Integer> {
                         (appended, event, _) -> replay.apply(appended, event));
         if (replay.cluster().nodes().isEmpty() && replay.cluster().clusterLevel().vantages().isEmpty()) {
             throw new ParameterException(spec.commandLine(), read.clusterIds().contains(cluster)
-                    ? "no agent watches cluster '" + cluster + "'. To find out why: evenkeel doctor"
+                    ? "no agent watches cluster '" + cluster + "'. To find out why: "
+                            + CommandLine.of(new Remedy.Diagnose())
                     : "there is no cluster or service '" + cluster + "'. Clusters in " + config.file() + ": "
                             + String.join(", ", read.clusters().stream().map(known -> known.id().value()).toList()));
         }
@@ -143,7 +145,7 @@ public final class WhyCommand implements Callable<Integer> {
         if (output.isJson()) {
             output.printJson(alerts);
         } else if (alerts.isEmpty()) {
-            out.println("no " + name + " alert fires. To list all that do: evenkeel alerts");
+            out.println("no " + name + " alert fires. To list all that do: " + CommandLine.of(new Remedy.ListAlerts()));
         } else {
             alerts.forEach(
                     new AlertReport(out, new Remedy.Explain(new Subject.Named(name)), session.fleet().now())::print);

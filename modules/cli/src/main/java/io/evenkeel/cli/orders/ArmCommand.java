@@ -1,7 +1,9 @@
 package io.evenkeel.cli.orders;
 
 import io.evenkeel.admin.ActiveOrders;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +33,8 @@ public final class ArmCommand implements Callable<Integer> {
         try (var session = options.openSession(options.read())) {
             if (armed.subject().equals("*") && armed.action() == null && lasting == null
                     && session.orders().confirmOrders()) {
-                options.print("Evenkeel is armed, as its policy says. To end it: evenkeel disarm '*'");
+                options.print("Evenkeel is armed, as its policy says. To end it: "
+                        + CommandLine.of(new Remedy.Disarm(Subject.EVERYTHING, null)));
                 return 0;
             }
             var result = session.orders().arm(armed.subject(), armed.action(), lasting, options.author(reason.text()));

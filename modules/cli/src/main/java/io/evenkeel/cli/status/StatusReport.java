@@ -8,6 +8,8 @@ import io.evenkeel.admin.status.ServiceRow;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.ReportTimes;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -90,8 +92,8 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
         }
         if (others > 0) {
             String count = incidents.isEmpty() ? Integer.toString(others) : "  " + others + " more";
-            out.println(count + (others == 1 ? " alert is" : " alerts are")
-                    + " suppressed or only for information: evenkeel alerts");
+            out.println(count + (others == 1 ? " alert is" : " alerts are") + " suppressed or only for information: "
+                    + CommandLine.of(new Remedy.ListAlerts()));
         }
     }
 

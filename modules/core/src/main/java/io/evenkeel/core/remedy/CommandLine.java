@@ -33,6 +33,8 @@ public final class CommandLine {
             case Remedy.Acknowledge(var incident) -> words("acknowledge", incident) + REASON;
             case Remedy.Silence(var subject) -> words("silence", subject) + REASON;
             case Remedy.Restore(var cluster) -> words("restore", cluster, "--repository", "NAME");
+            case Remedy.ReplayWrites(var cluster, var index) ->
+                words("restore", cluster, "--index", index, "--replay-only");
             case Remedy.PublishPolicy(var file) -> words("publish-policy", "--config", file);
             case Remedy.UndoDrill() -> "drill undo";
             case Remedy.Explain(var subject) -> words("why", subject);

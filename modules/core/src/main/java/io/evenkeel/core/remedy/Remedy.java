@@ -58,6 +58,9 @@ public sealed interface Remedy {
 
     record Restore(ClusterId cluster) implements Remedy {}
 
+    /** Applies the queued writes of an index again, without a snapshot. */
+    record ReplayWrites(ClusterId cluster, String index) implements Remedy {}
+
     record PublishPolicy(String file) implements Remedy {}
 
     record UndoDrill() implements Remedy {}

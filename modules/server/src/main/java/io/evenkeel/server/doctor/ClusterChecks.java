@@ -7,6 +7,8 @@ import io.evenkeel.actions.aws.AwsAdapters;
 import io.evenkeel.actions.aws.AwsAutoScalingGroups;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.probe.http.Login;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
@@ -170,7 +172,8 @@ record ClusterChecks(EvenkeelConfig config) {
                 .stream()
                 .map(problem -> result.readErrors().contains(problem)
                         ? Finding.skipped(check.service() + ": " + problem)
-                        : Finding.failed(check.service() + ": " + problem, "correct it, then: evenkeel doctor"));
+                        : Finding.failed(check.service() + ": " + problem,
+                                "correct it, then: " + CommandLine.of(new Remedy.Diagnose())));
         var side = check.record().isEmpty() ? Finding.OK : Finding.ok(check.service() + " is on " + check.record());
         return Stream.concat(Stream.of(side), problems);
     }
@@ -208,7 +211,7 @@ record ClusterChecks(EvenkeelConfig config) {
             return Finding.OK;
         } catch (IllegalStateException unreadable) {
             return Finding.warning("channel " + channel + ": " + unreadable.getMessage(),
-                    "where 'run' runs: evenkeel alerts send-test " + channel);
+                    "where 'run' runs: " + CommandLine.of(new Remedy.TestChannel(channel)));
         }
     }
 }

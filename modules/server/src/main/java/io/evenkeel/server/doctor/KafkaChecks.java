@@ -1,5 +1,7 @@
 package io.evenkeel.server.doctor;
 
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaFailures;
@@ -47,8 +49,10 @@ record KafkaChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka) {
                     .stream()
                     .map(topic -> topic.getValue().equals(TopicReview.MISSING)
                             ? Finding.failed("topic " + topic.getKey() + " is missing",
-                                    "evenkeel run, or create it: see" + " evenkeel topics")
-                            : Finding.failed("topic " + topic.getKey() + " " + topic.getValue(), "evenkeel topics")
+                                    "evenkeel run, or create it: see " + CommandLine.of(new Remedy.ListTopics()))
+                            : Finding
+                                    .failed("topic " + topic.getKey() + " " + topic.getValue(),
+                                            CommandLine.of(new Remedy.ListTopics()))
                                     .when(!topic.getValue().isEmpty()))
                     .toList();
         } catch (AuthorizationException refused) {

@@ -55,7 +55,10 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
                             "on the machine whose clock is wrong: sudo chronyc makestep")
                     .when(!ahead.isZero()));
             findings.add(progress(session.fleet().progress(), now.minus(ahead)));
-            session.fleet().obstacles().forEach(obstacle -> findings.add(Finding.failed(obstacle, "evenkeel alerts")));
+            session.fleet()
+                    .obstacles()
+                    .forEach(obstacle -> findings
+                            .add(Finding.failed(obstacle, CommandLine.of(new Remedy.ListAlerts()))));
         }
         return findings;
     }
@@ -110,7 +113,7 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
     }
 
     private static Finding delivery(String channel, @Nullable Delivery newest, Instant now) {
-        String test = "evenkeel alerts send-test " + channel;
+        String test = CommandLine.of(new Remedy.TestChannel(channel));
         if (newest == null) {
             return new Finding(Finding.Level.SKIPPED, "channel " + channel + " has delivered nothing yet", test);
         }
@@ -233,7 +236,7 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
                         "evenkeel alerts, then evenkeel release --brake --by NAME --reason TEXT")
                 : Finding
                         .warning(order.kind().name().toLowerCase(Locale.ROOT) + " of " + order.subject() + " by "
-                                + order.by() + " is older than a day", "evenkeel orders")
+                                + order.by() + " is older than a day", CommandLine.of(new Remedy.ListOrders()))
                         .when(old);
     }
 }

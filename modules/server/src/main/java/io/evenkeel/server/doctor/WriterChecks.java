@@ -1,6 +1,8 @@
 package io.evenkeel.server.doctor;
 
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.config.EvenkeelConfig;
@@ -53,7 +55,7 @@ record WriterChecks(EvenkeelConfig config) {
         } catch (ObstacleException blocked) {
             boolean needsRestore = blocked.obstacle().kind() == Obstacle.Kind.NEEDS_RESTORE;
             return List.of(Finding.failed((needsRestore ? "needs restore: " : "") + blocked.getMessage(),
-                    needsRestore ? "evenkeel restore " + copy.cluster() + " --repository NAME" : ""));
+                    needsRestore ? CommandLine.of(new Remedy.Restore(copy.cluster())) : ""));
         }
     }
 
@@ -87,11 +89,10 @@ record WriterChecks(EvenkeelConfig config) {
     private List<Finding> deadLetters() {
         var findings = new ArrayList<>(List.of(Finding.OK));
         new RejectedWrites(WriterSetup.forWriter(config)).summarize()
-                .forEach((copy,
-                        letters) -> findings.add(Finding.warning(
-                                copy.id() + " has " + letters.count() + " dead letters, such as: " + letters.example(),
-                                "correct the producer. Or correct the mapping, then: evenkeel restore " + copy.cluster()
-                                        + " --index " + copy.index().name() + " --replay-only")));
+                .forEach((copy, letters) -> findings.add(Finding.warning(
+                        copy.id() + " has " + letters.count() + " dead letters, such as: " + letters.example(),
+                        "correct the producer. Or correct the mapping, then: "
+                                + CommandLine.of(new Remedy.ReplayWrites(copy.cluster(), copy.index().name())))));
         return findings;
     }
 }
