@@ -101,8 +101,8 @@ containers() { # tests, -Dkafka=...
 }
 testcontainers() {
   point 'integration tests and the image pass with Kafka from Testcontainers' \
-    containers CopyFaultIT,ExplainIT,ImageClientIT -Dkafka=testcontainers
-  point 'the same tests pass with Kafka as a process' containers CopyFaultIT,ExplainIT -Dkafka=embedded
+    containers CopyFaultIT,AnswersIT,ImageClientIT -Dkafka=testcontainers
+  point 'the same tests pass with Kafka as a process' containers CopyFaultIT,AnswersIT -Dkafka=embedded
 }
 
 if [[ $parts != packages ]] && ! podman pull -q docker.io/apache/kafka:4.3.2 >/dev/null 2>&1; then

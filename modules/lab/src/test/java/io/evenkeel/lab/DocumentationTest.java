@@ -32,7 +32,7 @@ class DocumentationTest {
     private static final Pattern CODE_BLOCK = Pattern.compile("^ *```.*?^ *```$", Pattern.DOTALL | Pattern.MULTILINE);
     private static final Pattern HEADING = Pattern.compile("^#+ (.*)$", Pattern.MULTILINE);
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
-    private static final Pattern TEST = Pattern.compile("`(\\w+IT)\\.(\\w+)`");
+    private static final Pattern TEST = Pattern.compile("`(\\w+(?:IT|Test))\\.(\\w+)`");
     private static final Pattern SCENARIO = Pattern.compile("scenario `([a-z-]+)`");
     private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]+[A-Za-z]*)`");
 
@@ -126,8 +126,9 @@ class DocumentationTest {
                 .map(line -> line.split("\\|", -1)[2])
                 .toList();
         try (var sources = Files.walk(ROOT.resolve("modules"))) {
-            var tests = sources.filter(file -> file.toString().endsWith("IT.java"))
-                    .collect(Collectors.toMap(file -> file.getFileName().toString(), DocumentationTest::text));
+            var tests = sources.filter(file -> file.toString().matches(".*(IT|Test)\\.java"))
+                    .collect(Collectors.toMap(file -> file.getFileName().toString(), DocumentationTest::text,
+                            String::concat));
             assertThat(rows).isNotEmpty().allSatisfy(row -> {
                 assertThat(TEST.matcher(row).results().count() + SCENARIO.matcher(row).results().count()).isPositive();
                 assertThat(TEST.matcher(row).results()).allSatisfy(

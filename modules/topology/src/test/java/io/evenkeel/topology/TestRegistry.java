@@ -14,20 +14,20 @@ import java.util.List;
 import java.util.Map;
 
 /** As much of a schema registry as a producer and a consumer of one test need: register, and look up by id. */
-final class TestRegistry implements AutoCloseable {
+public final class TestRegistry implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpServer server;
     private final List<String> schemas = new ArrayList<>();
 
-    TestRegistry() throws IOException {
+    public TestRegistry() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
         server.start();
     }
 
-    EventSerdes serdes() {
+    public EventSerdes serdes() {
         return new EventSerdes(Map.of("schema.registry.url", "http://127.0.0.1:" + server.getAddress().getPort(),
                 "auto.register.schemas", "true"));
     }

@@ -11,6 +11,8 @@ import io.evenkeel.core.notification.NotificationPolicy;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Keys;
+import io.evenkeel.events.Partitioning;
+import io.evenkeel.events.Tick;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.OperatorLog;
@@ -22,16 +24,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Topics in memory, each with one partition. It has no consumer groups, policies or changelogs. */
+/** Topics in memory, each in one order. Its views have no policies. */
 public final class InMemoryLog implements EventLog, OperatorLog {
     private final Topics topics = new Topics();
     private final InstantSource clock;
     private final Map<TopicSpec, List<LogRecord>> records = new HashMap<>();
+    private final Map<String, Instant> processed = new ConcurrentHashMap<>();
     private boolean readable = true;
     private volatile boolean registryUp = true;
     private @Nullable RuntimeException writeFailure;
@@ -126,11 +131,19 @@ public final class InMemoryLog implements EventLog, OperatorLog {
             ObjLongConsumer<LogRecord> listener) {
         var found = read(topic).stream()
                 .filter(record -> from == null || !record.appendedAt().isBefore(from))
+                .filter(record -> isIn(record, topic, partition))
                 .filter(record -> to == null || !record.appendedAt().isAfter(to))
                 .toList();
         found.forEach(record -> listener.accept(record, 0));
         recordsRead += found.size();
         return found.size();
+    }
+
+    /** Ticks go to every partition. So do tombstones here, which have no event to compute the partition from. */
+    private static boolean isIn(LogRecord record, TopicSpec topic, int partition) {
+        return topic.partitions() == 1 || record.event(Object.class)
+                .map(event -> event instanceof Tick || Partitioning.ofEvent(event, topic.partitions()) == partition)
+                .orElse(true);
     }
 
     private List<LogRecord> read(TopicSpec topic) {
@@ -140,9 +153,15 @@ public final class InMemoryLog implements EventLog, OperatorLog {
         return records.getOrDefault(topic, List.of());
     }
 
+    /** Records that a consumer group has processed its input up to this append time. */
+    public void commit(String group, Instant appendedAt) {
+        processed.put(group, appendedAt);
+    }
+
     @Override
     public Instant processedUpTo(String group, TopicSpec topic) {
-        throw new ReadFailedException("there is no consumer group " + group);
+        return Optional.ofNullable(processed.get(group))
+                .orElseThrow(() -> new ReadFailedException("there is no consumer group " + group));
     }
 
     private static PublishedPolicies noPolicies() {

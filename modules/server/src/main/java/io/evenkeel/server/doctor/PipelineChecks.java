@@ -31,7 +31,7 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.jspecify.annotations.Nullable;
 
 /** Whether {@code run} and the agents are at work, and what people have stopped. */
-record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka) {
+public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka) {
 
     private static final Duration FRESH = Duration.ofSeconds(15);
     private static final Duration FORGOTTEN = Duration.ofDays(1);
@@ -81,11 +81,15 @@ record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka)
     /** The answer of {@code can-failover}, for the services of the policy in force. */
     List<Finding> failovers() {
         try (var session = AdminSessions.open(config)) {
-            var present = session.fleet().decision();
-            var findings = new ArrayList<>(List.of(Finding.OK));
-            present.policies().decision().services().forEach(each -> findings.addAll(failover(present.failover(each))));
-            return findings;
+            return failovers(session.fleet());
         }
+    }
+
+    public static List<Finding> failovers(FleetView fleet) {
+        var present = fleet.decision();
+        var findings = new ArrayList<>(List.of(Finding.OK));
+        present.policies().decision().services().forEach(each -> findings.addAll(failover(present.failover(each))));
+        return findings;
     }
 
     /** Lists every reason, so that one repair does not only uncover the next. A dry run is a choice. */

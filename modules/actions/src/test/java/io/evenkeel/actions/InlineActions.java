@@ -1,0 +1,43 @@
+package io.evenkeel.actions;
+
+import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.ActionTimes;
+import io.evenkeel.core.decision.gate.StopSignals;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Carries out requests as {@link ActionConsumer} does, but on the caller's thread and without Kafka. */
+public final class InlineActions {
+
+    private static final String OWNER = "test";
+
+    private final ActionHandlers handlers;
+    private final ActionTimes times;
+    private final StopSignals signals;
+    private final StopCheck stopCheck;
+
+    /** @param signals the caller keeps their orders up to date */
+    public InlineActions(ActionHandlers handlers, ActionTimes times, Path home, StopSignals signals) {
+        this.handlers = handlers;
+        this.times = times;
+        this.signals = signals;
+        stopCheck = new StopCheck(BrakeFile.in(home), () -> CompletableFuture.completedFuture(null), signals);
+    }
+
+    /** Returns the claim and the end. */
+    public List<ActionOutcome> carryOut(ActionRequest request, Instant now) {
+        signals.tick(now);
+        var lease = now.plus(times.lease());
+        try {
+            var end = handlers.handle(request, () -> stopCheck.refusal(request, 0), times, new ManualStopwatch());
+            return List.of(new ActionOutcome(request, ActionOutcome.Status.STARTED, OWNER, 1, lease, now, "claimed"),
+                    new ActionOutcome(request, end.status(), OWNER, 1, lease, now, end.detail(), end.undo()));
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(interrupted);
+        }
+    }
+}

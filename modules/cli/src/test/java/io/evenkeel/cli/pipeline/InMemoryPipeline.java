@@ -1,0 +1,350 @@
+package io.evenkeel.cli.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.actions.ActionHandlers;
+import io.evenkeel.actions.BrakeFile;
+import io.evenkeel.actions.ClusterTasks;
+import io.evenkeel.actions.InlineActions;
+import io.evenkeel.actions.InstanceHealth;
+import io.evenkeel.actions.PreflightCheck;
+import io.evenkeel.actions.testing.InMemoryInstanceHealth;
+import io.evenkeel.actions.testing.InMemoryPreflight;
+import io.evenkeel.actions.testing.InMemoryTrafficSwitch;
+import io.evenkeel.admin.AdminSession;
+import io.evenkeel.admin.Connection;
+import io.evenkeel.admin.FleetView;
+import io.evenkeel.admin.log.EventLog;
+import io.evenkeel.admin.log.LogRecord;
+import io.evenkeel.admin.testing.InMemoryLog;
+import io.evenkeel.cli.Evenkeel;
+import io.evenkeel.cli.PrintedCommands;
+import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.gate.StopSignals;
+import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.events.Keys;
+import io.evenkeel.events.Tick;
+import io.evenkeel.events.Tick.PolicyPointer;
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.events.kafka.OperatorLog;
+import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.process.AdminSessions;
+import io.evenkeel.topology.policy.PolicyJson;
+import io.evenkeel.topology.policy.PublishedPolicies;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What {@code evenkeel run} does, without a broker, AWS or threads, and the real commands on top of it. Time stands
+ * still unless the test lets it pass.
+ */
+final class InMemoryPipeline implements AutoCloseable {
+
+    static final Topics TOPICS = new Topics();
+
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final int MOST_TICKS = 120;
+
+    private final InMemoryInstanceHealth instances = new InMemoryInstanceHealth();
+    private final InMemoryPreflight preflight = new InMemoryPreflight();
+    private final Map<ServiceId, InMemoryTrafficSwitch> traffic = new HashMap<>();
+    private final StopSignals signals = new StopSignals(() -> 0);
+    private final Policies policies = new Policies();
+    private final InMemoryLog log = new InMemoryLog(this::now);
+    private final Path file;
+    private final BrakeFile brakeFile;
+    private final InMemoryStreams streams;
+    private final InlineActions actions;
+    private final FleetView fleet;
+    private Instant now = Instant.parse("2026-11-22T10:00:00Z");
+    private long ticks;
+    private boolean paused;
+    private boolean brakeFileReported;
+
+    record Answer(int exit, String text) {}
+
+    /** @param yaml the keys {@code clusters}, {@code services} and {@code decision} */
+    InMemoryPipeline(Path folder, String yaml) throws IOException {
+        file = Files.writeString(folder.resolve("evenkeel.yaml"), """
+                kafka: {bootstrapServers: "unused:1"}
+                schemaRegistry: {url: "http://127.0.0.1:1"}
+                vantages: [{name: %s, zone: %s}]
+                actions: {home: %s}
+                """.formatted(FakeAgent.VANTAGE.name(), FakeAgent.VANTAGE.zone(), folder) + yaml);
+        var config = ConfigFile.read(file);
+        policies.publish(config.policies());
+        brakeFile = BrakeFile.in(folder);
+        streams = new InMemoryStreams(folder.resolve("state"), log, this::now, policies, config.alerts().policy());
+        config.services().forEach(service -> traffic.put(service.id(), new InMemoryTrafficSwitch(service.primary())));
+        var check = new PreflightCheck(preflight,
+                revision -> policies.revision(revision).map(policy -> policy.decision().safety().facts()));
+        actions = new InlineActions(new ActionHandlers(_ -> instances, Map.copyOf(traffic), check, ClusterTasks.NONE),
+                config.actions().times(), folder, signals);
+        signals.ordersComplete(0);
+        fleet = openSession(config).fleet();
+    }
+
+    private AdminSession openSession(EvenkeelConfig config) {
+        return new AdminSession(AdminSessions.fleet(config), new InMemoryConnection(), this::now);
+    }
+
+    Instant now() {
+        return now;
+    }
+
+    /** The configuration that it was started with. */
+    Path file() {
+        return file;
+    }
+
+    /** Writes a copy of the configuration with one change. */
+    Path fileWith(String setting, String instead) throws IOException {
+        assertThat(file).content().contains(setting);
+        return Files.writeString(file.resolveSibling("changed.yaml"), Files.readString(file).replace(setting, instead));
+    }
+
+    Path brakeFile() {
+        return brakeFile.path();
+    }
+
+    FleetView fleet() {
+        return fleet;
+    }
+
+    InMemoryPreflight preflight() {
+        return preflight;
+    }
+
+    /** The ids of the instances that were marked as unhealthy, once for each call. */
+    List<String> replaced() {
+        return instances.marked();
+    }
+
+    /** The targets of all calls that moved traffic. */
+    List<ClusterId> switched() {
+        return traffic.values().stream().flatMap(each -> each.switched().stream()).toList();
+    }
+
+    /** All events of a topic, the oldest first. */
+    <T> List<T> events(TopicSpec topic, Class<T> type) {
+        var events = new ArrayList<T>();
+        log.readNew(topic, new HashMap<>(), Long.MAX_VALUE, record -> record.event(type).ifPresent(events::add));
+        return events;
+    }
+
+    /** An agent whose nodes are instances that Auto Scaling knows. */
+    FakeAgent agent() {
+        return new FakeAgent(TOPICS, (topic, event) -> {
+            if (event instanceof NodeTarget node) {
+                instances.with(node.incarnation(), new InstanceHealth.PreState.Healthy(node.autoScalingGroup()));
+            }
+            publish(topic, event);
+        });
+    }
+
+    /** Publishes what a rehearsal has found: traffic is at the primary. Until then a service has no state. */
+    void checkTraffic(String service, String primary, String... problems) {
+        publish(TOPICS.decisionInputs(), new TrafficCheck(new ServiceId(service), Duration.ZERO, primary, "", false,
+                List.of(problems), List.of()));
+    }
+
+    void publish(TopicSpec topic, Object event) {
+        streams.append(topic, Keys.of(event), event);
+        catchUp();
+    }
+
+    /** Publishes the policy of a file, and lets a tick put it in force. */
+    void putInForce(Path other) {
+        policies.publish(ConfigFile.read(other).policies());
+        pass(TICK);
+    }
+
+    /** From now on no ticks are written, and records wait in their topics. */
+    void pause() {
+        paused = true;
+    }
+
+    void resume() {
+        paused = false;
+        catchUp();
+    }
+
+    void pass(Duration time) {
+        for (var end = now.plus(time); now.isBefore(end);) {
+            now = now.plus(TICK);
+            if (!paused) {
+                tick();
+            }
+        }
+    }
+
+    /** Lets time pass until the assertions hold, at most two minutes. */
+    void passUntil(Runnable assertions) {
+        for (int i = 0; i < MOST_TICKS; i++) {
+            try {
+                assertions.run();
+                return;
+            } catch (AssertionError _) {
+                pass(TICK);
+            }
+        }
+        assertions.run();
+    }
+
+    private void tick() {
+        if (brakeFile.isPresent() != brakeFileReported) {
+            brakeFileReported = !brakeFileReported;
+            publish(TOPICS.problems(), RunProblems.brakeFile("host", brakeFile.path().toString(), brakeFileReported));
+        }
+        var tick = new Tick("run-1", ++ticks, policies.newest());
+        publish(TOPICS.probeResults(), tick);
+        publish(TOPICS.decisionInputs(), tick);
+    }
+
+    private void catchUp() {
+        if (!paused) {
+            streams.catchUp(this::act);
+        }
+    }
+
+    private void act(TopicSpec topic, LogRecord record) {
+        if (topic.equals(TOPICS.standingOrders())) {
+            record.event(StandingOrder.class).ifPresentOrElse(signals::put, () -> signals.release(record.key()));
+        } else if (topic.equals(TOPICS.actionRequests())) {
+            actions.carryOut(record.event(ActionRequest.class).orElseThrow(), now)
+                    .forEach(outcome -> streams.append(TOPICS.actionOutcomes(), Keys.of(outcome), outcome));
+        }
+    }
+
+    /** Runs a command as a person would type it, without {@code evenkeel} and {@code --config}. */
+    Answer answer(String command) {
+        var words = new ArrayList<>(PrintedCommands.words(command));
+        words.addAll(List.of("--config", file.toString()));
+        var arguments = words.toArray(String[]::new);
+        var printed = new StringWriter();
+        var out = new PrintWriter(printed, true);
+        int exit = Evenkeel.commandLine(arguments, this::openSession).setOut(out).setErr(out).execute(arguments);
+        return new Answer(exit, printed.toString());
+    }
+
+    /** The same, for a command that must end with this exit code. Returns its output. */
+    String call(int exit, String command) {
+        var answer = answer(command);
+        assertThat(answer.exit()).as("%s: %s", command, answer.text()).isEqualTo(exit);
+        return answer.text();
+    }
+
+    /** Pastes the command that ends an order, as its answer prints it. */
+    void end(String answer) {
+        call(0, PrintedCommands.in(answer).toList().getLast().replace("NAME", "ann").replace("TEXT", "r"));
+    }
+
+    @Override
+    public void close() {
+        streams.close();
+    }
+
+    private final class Policies implements PublishedPolicies {
+        private final Map<String, PolicySet> revisions = new HashMap<>();
+        private PolicyPointer newest = PolicyPointer.NONE;
+
+        void publish(PolicySet policy) {
+            PolicyJson.records(policy, "test").forEach(part -> log.publish(TOPICS.policies(), part));
+            revisions.put(policy.revision(), policy);
+            newest = new PolicyPointer(policy.revision(), newest.version() + 1);
+        }
+
+        Optional<PolicySet> revision(String revision) {
+            return Optional.ofNullable(revisions.get(revision));
+        }
+
+        @Override
+        public PolicyPointer newest() {
+            return newest;
+        }
+
+        @Override
+        public PolicySet initial() {
+            return find(newest).orElseThrow();
+        }
+
+        @Override
+        public Optional<PolicySet> find(PolicyPointer pointer) {
+            return revision(pointer.revision());
+        }
+    }
+
+    private final class InMemoryConnection implements Connection, OperatorLog {
+        @Override
+        public EventLog present() {
+            return log;
+        }
+
+        @Override
+        public EventLog past() {
+            return log;
+        }
+
+        @Override
+        public PublishedPolicies policies() {
+            return policies;
+        }
+
+        @Override
+        public OperatorLog operatorLog() {
+            return this;
+        }
+
+        @Override
+        public EventPublisher openPublisher() {
+            throw new UnsupportedOperationException("a publisher needs a broker");
+        }
+
+        @Override
+        public StandingOrder set(StandingOrder order) {
+            publish(TOPICS.standingOrders(), order);
+            return order.appendedAt(now);
+        }
+
+        @Override
+        public void release(String key) {
+            streams.append(TOPICS.standingOrders(), key, null);
+            catchUp();
+        }
+
+        @Override
+        public void give(OneTimeOrder order) {
+            publish(TOPICS.oneTimeOrders(), order);
+        }
+
+        @Override
+        public Instant store(DrillRun run) {
+            publish(TOPICS.drills(), run);
+            return now;
+        }
+
+        @Override
+        public void close() {}
+    }
+}

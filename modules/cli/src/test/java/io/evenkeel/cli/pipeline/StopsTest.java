@@ -1,0 +1,195 @@
+package io.evenkeel.cli.pipeline;
+
+import static io.evenkeel.cli.pipeline.InMemoryPipeline.TOPICS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.decision.event.Decision;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Tries what stops and limits actions. Each failure ends a machine or moves traffic as soon as the stop ends, so
+ * nothing else has prevented it.
+ */
+final class StopsTest {
+
+    private static final String BRAKE = "brake: {incidents: 1000}, ";
+    private static final String UNLIMITED = "limits: {atOnce: 1000, perZone: 1000}, " + BRAKE;
+    private static final String ALWAYS = "standbyProof: 0s, failOverAfter: 0s, facts: {use: off}";
+    private static final String LENIENT = "armed: true, approval: [failover], actAfter: 0s, " + UNLIMITED;
+
+    @TempDir
+    private Path folder;
+    @AutoClose
+    private InMemoryPipeline pipeline;
+    private FakeAgent agent;
+
+    /** Orders by people. */
+    enum Order {
+        HOLD("hold", "hold shop"),
+        HOLD_OF_A_NODE("hold", "hold shop/d0"),
+        HOLD_OF_EVERYTHING("hold", "hold '*'"),
+        MAINTENANCE("maintenance", "maintenance shop"),
+        DISARM("disarm", "disarm shop replace"),
+        DISARM_OF_EVERYTHING("disarm", "disarm '*'"),
+        BRAKE("brake", "brake");
+
+        private final String gate;
+        private final String command;
+
+        Order(String gate, String command) {
+            this.gate = gate;
+            this.command = command;
+        }
+    }
+
+    /** Settings under {@code decision}. */
+    enum Setting {
+        DRY_RUN("armed", "armed: false, actAfter: 0s, " + UNLIMITED),
+        APPROVAL("approval", "armed: true, actAfter: 0s, approval: [replace], " + UNLIMITED),
+        ACT_AFTER("act-after", "armed: true, actAfter: 1h, " + UNLIMITED),
+        AT_ONCE("at-once", "armed: true, actAfter: 0s, limits: {atOnce: 1, perZone: 1000}, " + BRAKE),
+        PER_ZONE("per-zone", "armed: true, actAfter: 0s, limits: {atOnce: 1000, perZone: 1}, " + BRAKE);
+
+        private final String gate;
+        private final String yaml;
+
+        Setting(String gate, String yaml) {
+            this.gate = gate;
+            this.yaml = yaml;
+        }
+    }
+
+    @BeforeEach
+    void healthyClusters() throws IOException {
+        var clusters = List.of("free", "shop", "primary", "standby");
+        pipeline = new InMemoryPipeline(folder,
+                """
+                        clusters:
+                        %s
+                        services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
+                        decision: {%s}
+                        """
+                        .formatted(
+                                clusters.stream().map(id -> FakeAgent.clusterItem(id, 1)).collect(Collectors.joining()),
+                                LENIENT + ALWAYS));
+        agent = pipeline.agent();
+        for (String cluster : clusters) {
+            agent.findCluster(cluster);
+            List.of("d0", "d1", "d2").forEach(node -> agent.findNode(cluster, node, "data", "zone-1"));
+        }
+        pipeline.checkTraffic("search", "primary");
+        // A replacement in progress, for the limits.
+        dies("free", "d0");
+        assertIsReplaced("free", "d0");
+    }
+
+    private void dies(String cluster, String node) {
+        agent.report(new NodeId(new ClusterId(cluster), node), false);
+    }
+
+    private long calls(String cluster, String node) {
+        return pipeline.replaced()
+                .stream()
+                .filter(agent.instance(new NodeId(new ClusterId(cluster), node))::equals)
+                .count();
+    }
+
+    private void assertIsReplaced(String cluster, String node) {
+        pipeline.passUntil(() -> assertThat(calls(cluster, node)).isOne());
+    }
+
+    /** Lets time pass until the newest decision about the subject names this gate. */
+    private Decision blocked(String subject, String gate) {
+        pipeline.passUntil(() -> assertThat(decisions(subject)).last()
+                .matches(decision -> decision.isDecidedBy(GateName.parse(gate).orElseThrow()), gate));
+        return decisions(subject).getLast();
+    }
+
+    private List<Decision> decisions(String subject) {
+        return pipeline.events(TOPICS.decisions(), Decision.class)
+                .stream()
+                .filter(decision -> decision.subject().equals(subject))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anOrderStopsAReplacementUntilItEnds(Order order) {
+        String answer = pipeline.call(0, order.command + " --by ann --reason r");
+        dies("shop", "d0");
+        blocked("shop/d0", order.gate);
+        assertThat(calls("shop", "d0")).isZero();
+        pipeline.end(answer);
+        assertIsReplaced("shop", "d0");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSettingStopsAReplacementUntilItChanges(Setting setting) throws IOException {
+        pipeline.putInForce(pipeline.fileWith(LENIENT, setting.yaml));
+        dies("shop", "d0");
+        blocked("shop/d0", setting.gate);
+        assertThat(calls("shop", "d0")).isZero();
+        pipeline.putInForce(pipeline.file());
+        assertIsReplaced("shop", "d0");
+    }
+
+    @Test
+    void aBrakeFileStopsTheHostUntilItIsDeleted() throws IOException {
+        Files.createFile(pipeline.brakeFile());
+        dies("shop", "d0");
+        pipeline.passUntil(() -> assertThat(pipeline.events(TOPICS.actionOutcomes(), ActionOutcome.class))
+                .anyMatch(outcome -> outcome.status() == ActionOutcome.Status.REFUSED
+                        && outcome.request().incident().startsWith("shop/")));
+        assertThat(calls("shop", "d0")).isZero();
+        Files.delete(pipeline.brakeFile());
+        assertIsReplaced("shop", "d0");
+    }
+
+    @Test
+    void inAStormNoNodeIsReplacedUntilAPersonResumes() {
+        String hold = pipeline.call(0, "hold shop --by ann --reason r");
+        dies("shop", "d0");
+        dies("shop", "d1");
+        blocked("shop/d0", "hold");
+        blocked("shop/d1", "hold");
+        pipeline.end(hold);
+        blocked("shop/d0", "storm");
+        blocked("shop/d1", "storm");
+        assertThat(calls("shop", "d0") + calls("shop", "d1")).isZero();
+        pipeline.call(0, "resume shop --reason r");
+        pipeline.passUntil(() -> assertThat(calls("shop", "d0") + calls("shop", "d1")).isOne());
+    }
+
+    /** One after the other, each stop is the only reason why traffic does not move. */
+    @Test
+    void eachStopOfAFailoverIsEnough() {
+        String hold = pipeline.call(0, "hold search --by ann --reason r");
+        String disarm = pipeline.call(0, "disarm search failover --by ann --reason r");
+        for (int i = 0; i < 3; i++) {
+            agent.reportCluster("primary", false);
+        }
+        blocked("search", "hold");
+        pipeline.end(hold);
+        blocked("search", "disarm");
+        pipeline.end(disarm);
+        var waiting = blocked("search", "approval");
+        assertThat(pipeline.switched()).isEmpty();
+        pipeline.call(0, "approve " + waiting.incident() + " search --reason r");
+        pipeline.passUntil(() -> assertThat(pipeline.switched()).hasSize(1));
+    }
+}
