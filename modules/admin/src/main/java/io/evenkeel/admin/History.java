@@ -80,7 +80,7 @@ public final class History {
     /** One line from the newest decision, otherwise from the notification, otherwise from the alert. */
     Optional<String> describe(String incident) {
         return newest(topics.decisions(), incident, Decision.class)
-                .map(found -> found.subject() + ": " + found.verdict() + ", " + found.reason())
+                .map(found -> found.subject() + ": " + found.result() + ", " + found.reason())
                 .or(() -> newest(topics.notifications(), incident, Notification.class).map(Notification::title))
                 .or(() -> newest(topics.alerts(), incident, Alert.class).map(Alert::title));
     }

@@ -4,9 +4,9 @@ import io.evenkeel.core.action.Action;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.notification.Silences;
 import io.evenkeel.core.order.Subjects;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,7 @@ record OrderSubjects(FleetView fleet) implements Subjects.Nodes {
         if (action == null) {
             return name;
         }
-        var actions = SafetyPolicy.doable().stream().map(Action::label).toList();
+        var actions = Arrays.stream(Action.values()).map(Action::label).toList();
         if (!actions.contains(action)) {
             throw new OrderRefusedException(
                     "ACTION must be " + String.join(" or ", actions) + ", was '" + action + "'");

@@ -7,8 +7,11 @@ import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.OperationPlan;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.OperationProgress;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.IncidentId;
@@ -25,6 +28,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -56,7 +60,7 @@ public final class Orders {
     public record Released(List<StandingOrder> ended, List<StandingOrder> remaining) {}
 
     /** @param decision the newest one before the approval; null while the schema registry is down */
-    public record Approved(OneTimeOrder order, @Nullable Decision decision) {
+    public record Approved(OneTimeOrder order, @Nullable ActionVerdict decision) {
         /** The node or the service that may be acted on. */
         public String subject() {
             return order.subject();
@@ -281,11 +285,10 @@ public final class Orders {
             throws InterruptedException {
         Approved approved;
         try {
-            var decision = newestDecision(incident, service);
-            checkWaits(decision);
-            approved = new Approved(
-                    approval(decision.incident(), decision.subject(), decision.transitionVersion(), lasting, author),
-                    decision);
+            var decisions = history.decisions(incident);
+            var decision = newestVerdict(decisions, incident, service);
+            checkWaits(decision, decisions);
+            approved = new Approved(approval(decision, lasting, author), decision);
         } catch (ReadFailedException failed) {
             if (!failed.isRegistryDown()) {
                 throw failed;
@@ -303,10 +306,12 @@ public final class Orders {
     }
 
     /** An approval must not be reported as given if no action can follow it. */
-    private static void checkWaits(Decision decision) {
-        boolean isOver = decision.verdict() == Decision.Verdict.CLOSED || decision.verdict() == Decision.Verdict.DONE;
+    private static void checkWaits(ActionVerdict decision, List<Decision> decisions) {
+        var newest = decisions.stream().filter(each -> each.subject().equals(decision.subject())).toList().getLast();
+        boolean isOver = decision.verdict() == Verdict.CLOSED
+                || (newest instanceof OperationProgress progress && progress.status() == OperationProgress.Status.DONE);
         var reason = isOver
-                ? Optional.of(decision.reason())
+                ? Optional.of(newest.reason())
                 : decision.gates()
                         .stream()
                         .filter(gate -> gate.answer() == GateAnswer.Answer.NO)
@@ -320,16 +325,32 @@ public final class Orders {
     }
 
     /** Approves the action of this decision. DECISION asks again if the failure has changed since. */
-    public void approveAsSeen(Decision seen, Duration lasting, Author author) throws InterruptedException {
-        log.give(approval(seen.incident(), seen.subject(), seen.transitionVersion(), lasting, author));
+    public void approveAsSeen(ActionVerdict seen, Duration lasting, Author author) throws InterruptedException {
+        log.give(approval(seen, lasting, author));
     }
 
-    /** The decision that an approval would answer. */
-    public Decision newestDecision(String incident, String service) {
-        var bySubject = new TreeMap<String, Decision>();
-        history.decisions(incident).forEach(decision -> bySubject.put(decision.subject(), decision));
+    private OneTimeOrder approval(ActionVerdict seen, Duration lasting, Author author) {
+        return approval(seen.incident(), seen.subject(), Objects.requireNonNull(seen.transitionVersion()), lasting,
+                author);
+    }
+
+    /** The verdict that an approval would answer. */
+    public ActionVerdict newestVerdict(String incident, String service) {
+        return newestVerdict(history.decisions(incident), incident, service);
+    }
+
+    private static ActionVerdict newestVerdict(List<Decision> decisions, String incident, String service) {
+        var bySubject = new TreeMap<String, ActionVerdict>();
+        for (var decision : decisions) {
+            if (decision instanceof ActionVerdict verdict && !verdict.answersOrder()) {
+                bySubject.put(verdict.subject(), verdict);
+            }
+        }
         if (bySubject.isEmpty()) {
-            throw noDecision(incident);
+            throw decisions.isEmpty()
+                    ? noDecision(incident)
+                    : new OrderRefusedException(
+                            "nothing waits for approval in " + incident + ": " + decisions.getLast().reason());
         }
         var decision = bySubject.get(service.isEmpty() && bySubject.size() == 1 ? bySubject.firstKey() : service);
         if (decision == null) {

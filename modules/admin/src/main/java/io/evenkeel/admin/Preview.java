@@ -3,12 +3,13 @@ package io.evenkeel.admin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.evenkeel.core.action.GateName;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.order.StandingOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 
@@ -38,9 +39,9 @@ public record Preview(String version, boolean allowed, List<GateAnswer> gates, L
     }
 
     /** @param decision the newest one about the action */
-    public static Preview ofApproval(Decision decision) {
+    public static Preview ofApproval(ActionVerdict decision) {
         boolean blocked = decision.decidedBy().isPresent();
-        var situation = List.<Object>of(decision.incident(), decision.subject(), decision.transitionVersion(),
+        var situation = Arrays.<Object>asList(decision.incident(), decision.subject(), decision.transitionVersion(),
                 decision.verdict());
         return new Preview(version(situation, decision.gates()), blocked, decision.gates(), List.of(), List.of(),
                 blocked ? List.of() : List.of("Nothing waits for approval: " + decision.reason()));

@@ -2,8 +2,8 @@ package io.evenkeel.admin;
 
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
-import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
@@ -85,8 +85,8 @@ final class RecentChanges {
             case ClusterTransition cluster -> Optional.of(cluster.cluster() + " became " + cluster.to());
             case FailoverTransition move when !move.isSwitching() ->
                 Optional.of(move.service() + " is served by " + move.active());
-            case Decision decision when decision.verdict() == Decision.Verdict.DONE ->
-                Optional.of(decision.subject() + ": " + decision.reason());
+            case OperationProgress progress when progress.status() == OperationProgress.Status.DONE ->
+                Optional.of(progress.subject() + ": " + progress.reason());
             default -> Optional.empty();
         });
     }

@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.admin.testing.InMemoryLog;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.GateName;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.events.Topics;
 import java.time.Duration;
@@ -27,9 +28,9 @@ class ApprovalsTest {
     private final InMemoryLog log = new InMemoryLog(clock);
     private final Orders orders = new Orders(log.view("primary"), new History(new Topics(), log, clock), log, clock);
 
-    private void assertRefused(Decision.Verdict verdict, List<GateAnswer> gates, String reason) {
-        log.publish(new Topics().decisions(), new Decision(INCIDENT, "primary/d1", Action.REPLACE_INSTANCE, verdict,
-                "the node is UP", gates, "", T0, T0, 1, "r1"));
+    private void assertRefused(Verdict verdict, List<GateAnswer> gates, String reason) {
+        log.publish(new Topics().decisions(), new ActionVerdict(INCIDENT, "primary/d1", Action.REPLACE_INSTANCE,
+                verdict, "the node is UP", gates, T0, 1, "r1"));
 
         assertThatThrownBy(() -> orders.approve(INCIDENT, "", Duration.ofMinutes(1), new Author("ann", "looked")))
                 .hasMessage("nothing waits for approval of primary/d1: " + reason);
@@ -38,12 +39,12 @@ class ApprovalsTest {
 
     @Test
     void aNodeThatIsUpCannotBeApproved() {
-        assertRefused(Decision.Verdict.CLOSED, List.of(), "the node is UP");
+        assertRefused(Verdict.CLOSED, List.of(), "the node is UP");
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"ATTEMPTS", "ARMED", "DISARM"})
     void aGateThatRefusesIsNamed(GateName gate) {
-        assertRefused(Decision.Verdict.REFUSE, List.of(GateAnswer.no(gate, "never")), gate + ": never");
+        assertRefused(Verdict.REFUSE, List.of(GateAnswer.no(gate, "never")), gate + ": never");
     }
 }

@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.admin.log.LogRecord;
 import io.evenkeel.admin.testing.InMemoryLog;
 import io.evenkeel.core.action.Action;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import io.evenkeel.core.testing.SampleAlerts;
@@ -27,8 +28,8 @@ class OrdersTest {
     private final Orders orders = new Orders(fleet, new History(TOPICS, log, () -> now), log, () -> now);
 
     private void decide(String incident, String service) {
-        log.publish(TOPICS.decisions(), new Decision(incident, service, Action.FAIL_OVER, Decision.Verdict.WAIT,
-                "approval", List.of(), "", now, now, 7, "r1"));
+        log.publish(TOPICS.decisions(), new ActionVerdict(incident, service, Action.FAIL_OVER, Verdict.WAIT, "approval",
+                List.of(), now, 7, "r1"));
     }
 
     @Test

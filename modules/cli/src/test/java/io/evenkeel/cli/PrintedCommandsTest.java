@@ -17,6 +17,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionOutput;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
@@ -82,7 +83,9 @@ class PrintedCommandsTest {
         private void read(Decision decision) {
             incidents.add(decision.incident());
             print(decision.reason());
-            decision.gates().forEach(gate -> print(gate.detail() + "\n" + CommandLine.of(gate.remedies())));
+            if (decision instanceof ActionVerdict verdict) {
+                verdict.gates().forEach(gate -> print(gate.detail() + "\n" + CommandLine.of(gate.remedies())));
+            }
         }
 
         @Override

@@ -8,7 +8,7 @@ import io.evenkeel.core.cluster.NodeSearch;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.FailoverCheck;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.KnownFacts;
@@ -192,7 +192,7 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
                 .filter(each -> each.subject().equals(name))
                 .findFirst()
                 .orElseThrow();
-        return outlook.verdict().equals(Decision.Verdict.ACT.name())
+        return outlook.verdict().equals(Verdict.ACT.name())
                 ? present.obstacles().stream().findFirst()
                 : Optional.of("Evenkeel would not replace it: " + outlook.stoppedBy());
     }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The topics, with their partitions and clean-up. The broker sets all timestamps
@@ -31,6 +32,7 @@ public record Topics(String prefix) {
 
     private static final String SUFFIX = ".v1";
     private static final String PROBE_RESULTS = "probe-results";
+    private static final String DECISIONS = "decisions";
     private static final String DECISION_INPUTS = "decision-inputs";
     private static final Pattern PREFIX = Pattern.compile("[A-Za-z0-9._-]{0,100}");
 
@@ -110,7 +112,7 @@ public record Topics(String prefix) {
     }
 
     public TopicSpec decisions() {
-        return kept("decisions", 1, 90);
+        return kept(DECISIONS, 1, 90);
     }
 
     /** Partitioned by serial key. */
@@ -193,7 +195,7 @@ public record Topics(String prefix) {
      * for every prefix.
      */
     public static boolean carriesSeveralTypes(String topic) {
-        return topic.endsWith(PROBE_RESULTS + SUFFIX) || topic.endsWith(DECISION_INPUTS + SUFFIX);
+        return Stream.of(PROBE_RESULTS, DECISION_INPUTS, DECISIONS).anyMatch(noun -> topic.endsWith(noun + SUFFIX));
     }
 
     private TopicSpec kept(String noun, int partitions, int days) {

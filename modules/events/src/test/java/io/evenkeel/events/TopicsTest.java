@@ -55,7 +55,7 @@ class TopicsTest {
     void onlyTwoTopicsHaveSeveralTypes() {
         var topics = new Topics("any.");
         assertThat(topics.all()).filteredOn(topic -> Topics.carriesSeveralTypes(topic.name()))
-                .containsExactlyInAnyOrder(topics.probeResults(), topics.decisionInputs());
+                .containsExactlyInAnyOrder(topics.probeResults(), topics.decisionInputs(), topics.decisions());
     }
 
     @Test

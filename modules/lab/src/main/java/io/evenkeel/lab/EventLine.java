@@ -42,7 +42,7 @@ public final class EventLine {
                 line(seen.at(), "cluster", t.cluster() + " " + t.from() + " -> " + t.to() + ": " + t.reason());
             case FailoverTransition t -> line(seen.at(), "service", ServiceStatus.of(t).describe());
             case Decision d ->
-                line(seen.at(), "decision", d.verdict() + " " + d.action() + " " + d.subject() + ": " + d.reason());
+                line(seen.at(), "decision", d.result() + " " + d.label() + " " + d.subject() + ": " + d.reason());
             case ActionOutcome o -> line(seen.at(), "action", o.status() + " " + o.request().id() + ": " + o.detail());
             case Alert a -> line(seen.at(), "alert", a.severity() + " " + a.status() + " " + a.title() + " (#"
                     + a.sequence() + ": " + (a.lines().isEmpty() ? "" : a.lines().getFirst()) + ")");

@@ -9,7 +9,6 @@ import static io.evenkeel.topology.Samples.TOPICS;
 import static io.evenkeel.topology.Samples.moved;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.GateName;
@@ -17,8 +16,10 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.Stop;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -76,8 +77,8 @@ class DecisionTopologyTest {
             driver.write(TOPICS.decisionInputs(), new Tick("run", 2), T0.plusSeconds(5));
             assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).singleElement()
                     .satisfies(request -> assertThat(request.command()).isInstanceOf(Command.ReplaceInstance.class));
-            assertThat(driver.read(TOPICS.decisions(), Decision.class)).extracting(Decision::verdict)
-                    .containsExactly(Decision.Verdict.WAIT, Decision.Verdict.ACT);
+            assertThat(driver.read(TOPICS.decisions(), ActionVerdict.class)).extracting(ActionVerdict::verdict)
+                    .containsExactly(Verdict.WAIT, Verdict.ACT);
         }
     }
 
@@ -90,9 +91,9 @@ class DecisionTopologyTest {
             driver.write(TOPICS.healthProgress(), new HealthProgress(0, T0.plusSeconds(60)), T0.plusSeconds(60));
             driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(60));
             assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).isEmpty();
-            assertThat(driver.read(TOPICS.decisions(), Decision.class)).last()
-                    .extracting(Decision::verdict)
-                    .isEqualTo(Decision.Verdict.DRY_RUN);
+            assertThat(driver.read(TOPICS.decisions(), ActionVerdict.class)).last()
+                    .extracting(ActionVerdict::verdict)
+                    .isEqualTo(Verdict.DRY_RUN);
         }
     }
 
@@ -122,12 +123,12 @@ class DecisionTopologyTest {
         try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, source).get())) {
             driver.write(TOPICS.nodeTransitions(), moved("d1", NodeState.UP, NodeState.DOWN, T0, 2, "data"), T0);
             assertThat(driver.deadLetters()).hasSize(1);
-            assertThat(driver.read(TOPICS.decisions(), Decision.class)).singleElement().satisfies(isolated -> {
-                assertThat(isolated.action()).isEqualTo(Action.FREEZE);
+            assertThat(driver.read(TOPICS.decisions(), Stop.class)).singleElement().satisfies(isolated -> {
+                assertThat(isolated.status()).isEqualTo(Stop.Status.IMPOSED);
                 assertThat(isolated.subject()).isEqualTo(CLUSTER + "/*/rule-error");
             });
             driver.write(TOPICS.clusterTransitions(), failed(T0), T0);
-            assertThat(driver.read(TOPICS.decisions(), Decision.class)).last()
+            assertThat(driver.read(TOPICS.decisions(), ActionVerdict.class)).last()
                     .satisfies(decision -> assertThat(decision.decidedBy()).contains(GateName.RULE_ERROR));
         }
     }
@@ -189,7 +190,7 @@ class DecisionTopologyTest {
             twoDataNodesOneDown(driver);
             driver.write(TOPICS.clusterFacts(), ClusterFacts.none(CLUSTER), T0);
             driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(5));
-            assertThat(driver.read(TOPICS.decisions(), Decision.class)).last().satisfies(decision -> {
+            assertThat(driver.read(TOPICS.decisions(), ActionVerdict.class)).last().satisfies(decision -> {
                 assertThat(decision.decidedBy()).contains(GateName.FOREIGN_OPERATION);
                 assertThat(decision.reason()).contains("no data");
             });

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.GateName;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.NodeState;
@@ -76,7 +76,7 @@ class ProgressTest {
             progress(decision, T0.plusSeconds(1));
             tick(decision, T0.plusSeconds(36));
             assertThat(decision.read(TOPICS.actionRequests(), ActionRequest.class)).isEmpty();
-            assertThat(decision.read(TOPICS.decisions(), Decision.class)).last().satisfies(decided -> {
+            assertThat(decision.read(TOPICS.decisions(), ActionVerdict.class)).last().satisfies(decided -> {
                 assertThat(decided.decidedBy()).contains(GateName.INPUT_LAG);
                 assertThat(decided.reason()).contains("35 s old, from 2026-11-22T10:00:01Z");
             });

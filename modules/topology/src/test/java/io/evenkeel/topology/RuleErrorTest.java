@@ -9,10 +9,9 @@ import static io.evenkeel.topology.Samples.TOPICS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.action.Action;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
@@ -167,8 +166,8 @@ class RuleErrorTest {
         try (var decision =
                 new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, Samples.SOURCE).get())) {
             decision.write(TOPICS.clusterTransitions(), thrown, now);
-            assertThat(decision.read(TOPICS.decisions(), Decision.class)).singleElement().satisfies(isolated -> {
-                assertThat(isolated.action()).isEqualTo(Action.FREEZE);
+            assertThat(decision.read(TOPICS.decisions(), Stop.class)).singleElement().satisfies(isolated -> {
+                assertThat(isolated.status()).isEqualTo(Stop.Status.IMPOSED);
                 assertThat(isolated.subject()).isEqualTo(BAD + "/*/rule-error");
             });
         }

@@ -5,7 +5,7 @@ import io.evenkeel.admin.FleetView;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
@@ -39,8 +39,7 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
 
         private static BlockedAction of(Fault fault) {
             var gates = fault.judgement().blocks().stream().map(Fault.Block::gate).toList();
-            boolean gaveUp =
-                    gates.contains(GateName.ATTEMPTS) && fault.judgement().verdict() == Decision.Verdict.REFUSE;
+            boolean gaveUp = gates.contains(GateName.ATTEMPTS) && fault.judgement().verdict() == Verdict.REFUSE;
             return new BlockedAction(fault.incident(), fault.subject(), fault.action().label(), gates,
                     gaveUp || gates.contains(GateName.APPROVAL) || gates.contains(GateName.WITNESS));
         }

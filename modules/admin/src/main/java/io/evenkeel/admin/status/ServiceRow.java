@@ -1,7 +1,7 @@
 package io.evenkeel.admin.status;
 
 import io.evenkeel.core.decision.FailoverCheck;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.event.ClusterState;
@@ -56,11 +56,10 @@ public record ServiceRow(String name, String active, String other, boolean onPri
 
     private static Failover failover(FailoverCheck check, List<String> obstacles) {
         var decision = check.decision();
-        if (decision.verdict() != Decision.Verdict.ACT && decision.verdict() != Decision.Verdict.DRY_RUN) {
-            var next = decision.nextCheckAt();
-            boolean expires = next.isAfter(decision.at()) && next.isBefore(Instant.MAX);
+        if (decision.verdict() != Verdict.ACT && decision.verdict() != Verdict.DRY_RUN) {
+
             return obstacles.isEmpty()
-                    ? new Failover(Readiness.BLOCKED, decision.reason(), expires ? next : null)
+                    ? new Failover(Readiness.BLOCKED, decision.reason(), decision.nextCheckAt())
                     : new Failover(Readiness.BLOCKED, obstacles.getFirst() + ". Also: " + decision.reason(), null);
         }
         if (!check.problems().isEmpty()) {

@@ -1,13 +1,18 @@
 package io.evenkeel.cli.explain;
 
 import io.evenkeel.cli.TextTable;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.OperationProgress;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.text.ReportTimes;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** {@code evenkeel why INCIDENT} as text. */
 record IncidentReport(PrintWriter out, Instant now) {
@@ -21,27 +26,36 @@ record IncidentReport(PrintWriter out, Instant now) {
      */
     void print(List<Decision> decisions) {
         var newest = decisions.getLast();
-        out.println(newest.subject() + ": " + newest.action().label() + " " + newest.verdict() + " since " + newest.at()
-                + ", " + ReportTimes.relative(newest.at(), now));
+        out.println(newest.subject() + ": " + newest.label() + " " + newest.result() + " since " + newest.at() + ", "
+                + ReportTimes.relative(newest.at(), now));
         line("because", newest.reason());
-        line("next check",
-                newest.nextCheckAt().isAfter(newest.at())
-                        ? newest.nextCheckAt() + ", " + ReportTimes.relative(newest.nextCheckAt(), now)
-                        : "when something changes");
-        line("request", newest.requestId().isEmpty() ? "none" : newest.requestId());
+        switch (newest) {
+            case ActionVerdict verdict -> details(verdict);
+            case OperationProgress progress -> line("request", progress.requestId());
+            case Stop stop -> line("finding", stop.cause().finding());
+        }
         line("policy", newest.policyRevision());
-        line("facts", newest.factAges().isEmpty()
+        decisions.reversed()
+                .stream()
+                .flatMap(decision -> decision instanceof ActionVerdict verdict
+                        ? Stream.of(verdict.gates())
+                        : Stream.empty())
+                .filter(gates -> !gates.isEmpty())
+                .findFirst()
+                .ifPresent(gates -> new GateTable(gates).print(out, now));
+        history(decisions);
+    }
+
+    private void details(ActionVerdict verdict) {
+        var next = verdict.nextCheckAt();
+        line("next check", next == null ? "when something changes" : next + ", " + ReportTimes.relative(next, now));
+        line("request", Objects.requireNonNullElse(verdict.requestId(), "none"));
+        line("facts", verdict.factAges().isEmpty()
                 ? "none known"
-                : newest.factAges()
+                : verdict.factAges()
                         .stream()
                         .map(fact -> fact.group().toLowerCase(Locale.ROOT) + " " + ReportTimes.length(fact.age()))
                         .collect(Collectors.joining(", ")));
-        decisions.reversed()
-                .stream()
-                .filter(decision -> !decision.gates().isEmpty())
-                .findFirst()
-                .ifPresent(decision -> new GateTable(decision.gates()).print(out, now));
-        history(decisions);
     }
 
     private void line(String what, String text) {
@@ -51,8 +65,8 @@ record IncidentReport(PrintWriter out, Instant now) {
     private void history(List<Decision> decisions) {
         var table = new TextTable("AT", "SUBJECT", "ACTION", "VERDICT", "REASON");
         decisions.subList(Math.max(0, decisions.size() - SHOWN), decisions.size())
-                .forEach(decision -> table.row(decision.at().toString(), decision.subject(), decision.action().label(),
-                        decision.verdict().name(), decision.reason()));
+                .forEach(decision -> table.row(decision.at().toString(), decision.subject(), decision.label(),
+                        decision.result(), decision.reason()));
         out.println();
         table.print(out);
     }

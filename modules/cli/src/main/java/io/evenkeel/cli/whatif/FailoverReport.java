@@ -3,7 +3,7 @@ package io.evenkeel.cli.whatif;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.cli.explain.GateTable;
 import io.evenkeel.core.decision.FailoverCheck;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Verdict;
 import java.io.PrintWriter;
 import java.util.List;
 
@@ -29,7 +29,7 @@ record FailoverReport(PrintWriter out, AsOf asOf) {
     }
 
     private static String reason(FailoverCheck check) {
-        return check.decision().verdict() == Decision.Verdict.ACT && !check.isYes()
+        return check.decision().verdict() == Verdict.ACT && !check.isYes()
                 ? check.problems().getFirst()
                 : check.decision().reason();
     }
@@ -39,9 +39,8 @@ record FailoverReport(PrintWriter out, AsOf asOf) {
         return switch (decision.verdict()) {
             case ACT -> check.isYes() ? "yes" : "no";
             case DRY_RUN -> "no, dry run";
-            case WAIT ->
-                decision.nextCheckAt().isAfter(decision.at()) ? "not before " + decision.nextCheckAt() : "not yet";
-            case REFUSE, CLOSED, IN_PROGRESS, OVERDUE, DONE -> "no";
+            case WAIT -> decision.nextCheckAt() != null ? "not before " + decision.nextCheckAt() : "not yet";
+            case REFUSE, CLOSED -> "no";
         };
     }
 }

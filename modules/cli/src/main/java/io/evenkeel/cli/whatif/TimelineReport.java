@@ -38,7 +38,7 @@ record TimelineReport(PrintWriter out, AsOf asOf) {
                 case Moved(var after, var subject, var from, var to, var reason) ->
                     table.row(time(after), subject, from + " -> " + to, reason);
                 case Decided(var after, var decision) -> table.row(time(after), decision.subject(),
-                        decision.action().label() + " " + decision.verdict(), decision.reason());
+                        decision.label() + " " + decision.result(), decision.reason());
             }
         }
         if (table.isEmpty()) {

@@ -11,8 +11,8 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.probe.ClusterView;
@@ -162,7 +162,7 @@ final class LostStateFaultIT {
                 .faults()
                 .values()
                 .stream()
-                .anyMatch(fault -> fault.judgement().verdict() == Decision.Verdict.DRY_RUN));
+                .anyMatch(fault -> fault.judgement().verdict() == Verdict.DRY_RUN));
         assertThat(moves()).isZero();
 
         PipelineBench.arm(config);
@@ -248,7 +248,7 @@ final class LostStateFaultIT {
         var present = fleet.decision();
         return present.failover(present.policies().decision().services().getFirst())
                 .decision()
-                .verdict() == Decision.Verdict.ACT;
+                .verdict() == Verdict.ACT;
     }
 
     private void lose(List<TopicSpec> lost) throws Exception {

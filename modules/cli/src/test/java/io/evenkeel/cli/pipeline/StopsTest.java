@@ -7,6 +7,7 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -115,7 +116,8 @@ final class StopsTest {
     /** Lets time pass until the newest decision about the subject names this gate. */
     private Decision blocked(String subject, String gate) {
         pipeline.passUntil(() -> assertThat(decisions(subject)).last()
-                .matches(decision -> decision.isDecidedBy(GateName.parse(gate).orElseThrow()), gate));
+                .matches(decision -> decision instanceof ActionVerdict verdict
+                        && verdict.isDecidedBy(GateName.parse(gate).orElseThrow()), gate));
         return decisions(subject).getLast();
     }
 

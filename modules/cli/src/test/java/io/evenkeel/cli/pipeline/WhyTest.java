@@ -8,8 +8,9 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.testing.SampleAlerts;
 import java.io.IOException;
@@ -64,16 +65,15 @@ final class WhyTest {
         // The cluster was DEGRADED before it FAILED, so the alert began before the incident that was decided on.
         pipeline.publish(TOPICS.alerts(), SampleAlerts.failed());
         var gate = new GateAnswer(GateName.APPROVAL, GateAnswer.Answer.WAIT, "a person must approve it");
-        pipeline.publish(TOPICS.decisions(), new Decision("primary@1795342504000000", "search", Action.FAIL_OVER,
-                Decision.Verdict.WAIT, "approval", List.of(gate), "", SampleAlerts.T0, SampleAlerts.T0, 2, "r1"));
+        pipeline.publish(TOPICS.decisions(), new ActionVerdict("primary@1795342504000000", "search", Action.FAIL_OVER,
+                Verdict.WAIT, "approval", List.of(gate), SampleAlerts.T0, 2, "r1"));
         assertThat(pipeline.call(0, "why " + SampleAlerts.INCIDENT)).contains("a person must approve it");
         assertThat(pipeline.call(0, "approve " + SampleAlerts.INCIDENT + " --reason r"))
                 .contains("failover of search is approved");
 
         // An alert can outlast a failure. A command that names the first one must not approve the next.
-        pipeline.publish(TOPICS.decisions(),
-                new Decision(SampleAlerts.INCIDENT, "search", Action.FAIL_OVER, Decision.Verdict.CLOSED,
-                        "the first failure", List.of(gate), "", SampleAlerts.T0, SampleAlerts.T0, 2, "r1"));
+        pipeline.publish(TOPICS.decisions(), new ActionVerdict(SampleAlerts.INCIDENT, "search", Action.FAIL_OVER,
+                Verdict.CLOSED, "the first failure", List.of(gate), SampleAlerts.T0, 2, "r1"));
         assertThat(pipeline.call(2, "approve " + SampleAlerts.INCIDENT + " --reason r"))
                 .contains("nothing waits for approval of search: the first failure");
     }

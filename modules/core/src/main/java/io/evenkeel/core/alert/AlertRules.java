@@ -4,8 +4,10 @@ import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
@@ -59,7 +61,9 @@ public final class AlertRules {
     private void apply(AlertInput input) {
         switch (input) {
             case AlertInput.Shared(var shared) -> apply(shared);
-            case AlertInput.Decided(var decision) -> onDecision(decision);
+            case AlertInput.Decided(ActionVerdict verdict) -> onVerdict(verdict);
+            case AlertInput.Decided(OperationProgress progress) -> onProgress(progress);
+            case AlertInput.Decided(Stop stop) -> new StopAlerts(step).on(stop);
             case AlertInput.ServiceMoved(var status) -> {
                 new TrafficAlerts(step).on(status);
                 // DECISION repeats each state.
@@ -126,22 +130,15 @@ public final class AlertRules {
         }
     }
 
-    private void onDecision(Decision decision) {
-        new ObserverAlerts(step).requested(decision);
-        var operationStep = decision.step();
-        if (operationStep != null && decision.verdict() != Decision.Verdict.ACT) {
-            onProgress(decision, operationStep.stage());
+    /** The person who gives an order sees its verdict, so that needs no alert. */
+    private void onVerdict(ActionVerdict verdict) {
+        if (verdict.answersOrder()) {
             return;
         }
-        switch (decision.action()) {
-            case REPLACE_INSTANCE -> new NodeAlerts(step).on(decision);
-            case FAIL_OVER -> {
-                switch (decision.verdict()) {
-                    case IN_PROGRESS, OVERDUE, DONE -> new TrafficAlerts(step).on(decision);
-                    case ACT, DRY_RUN, WAIT, REFUSE, CLOSED -> new ClusterAlerts(step).on(decision);
-                }
-            }
-            case ZONAL_SHIFT, FREEZE -> new StopAlerts(step).on(decision);
+        new ObserverAlerts(step).requested(verdict);
+        switch (verdict.action()) {
+            case REPLACE_INSTANCE -> new NodeAlerts(step).on(verdict);
+            case FAIL_OVER -> new ClusterAlerts(step).on(verdict);
         }
     }
 
@@ -175,13 +172,14 @@ public final class AlertRules {
     }
 
     /** An operation has no alert of its own before AWS has accepted its change. */
-    private void onProgress(Decision decision, OperationStep.Stage stage) {
+    private void onProgress(OperationProgress progress) {
+        var stage = progress.step().stage();
         if (stage == OperationStep.Stage.CLEAN_UP) {
-            new CleanupAlerts(step).on(decision);
-        } else if (stage == OperationStep.Stage.FOLLOW && decision.action() == Action.FAIL_OVER) {
-            new TrafficAlerts(step).on(decision);
+            new CleanupAlerts(step).on(progress);
+        } else if (stage == OperationStep.Stage.FOLLOW && progress.action() == Action.FAIL_OVER) {
+            new TrafficAlerts(step).on(progress);
         } else if (stage == OperationStep.Stage.FOLLOW) {
-            new NodeAlerts(step).on(decision);
+            new NodeAlerts(step).on(progress);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.state.Comparisons;
 import io.evenkeel.core.decision.state.HealthWatermarks;
@@ -21,6 +22,7 @@ public final class AlertState {
     private final Table<KnownVantage> vantages = tables.table("vantage", KnownVantage.class);
     private final Table<ServiceStatus> services = tables.table("service", ServiceStatus.class);
     private final Table<KnownDecision> decisions = tables.table("decision", KnownDecision.class);
+    private final Table<OperationProgress> replacements = tables.table("replacement", OperationProgress.class);
 
     private final Table<KnownMove> moves = tables.table("move", KnownMove.class);
     private final Table<Instant> begun = tables.table("begun", Instant.class);
@@ -87,6 +89,11 @@ public final class AlertState {
     /** By {@code cluster/node}, or {@code service@cluster} for a failover away from this cluster. */
     Table<KnownDecision> decisions() {
         return decisions;
+    }
+
+    /** The replacements that AWS has accepted and that have not ended, by {@code cluster/node}. */
+    Table<OperationProgress> replacements() {
+        return replacements;
     }
 
     /** By service id. */

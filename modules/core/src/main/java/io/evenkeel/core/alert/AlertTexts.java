@@ -5,7 +5,7 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
@@ -75,23 +75,23 @@ final class AlertTexts {
                 pagers.stream().sorted().limit(1).map(Remedy.TestChannel::new).toList());
     }
 
-    static AlertText incomplete(NodeId node, KnownDecision progress) {
-        boolean isOverdue = progress.verdict() == Decision.Verdict.OVERDUE;
+    static AlertText incomplete(NodeId node, OperationProgress progress) {
+        boolean isOverdue = progress.status() == OperationProgress.Status.OVERDUE;
         return AlertText.of(
                 node + (isOverdue
                         ? " was replaced, but no new node has come up"
                         : " is being replaced. The new node is not up yet"),
-                List.of(progress.blocks().getFirst().detail(),
+                List.of(progress.reason(),
                         "Evenkeel replaces no other node of " + node.cluster() + " until the new node is UP"),
                 isOverdue ? List.of(new Remedy.ExplainIncident(progress.incident())) : List.of());
     }
 
-    static AlertText following(Decision decision) {
+    static AlertText following(OperationProgress progress) {
         return AlertText.of(
-                decision.verdict() == Decision.Verdict.OVERDUE
-                        ? "clients of " + decision.subject() + " do not reach its active cluster"
-                        : decision.subject() + " has moved. Clients follow when their DNS entry expires",
-                new Remedy.Explain(new Subject.Named(decision.subject())), decision.reason());
+                progress.status() == OperationProgress.Status.OVERDUE
+                        ? "clients of " + progress.subject() + " do not reach its active cluster"
+                        : progress.subject() + " has moved. Clients follow when their DNS entry expires",
+                new Remedy.Explain(new Subject.Named(progress.subject())), progress.reason());
     }
 
     static AlertText notReady(TrafficCheck check) {
@@ -122,9 +122,9 @@ final class AlertTexts {
                                 + (nodes.size() > NAMED_NODES ? ", and more" : ""));
     }
 
-    static AlertText impaired(Decision decision, StopCause stop) {
+    static AlertText impaired(String incident, StopCause stop) {
         String zone = stop.scope();
-        return AlertText.of("a whole zone fails: " + stop.finding(), new Remedy.ExplainIncident(decision.incident()),
+        return AlertText.of("a whole zone fails: " + stop.finding(), new Remedy.ExplainIncident(incident),
                 "Evenkeel replaces no node in " + zone, resume(new Subject.Zone(zone)),
                 "Consider moving traffic out of the zone by hand (zonal shift)");
     }
@@ -133,10 +133,9 @@ final class AlertTexts {
         return "If the instances are lost, let Evenkeel replace them: " + CommandLine.of(new Remedy.Resume(subject));
     }
 
-    static AlertText braked(Decision decision, StopCause stop) {
+    static AlertText braked(String incident, StopCause stop) {
         return AlertText.of("Evenkeel has stopped all replacements: " + stop.finding(),
-                new Remedy.ExplainIncident(decision.incident()),
-                "Services still fail over. No node is replaced until you run: "
+                new Remedy.ExplainIncident(incident), "Services still fail over. No node is replaced until you run: "
                         + CommandLine.of(new Remedy.Release(StandingOrder.Kind.BRAKE, Subject.EVERYTHING, null)));
     }
 

@@ -5,8 +5,7 @@ import io.evenkeel.core.action.Command.ClusterTask;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.remedy.Remedy;
@@ -39,22 +38,22 @@ final class CleanupAlerts {
         }
     }
 
-    /** @param decision about a clean-up */
-    void on(Decision decision) {
-        String subject = decision.subject() + "/clean-up";
-        if (decision.verdict() == Verdict.OVERDUE) {
-            boolean blocksWrites = decision.step() == OperationStep.UNBLOCKING;
+    /** @param progress of a clean-up */
+    void on(OperationProgress progress) {
+        String subject = progress.subject() + "/clean-up";
+        if (progress.status() == OperationProgress.Status.OVERDUE) {
+            boolean blocksWrites = progress.step() == OperationStep.UNBLOCKING;
             var labels = blocksWrites
-                    ? Labels.of(AlertName.CLEANUP_OVERDUE, Labels.SERVICE, decision.subject())
+                    ? Labels.of(AlertName.CLEANUP_OVERDUE, Labels.SERVICE, progress.subject())
                     : Labels.of(AlertName.CLEANUP_OVERDUE, Labels.CLUSTER,
-                            NodeId.parse(decision.subject()).cluster().value());
+                            NodeId.parse(progress.subject()).cluster().value());
             String title = blocksWrites
-                    ? "Writes of " + decision.subject() + " may fail: Evenkeel cannot remove its write block"
-                    : "Evenkeel cannot remove its allocation exclusion of " + decision.subject();
+                    ? "Writes of " + progress.subject() + " may fail: Evenkeel cannot remove its write block"
+                    : "Evenkeel cannot remove its allocation exclusion of " + progress.subject();
             report(subject, blocksWrites ? Severity.PAGE : Severity.WARN, labels, AlertText.of(title,
-                    new Remedy.ExplainIncident(decision.incident()), "Evenkeel keeps trying", decision.reason()));
-        } else if (decision.verdict() != Verdict.IN_PROGRESS) {
-            step.resolve(subject, decision.reason());
+                    new Remedy.ExplainIncident(progress.incident()), "Evenkeel keeps trying", progress.reason()));
+        } else if (progress.status().isEnd()) {
+            step.resolve(subject, progress.reason());
         }
     }
 

@@ -6,7 +6,7 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -61,7 +61,7 @@ final class ClusterAlerts {
     }
 
     /** @param decision about the failover of a service */
-    void on(Decision decision) {
+    void on(ActionVerdict decision) {
         var cluster = new ClusterId(IncidentId.parse(decision.incident()).orElseThrow().subject());
         String key = decision.subject() + "@" + cluster;
         switch (decision.verdict()) {
@@ -70,9 +70,7 @@ final class ClusterAlerts {
                 state.decisions().put(key, KnownDecision.of(decision, known == null ? "" : known.attempt()));
             }
             case CLOSED -> state.decisions().remove(key);
-            case IN_PROGRESS, OVERDUE, DONE -> {
-                // The state of the service shows it.
-            }
+
         }
         update(cluster);
     }

@@ -1,9 +1,9 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.action.GateName;
-import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.text.Times;
 import java.time.Instant;
 import java.util.Comparator;
@@ -29,7 +29,7 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
         blocks = List.copyOf(blocks);
     }
 
-    static KnownDecision of(Decision decision, String attempt) {
+    static KnownDecision of(ActionVerdict decision, String attempt) {
         var blocks = decision.gates().stream().filter(gate -> !gate.isYes()).toList();
         boolean isUnexplained = blocks.isEmpty() && decision.verdict() != Verdict.ACT;
         return new KnownDecision(decision.incident(), decision.verdict(),

@@ -5,7 +5,8 @@ import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import java.time.Duration;
@@ -15,7 +16,6 @@ import java.util.Objects;
 /** The alerts about nodes. A node has one alert, whatever its state. */
 final class NodeAlerts {
 
-    private static final String PROGRESS = "/progress";
     private static final String LEFT = "left/";
     private static final String RETURNED = "returned/";
     private static final Duration LEFT_FOR = Duration.ofHours(1);
@@ -143,7 +143,7 @@ final class NodeAlerts {
     }
 
     /** @param decision about the replacement of a node */
-    void on(Decision decision) {
+    void on(ActionVerdict decision) {
         String subject = decision.subject();
         switch (decision.verdict()) {
             case ACT, DRY_RUN, WAIT, REFUSE -> {
@@ -153,18 +153,25 @@ final class NodeAlerts {
                 }
             }
             case CLOSED -> state.decisions().remove(subject);
-            case IN_PROGRESS, OVERDUE -> state.decisions().put(subject + PROGRESS, KnownDecision.of(decision, ""));
-            case DONE -> {
-                state.decisions().remove(subject + PROGRESS);
-                resolve(subject, decision.reason());
-            }
+        }
+        update(subject);
+    }
+
+    /** @param progress of a replacement that AWS has accepted */
+    void on(OperationProgress progress) {
+        String subject = progress.subject();
+        if (progress.status().isEnd()) {
+            state.replacements().remove(subject);
+            resolve(subject, progress.reason());
+        } else {
+            state.replacements().put(subject, progress);
         }
         update(subject);
     }
 
     /** While the old node is gone and the new one is not UP, the alert stays. */
     private void resolve(String subject, String reason) {
-        if (!state.nodes().contains(subject) && !state.decisions().contains(subject + PROGRESS)) {
+        if (!state.nodes().contains(subject) && !state.replacements().contains(subject)) {
             step.resolve(subject, reason);
         }
     }
@@ -179,7 +186,7 @@ final class NodeAlerts {
     }
 
     void update(String subject) {
-        var progress = state.decisions().get(subject + PROGRESS);
+        var progress = state.replacements().get(subject);
         var node = state.nodes().get(subject);
         if (progress != null) {
             reportProgress(NodeId.parse(subject), progress);
@@ -188,8 +195,8 @@ final class NodeAlerts {
         }
     }
 
-    private void reportProgress(NodeId node, KnownDecision progress) {
-        boolean isOverdue = progress.verdict() == Decision.Verdict.OVERDUE;
+    private void reportProgress(NodeId node, OperationProgress progress) {
+        boolean isOverdue = progress.status() == OperationProgress.Status.OVERDUE;
         step.report(new Problem(node.toString(), progress.incident(), isOverdue ? Severity.PAGE : Severity.WARN, Labels
                 .of(AlertName.REPLACEMENT_INCOMPLETE, Labels.CLUSTER, node.cluster().value(), Labels.NODE, node.name()),
                 AlertTexts.incomplete(node, progress), step.now()));

@@ -2,8 +2,8 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.evenkeel.core.alert;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.VantageState;
@@ -68,9 +68,9 @@ final class ObserverAlerts {
     }
 
     /** An action was requested: a process must report what comes of it. */
-    void requested(Decision decision) {
-        if (decision.verdict() == Decision.Verdict.ACT && !decision.requestId().isEmpty()) {
-            state.begun().put(REQUEST + decision.requestId(), step.now());
+    void requested(ActionVerdict verdict) {
+        if (verdict.requestId() != null) {
+            state.begun().put(REQUEST + verdict.requestId(), step.now());
         }
     }
 

@@ -3,11 +3,10 @@ package io.evenkeel.core.alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.health.event.NodeState;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -24,36 +23,34 @@ final class StopAlerts {
     }
 
     /** Something stops actions, or no longer does. */
-    void on(Decision decision) {
-        if (decision.verdict() == Decision.Verdict.CLOSED) {
-            step.resolve(decision.subject(), decision.reason());
+    void on(Stop stop) {
+        if (stop.status() == Stop.Status.ENDED) {
+            step.resolve(stop.subject(), stop.reason());
             return;
         }
-        var stop = Objects.requireNonNull(decision.stop(), "a decision that stops actions must have a cause");
-        String scope = stop.scope();
-        switch (stop.kind()) {
-            case STORM -> raiseSoon(decision, Labels.of(AlertName.STORM, Labels.CLUSTER, scope),
-                    AlertTexts.storm(stop,
+        var cause = stop.cause();
+        String scope = cause.scope();
+        switch (cause.kind()) {
+            case STORM -> raiseSoon(stop, Labels.of(AlertName.STORM, Labels.CLUSTER, scope),
+                    AlertTexts.storm(cause,
                             failing().map(KnownNode::node)
                                     .filter(node -> node.cluster().value().equals(scope))
                                     .map(NodeId::name)
                                     .toList()));
-            case ZONE -> raiseSoon(decision, zoneLabels(scope), AlertTexts.impaired(decision, stop));
-            case BRAKE ->
-                raise(decision, Severity.PAGE, Labels.of(AlertName.BRAKE_TRIPPED), AlertTexts.braked(decision, stop));
-            case RULE_ERROR -> raise(decision, Severity.PAGE, Labels.of(AlertName.RULE_ERROR, Labels.CLUSTER, scope),
-                    AlertTexts.ruleError(scope, stop.finding()));
-            case FACTS_MISSING ->
-                raise(decision, Severity.WARN, Labels.of(AlertName.FACTS_MISSING, Labels.CLUSTER, scope),
-                        AlertTexts.factsMissing(scope, stop.finding()));
+            case ZONE -> raiseSoon(stop, zoneLabels(scope), AlertTexts.impaired(stop.incident(), cause));
+            case BRAKE -> raise(stop, Severity.PAGE, Labels.of(AlertName.BRAKE_TRIPPED),
+                    AlertTexts.braked(stop.incident(), cause));
+            case RULE_ERROR -> raise(stop, Severity.PAGE, Labels.of(AlertName.RULE_ERROR, Labels.CLUSTER, scope),
+                    AlertTexts.ruleError(scope, cause.finding()));
+            case FACTS_MISSING -> raise(stop, Severity.WARN, Labels.of(AlertName.FACTS_MISSING, Labels.CLUSTER, scope),
+                    AlertTexts.factsMissing(scope, cause.finding()));
         }
     }
 
-    private void raiseSoon(Decision decision, SortedMap<String, String> labels, AlertText text) {
-        var open = step.state().open().get(decision.subject());
-        var since = open == null ? decision.at() : open.alert().since();
-        step.report(new Problem(decision.subject(), decision.incident(), step.pageUnlessExplained(since), labels, text,
-                since));
+    private void raiseSoon(Stop stop, SortedMap<String, String> labels, AlertText text) {
+        var open = step.state().open().get(stop.subject());
+        var since = open == null ? stop.at() : open.alert().since();
+        step.report(new Problem(stop.subject(), stop.incident(), step.pageUnlessExplained(since), labels, text, since));
     }
 
     /** Nothing greater explains these storms and impaired zones. */
@@ -69,8 +66,8 @@ final class StopAlerts {
                         AlertText.of(alert), alert.since())));
     }
 
-    private void raise(Decision decision, Severity severity, SortedMap<String, String> labels, AlertText text) {
-        step.report(new Problem(decision.subject(), decision.incident(), severity, labels, text, decision.at()));
+    private void raise(Stop stop, Severity severity, SortedMap<String, String> labels, AlertText text) {
+        step.report(new Problem(stop.subject(), stop.incident(), severity, labels, text, stop.at()));
     }
 
     /** The alert ends when the nodes are back. DECISION still blocks replacements until its cool-down ends. */

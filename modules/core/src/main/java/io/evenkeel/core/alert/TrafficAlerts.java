@@ -3,7 +3,7 @@ package io.evenkeel.core.alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.Regions;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
@@ -24,16 +24,16 @@ final class TrafficAlerts {
         this.step = step;
     }
 
-    /** @param decision about a failover that AWS has accepted */
-    void on(Decision decision) {
-        String subject = decision.subject() + "/progress";
-        if (decision.verdict() == Decision.Verdict.DONE || decision.verdict() == Decision.Verdict.REFUSE) {
-            step.resolve(subject, decision.reason());
+    /** @param progress of a failover that AWS has accepted */
+    void on(OperationProgress progress) {
+        String subject = progress.subject() + "/progress";
+        if (progress.status().isEnd()) {
+            step.resolve(subject, progress.reason());
         } else {
             step.report(new Problem(subject, new IncidentId(subject, step.now()).toString(),
-                    decision.verdict() == Decision.Verdict.OVERDUE ? Severity.PAGE : Severity.WARN,
-                    Labels.of(AlertName.FAILOVER_INCOMPLETE, Labels.SERVICE, decision.subject()),
-                    AlertTexts.following(decision), step.now()));
+                    progress.status() == OperationProgress.Status.OVERDUE ? Severity.PAGE : Severity.WARN,
+                    Labels.of(AlertName.FAILOVER_INCOMPLETE, Labels.SERVICE, progress.subject()),
+                    AlertTexts.following(progress), step.now()));
         }
     }
 

@@ -6,7 +6,7 @@ import io.evenkeel.core.action.Command.ClusterTask;
 import io.evenkeel.core.action.Command.ClusterTask.Kind;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.operation.Operation.Cleanup;
@@ -51,7 +51,8 @@ final class CleanupRules {
                     .noneMatch(cleanup -> cleanup.command().cluster().equals(block.cluster()))) {
                 var cause = new OperationCause.Observed(block.incident(), block.cluster() + " must accept writes");
                 var cleanup = unblock(cause, block.service(), block.cluster());
-                step.report(cleanup, Verdict.IN_PROGRESS, cleanup.step().text() + " from " + block.cluster());
+                step.report(cleanup, OperationProgress.Status.IN_PROGRESS,
+                        cleanup.step().text() + " from " + block.cluster());
             }
         }
     }
@@ -67,7 +68,7 @@ final class CleanupRules {
     void removeExclusion(Replacement ended) {
         var task = new ClusterTask(Kind.REMOVE_EXCLUSION, ended.command(), ended.drainedNodeId());
         var cleanup = start(ended.id() + "/clean-up", ended.cause(), task, OperationStep.REMOVING_EXCLUSION);
-        step.report(cleanup, Verdict.IN_PROGRESS, cleanup.step().text());
+        step.report(cleanup, OperationProgress.Status.IN_PROGRESS, cleanup.step().text());
     }
 
     private Cleanup start(String id, OperationCause cause, ClusterTask task, OperationStep only) {
@@ -80,7 +81,7 @@ final class CleanupRules {
     void yieldToSwitch(ServiceId service) {
         unblocking(service).forEach(cleanup -> {
             step.state().operations().remove(cleanup.id());
-            step.report(cleanup, Verdict.REFUSE, "a switch of " + service + " has begun");
+            step.report(cleanup, OperationProgress.Status.GIVEN_UP, "a switch of " + service + " has begun");
         });
     }
 
@@ -99,7 +100,7 @@ final class CleanupRules {
             end(cleanup, cluster + " is retired");
         } else if (progress.isPastDeadline(step.now()) && !progress.reportedOverdue()) {
             step.state().put(cleanup.with(progress.overdue()));
-            step.report(cleanup, Verdict.OVERDUE,
+            step.report(cleanup, OperationProgress.Status.OVERDUE,
                     progress.finding().isEmpty() ? "no process has carried it out" : progress.finding());
         }
     }
@@ -109,7 +110,7 @@ final class CleanupRules {
         if (cleanup.command().change() instanceof Command.FailOver move) {
             step.state().writeBlocks().remove(WriteBlock.key(move.service(), move.to()));
         }
-        step.report(cleanup, Verdict.DONE, reason);
+        step.report(cleanup, OperationProgress.Status.DONE, reason);
     }
 
     private Stream<Cleanup> unblocking(ServiceId service) {

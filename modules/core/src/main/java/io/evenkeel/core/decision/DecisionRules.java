@@ -2,7 +2,7 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
@@ -131,7 +131,7 @@ public final class DecisionRules {
         }
         var isolation = new Isolation(cluster, error, step.now());
         step.state().isolations().put(cluster.value(), isolation);
-        step.publish(isolation.incident(), isolation.cause(), Decision.Verdict.ACT, "a rule of Evenkeel failed for "
+        step.publish(isolation.incident(), isolation.cause(), Stop.Status.IMPOSED, "a rule of Evenkeel failed for "
                 + cluster + ": " + error + "; it does nothing there until: " + CommandLine.of(isolation.remedy()));
     }
 }

@@ -2,9 +2,9 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
-import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
@@ -49,8 +49,8 @@ final class DecisionStep {
         outputs.add(output);
     }
 
-    void publish(String incident, StopCause stop, Verdict verdict, String reason) {
-        publish(Decision.ofStop(incident, stop, verdict, reason, now, policy.revision()));
+    void publish(String incident, StopCause cause, Stop.Status status, String reason) {
+        publish(new Stop(incident, cause, status, reason, now, policy.revision()));
     }
 
     void publish(Decision decision) {
@@ -65,7 +65,7 @@ final class DecisionStep {
     void begin(Operation operation, OperationStep next, Instant deadline) {
         var begun = operation.with(operation.progress().at(next, deadline));
         state.put(begun);
-        report(begun, Verdict.IN_PROGRESS, next.text());
+        report(begun, OperationProgress.Status.IN_PROGRESS, next.text());
     }
 
     /** Repeats the request of the step after a pause. Publishes what it found if that is new. */
@@ -73,7 +73,11 @@ final class DecisionStep {
         var progress = operation.progress();
         state.put(operation.with(progress.retriedAt(now.plus(pause), finding)));
         if (!finding.equals(progress.finding())) {
-            report(operation, progress.reportedOverdue() ? Verdict.OVERDUE : Verdict.IN_PROGRESS, finding);
+            report(operation,
+                    progress.reportedOverdue()
+                            ? OperationProgress.Status.OVERDUE
+                            : OperationProgress.Status.IN_PROGRESS,
+                    finding);
         }
     }
 
@@ -83,15 +87,10 @@ final class DecisionStep {
     }
 
     /** Publishes how far an operation has come. */
-    void report(Operation operation, Verdict verdict, String reason) {
-        report(operation, verdict, reason, List.of());
-    }
-
-    void report(Operation operation, Verdict verdict, String reason, List<GateAnswer> gates) {
+    void report(Operation operation, OperationProgress.Status status, String reason) {
         var command = operation.command();
-        publish(new Decision(operation.cause().incident(), command.subject(), command.action(), verdict, reason, gates,
-                operation.id(), now, now, operation.cause().transitionVersion(), policy.revision(), List.of(),
-                operation.step(), null));
+        publish(new OperationProgress(operation.cause().incident(), command.subject(), command.action(), operation.id(),
+                operation.step(), status, reason, now, policy.revision()));
     }
 
     /** Makes all changes and outputs of this part, or none if it throws. */

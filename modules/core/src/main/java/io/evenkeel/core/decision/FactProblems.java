@@ -1,7 +1,7 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.state.MissingFacts;
 import io.evenkeel.core.facts.KnownFacts;
@@ -49,7 +49,7 @@ final class FactProblems {
         boolean lasts = missing.reported() || (works && !step.now().isBefore(missing.since().plus(LASTS)));
         var next = missing.with(problem, lasts);
         if (lasts && !(missing.reported() && missing.problem().equals(problem))) {
-            step.publish(next.incident(), next.cause(), Verdict.ACT, problem);
+            step.publish(next.incident(), next.cause(), Stop.Status.IMPOSED, problem);
         }
         step.state().missingFacts().put(cluster.value(), next);
     }
@@ -65,7 +65,7 @@ final class FactProblems {
         }
         step.state().missingFacts().remove(known.cluster().value());
         if (known.reported()) {
-            step.publish(known.incident(), known.cause(), Verdict.CLOSED, reason);
+            step.publish(known.incident(), known.cause(), Stop.Status.ENDED, reason);
         }
     }
 }

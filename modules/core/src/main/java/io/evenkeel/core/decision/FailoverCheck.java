@@ -2,8 +2,9 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.state.ClusterSituation;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  * @param notChecked what only a change would prove
  */
 public record FailoverCheck(Service service, ClusterId active, ClusterState activeState, ClusterId other,
-        ClusterState otherState, Decision decision, List<String> problems, List<String> notChecked) {
+        ClusterState otherState, ActionVerdict decision, List<String> problems, List<String> notChecked) {
 
     /** Evaluates a copy: the state stays as it is, and nothing is requested. */
     public static FailoverCheck of(DecisionState state, DecisionPolicy policy, Service service, Instant now) {
@@ -69,10 +70,10 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
     }
 
     public boolean isYes() {
-        return decision.verdict() == Decision.Verdict.ACT && problems.isEmpty();
+        return decision.verdict() == Verdict.ACT && problems.isEmpty();
     }
 
-    private static Decision assumed(Decision decided, ClusterSituation cluster) {
+    private static ActionVerdict assumed(ActionVerdict decided, ClusterSituation cluster) {
         var gates = decided.gates()
                 .stream()
                 .map(gate -> gate.gate() == GateName.EVIDENCE && gate.isYes()
@@ -81,14 +82,13 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
                                         + " vantages see it; it is " + cluster.state() + " now")
                         : gate)
                 .toList();
-        return new Decision(decided.incident(), decided.subject(), decided.action(), decided.verdict(),
+        return new ActionVerdict(decided.incident(), decided.subject(), decided.action(), decided.verdict(),
                 decided.reason(), gates, decided.requestId(), decided.at(), decided.nextCheckAt(),
-                decided.transitionVersion(), decided.policyRevision(), decided.factAges(), decided.step(),
-                decided.stop());
+                decided.transitionVersion(), decided.policyRevision(), decided.factAges());
     }
 
-    private static Stream<Decision> decided(DecisionOutput output) {
-        return output instanceof DecisionOutput.Decided(var decision) ? Stream.of(decision) : Stream.empty();
+    private static Stream<ActionVerdict> decided(DecisionOutput output) {
+        return output instanceof DecisionOutput.Decided(ActionVerdict verdict) ? Stream.of(verdict) : Stream.empty();
     }
 
     private static ClusterTransition failed(ClusterSituation cluster, DecisionPolicy policy, Instant now) {

@@ -4,10 +4,10 @@ import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.GateName;
-import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.GateAnswer.Answer;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.Fault;
@@ -120,9 +120,9 @@ final class Faults {
         }
         if (using.isEmpty()) {
             var gate = new GateAnswer(GateName.SERVICE, Answer.NO, "no service uses cluster " + transition.cluster());
-            step.publish(new Decision(IncidentId.of(transition).toString(), transition.cluster().value(),
-                    Action.FAIL_OVER, Verdict.REFUSE, gate.detail(), List.of(gate), "", step.now(), step.now(),
-                    transition.version(), step.policy().revision()));
+            step.publish(new ActionVerdict(IncidentId.of(transition).toString(), transition.cluster().value(),
+                    Action.FAIL_OVER, Verdict.REFUSE, gate.detail(), List.of(gate), step.now(), transition.version(),
+                    step.policy().revision()));
         }
     }
 
@@ -160,7 +160,7 @@ final class Faults {
 
     private void close(Fault fault, String reason) {
         step.state().faults().remove(fault.key());
-        step.publish(new Decision(fault.incident(), fault.subject(), fault.action(), Verdict.CLOSED, reason, List.of(),
-                "", step.now(), step.now(), fault.version(), step.policy().revision()));
+        step.publish(new ActionVerdict(fault.incident(), fault.subject(), fault.action(), Verdict.CLOSED, reason,
+                List.of(), step.now(), fault.version(), step.policy().revision()));
     }
 }

@@ -3,7 +3,7 @@ package io.evenkeel.core.decision;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.state.ClusterSituation;
 import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.decision.state.Freeze.Kind;
@@ -113,12 +113,12 @@ final class Freezes {
     private void begin(Freeze freeze) {
         step.state().put(freeze);
         switch (freeze.kind()) {
-            case STORM -> publish(freeze, Verdict.ACT,
+            case STORM -> publish(freeze, Stop.Status.IMPOSED,
                     "storm: " + freeze.cause().finding() + "; no node of " + freeze.subject() + " is replaced until "
                             + words(step.policy().safety().storm().coolDown())
                             + " after fewer fail. To replace them now, one by one: "
                             + CommandLine.of(new Remedy.Resume(freeze.orderSubject())));
-            case ZONE -> publish(freeze, Verdict.DRY_RUN, "zone impaired: " + freeze.cause().finding()
+            case ZONE -> publish(freeze, Stop.Status.IMPOSED, "zone impaired: " + freeze.cause().finding()
                     + "; no node there is replaced. " + "Move traffic out of the zone by hand (zonal shift)");
         }
     }
@@ -152,7 +152,7 @@ final class Freezes {
                     } else {
                         step.state().put(resumed);
                     }
-                    publish(freeze, Verdict.CLOSED, "resumed by " + order.by() + ": " + order.reason());
+                    publish(freeze, Stop.Status.ENDED, "resumed by " + order.by() + ": " + order.reason());
                 });
     }
 
@@ -166,12 +166,12 @@ final class Freezes {
                 .forEach(freeze -> {
                     step.state().freezes().remove(freeze.key());
                     if (!freeze.resumed()) {
-                        publish(freeze, Verdict.CLOSED, "few enough nodes fail since " + freeze.calmSince());
+                        publish(freeze, Stop.Status.ENDED, "few enough nodes fail since " + freeze.calmSince());
                     }
                 });
     }
 
-    private void publish(Freeze freeze, Verdict verdict, String reason) {
-        step.publish(freeze.incident(), freeze.cause(), verdict, reason);
+    private void publish(Freeze freeze, Stop.Status status, String reason) {
+        step.publish(freeze.incident(), freeze.cause(), status, reason);
     }
 }

@@ -1,11 +1,12 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.FactAge;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.ActionVerdict;
+import io.evenkeel.core.decision.event.ActionVerdict.FactAge;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.operation.Operation;
@@ -69,7 +70,7 @@ final class GateEvaluator {
             case FAIL_OVER -> step.policy()
                     .service(fault.name())
                     .map(service -> new GateContext.Failover(step.state(), step.policy(), fault, service, step.now()));
-            case ZONAL_SHIFT, FREEZE -> throw new IllegalStateException("no fault leads to " + fault.action());
+
         };
     }
 
@@ -100,8 +101,9 @@ final class GateEvaluator {
             step.state().put(fault, step.state().dryRunsIncluding(fault, step.now()));
         }
         step.state().put(fault.judged(verdict, blocking));
-        var next = deciding.nextCheckAt().isAfter(step.now()) ? deciding.nextCheckAt() : step.now();
-        publish(context, verdict, deciding.gate() + ": " + deciding.detail(), answers, null, next);
+        var next = deciding.nextCheckAt();
+        boolean expires = next.isAfter(step.now()) && next.isBefore(Instant.MAX);
+        publish(context, verdict, deciding.gate() + ": " + deciding.detail(), answers, null, expires ? next : null);
     }
 
     /**
@@ -145,7 +147,7 @@ final class GateEvaluator {
                 step.now());
         step.state().put(tripped);
         step.publish(new DecisionOutput.StandingOrderRaised(tripped));
-        step.publish(brakeIncident(tripped), StopCause.brake(tripped.reason()), Verdict.ACT, "brake tripped: "
+        step.publish(brakeIncident(tripped), StopCause.brake(tripped.reason()), Stop.Status.IMPOSED, "brake tripped: "
                 + tripped.reason() + "; Evenkeel replaces no node until: " + CommandLine.of(tripped.remedy()));
         return true;
     }
@@ -173,16 +175,16 @@ final class GateEvaluator {
                 new SwitchRules(step).start(id, cause, failover, false, DecisionPolicy.ACT_WITHIN);
         };
 
-        publish(context, Verdict.ACT, reason, answers, operation, step.now());
+        publish(context, Verdict.ACT, reason, answers, operation.id(), null);
 
     }
 
     private void publish(GateContext.Automatic context, Verdict verdict, String reason, List<GateAnswer> answers,
-            @Nullable Operation started, Instant nextCheckAt) {
+            @Nullable String requestId, @Nullable Instant nextCheckAt) {
         var fault = context.fault();
-        step.publish(new Decision(fault.incident(), fault.subject(), fault.action(), verdict, reason, answers,
-                started == null ? "" : started.id(), step.now(), nextCheckAt, fault.version(), step.policy().revision(),
-                factAges(fault.cluster()), started == null ? null : started.step(), null));
+        step.publish(new ActionVerdict(fault.incident(), fault.subject(), fault.action(), verdict, reason, answers,
+                requestId, step.now(), nextCheckAt, fault.version(), step.policy().revision(),
+                factAges(fault.cluster())));
     }
 
     private List<FactAge> factAges(ClusterId cluster) {

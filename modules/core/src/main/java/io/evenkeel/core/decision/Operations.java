@@ -5,10 +5,11 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.Mandate;
-import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.ActionVerdict;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.OperationStep.Stage;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.operation.Operation;
@@ -21,6 +22,7 @@ import io.evenkeel.core.order.OneTimeOrder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts the operations that people order, passes outcomes and time to all operations, and publishes their requests.
@@ -57,15 +59,22 @@ final class Operations {
         };
         // The state may have changed since the person saw the plan.
         String risk = operation instanceof Switch move && !move.catchesUp() ? ". Writes may be lost" : "";
-        step.report(operation, Verdict.IN_PROGRESS, reason + risk + ". " + operation.step().text(), plan.gates());
+        publish(order, Verdict.ACT, reason + risk, plan, operation.id());
+        step.report(operation, OperationProgress.Status.IN_PROGRESS, operation.step().text());
     }
 
     private void refuse(OneTimeOrder order, OperationPlan plan) {
         var gate = plan.blocking().orElseThrow();
-        var action = order.kind() == OneTimeOrder.Kind.REPLACE ? Action.REPLACE_INSTANCE : Action.FAIL_OVER;
+
         String reason = "the order of " + order.by() + " is refused. " + gate.gate() + ": " + gate.detail();
-        step.publish(new Decision(order.incident(), order.subject(), action, Verdict.REFUSE, reason, plan.gates(), "",
-                step.now(), step.now(), 0, step.policy().revision(), List.of(), plan.steps().getFirst(), null));
+        publish(order, Verdict.REFUSE, reason, plan, null);
+    }
+
+    private void publish(OneTimeOrder order, Verdict verdict, String reason, OperationPlan plan,
+            @Nullable String requestId) {
+        var action = order.kind() == OneTimeOrder.Kind.REPLACE ? Action.REPLACE_INSTANCE : Action.FAIL_OVER;
+        step.publish(new ActionVerdict(order.incident(), order.subject(), action, verdict, reason, plan.gates(),
+                requestId, step.now(), null, null, step.policy().revision(), List.of()));
     }
 
     void onOutcome(ActionOutcome outcome) {

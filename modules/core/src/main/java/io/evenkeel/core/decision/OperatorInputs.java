@@ -1,6 +1,6 @@
 package io.evenkeel.core.decision;
 
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
@@ -48,7 +48,7 @@ final class OperatorInputs {
         step.state().put(order.releasedAt(step.now()));
         if (held != null && held.activeAt(step.now())) {
             step.state().end(held, step.now());
-            step.publish(GateEvaluator.brakeIncident(held), StopCause.brake(held.reason()), Verdict.CLOSED,
+            step.publish(GateEvaluator.brakeIncident(held), StopCause.brake(held.reason()), Stop.Status.ENDED,
                     "brake released by " + order.by() + ": " + order.reason());
         }
     }
@@ -79,7 +79,7 @@ final class OperatorInputs {
                         || subject.equals(isolation.cluster().value()))
                 .forEach(isolation -> {
                     step.state().isolations().remove(isolation.cluster().value());
-                    step.publish(isolation.incident(), isolation.cause(), Verdict.CLOSED, "released by a person");
+                    step.publish(isolation.incident(), isolation.cause(), Stop.Status.ENDED, "released by a person");
                 });
     }
 

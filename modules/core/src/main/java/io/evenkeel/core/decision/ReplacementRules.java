@@ -2,7 +2,7 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
@@ -186,9 +186,9 @@ final class ReplacementRules {
         String line = what + " (" + command.instanceId() + " in " + command.autoScalingGroup() + "), " + up + " of "
                 + replacement.dataNodes() + " data nodes are UP";
         if (replacement.progress().reportedOverdue()) {
-            step.report(replacement, Verdict.OVERDUE, line + ". " + advice(replacement.step()));
+            step.report(replacement, OperationProgress.Status.OVERDUE, line + ". " + advice(replacement.step()));
         } else {
-            step.report(replacement, Verdict.IN_PROGRESS, line);
+            step.report(replacement, OperationProgress.Status.IN_PROGRESS, line);
         }
     }
 
@@ -239,9 +239,9 @@ final class ReplacementRules {
     private void end(Replacement replacement, String reason) {
         step.state().operations().remove(replacement.id());
         if (isAccepted(replacement) || (isOrdered(replacement) && isRestored(replacement))) {
-            step.report(replacement, Verdict.DONE, reason);
+            step.report(replacement, OperationProgress.Status.DONE, reason);
         } else if (isOrdered(replacement)) {
-            step.report(replacement, Verdict.REFUSE, "given up. " + reason);
+            step.report(replacement, OperationProgress.Status.GIVEN_UP, "given up. " + reason);
         }
         if (!replacement.drainedNodeId().isEmpty()) {
             new CleanupRules(step).removeExclusion(replacement);

@@ -4,7 +4,7 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.operation.Operation.Switch;
@@ -148,8 +148,8 @@ final class SwitchRules {
             new Faults(step).retry(move);
         } else if (late) {
             step.state().put(move.with(move.progress().overdue()));
-            step.report(move, Verdict.OVERDUE, "clients do not reach " + move.command().to() + " after "
-                    + REACHED_WITHIN.toMinutes() + " min: " + whyLate(move));
+            step.report(move, OperationProgress.Status.OVERDUE, "clients do not reach " + move.command().to()
+                    + " after " + REACHED_WITHIN.toMinutes() + " min: " + whyLate(move));
         }
     }
 
@@ -175,7 +175,7 @@ final class SwitchRules {
         new ServiceRules(step).complete(move, reason);
         var next = move.with(move.progress().at(OperationStep.AWAITING_CLIENTS, step.now().plus(REACHED_WITHIN)));
         step.state().put(next);
-        step.report(next, Verdict.IN_PROGRESS, next.step().text() + " to " + move.command().to());
+        step.report(next, OperationProgress.Status.IN_PROGRESS, next.step().text() + " to " + move.command().to());
     }
 
     private String whyLate(Switch move) {
@@ -195,7 +195,7 @@ final class SwitchRules {
         step.state().operations().remove(move.id());
         new ServiceRules(step).giveUp(move, reason);
         if (move.cause() instanceof OperationCause.ByOrder) {
-            step.report(move, Verdict.REFUSE,
+            step.report(move, OperationProgress.Status.GIVEN_UP,
                     "given up, " + move.command().from() + " stays the active cluster. " + reason);
         }
     }
@@ -210,19 +210,19 @@ final class SwitchRules {
 
     /** Clients have reached the active cluster. */
     void complete(ServiceId service, String reason) {
-        end(service, Verdict.DONE, reason);
+        end(service, OperationProgress.Status.DONE, reason);
     }
 
     /** Ends the switch of the service, if it has one. The person who has ordered it must not take that for success. */
     void forget(ServiceId service, String reason) {
         boolean ordered = of(service).filter(move -> move.cause() instanceof OperationCause.ByOrder).isPresent();
-        end(service, ordered ? Verdict.REFUSE : Verdict.DONE, reason);
+        end(service, ordered ? OperationProgress.Status.GIVEN_UP : OperationProgress.Status.DONE, reason);
     }
 
-    private void end(ServiceId service, Verdict verdict, String reason) {
+    private void end(ServiceId service, OperationProgress.Status status, String reason) {
         of(service).ifPresent(move -> {
             step.state().operations().remove(move.id());
-            step.report(move, verdict, reason);
+            step.report(move, status, reason);
         });
     }
 }

@@ -2,7 +2,7 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.operation.Operation.Switch;
@@ -93,7 +93,7 @@ final class TrafficChecks {
         if (move.step() != OperationStep.CHANGED_BACK) {
             var next = move.with(move.progress().at(OperationStep.CHANGED_BACK, step.now()).overdue());
             step.state().put(next);
-            step.report(next, Verdict.OVERDUE,
+            step.report(next, OperationProgress.Status.OVERDUE,
                     next.step().text() + " to " + failed.cluster() + ", which is " + failed.state()
                             + ". Evenkeel does not change it again: move traffic to " + status.active() + " by hand");
         }
@@ -110,7 +110,7 @@ final class TrafficChecks {
                     new Command.FailOver(service.id(), service.primary(), service.standby(), status.version()));
             var next = move.with(move.progress().at(OperationStep.CHANGED_BACK, step.now()).overdue());
             step.state().put(next);
-            step.report(next, Verdict.OVERDUE, "the name leads to " + service.primary() + ", although "
+            step.report(next, OperationProgress.Status.OVERDUE, "the name leads to " + service.primary() + ", although "
                     + service.standby() + " is active. Check that the PRIMARY record follows the metric UsePrimary");
         }
     }

@@ -1,6 +1,7 @@
 package io.evenkeel.core.whatif;
 
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,9 +37,9 @@ public record Timeline(AssumedLoss loss, Instant from, Duration horizon, List<Ev
      * The result for one subject.
      *
      * @param subject cluster id, service id, {@code cluster/node}, or another subject of a decision
-     * @param would {@code replace}, {@code failover}, {@code zonal-shift}, {@code freeze}, {@code be down} or
-     *     {@code nothing}; for a cluster its state, such as {@code be FAILED} or {@code stay HEALTHY}
-     * @param verdict of the newest decision; empty if there is none
+     * @param would {@code replace}, {@code failover}, {@code freeze}, {@code be down} or {@code nothing}; for a cluster
+     *     its state, such as {@code be FAILED} or {@code stay HEALTHY}
+     * @param verdict the verdict or status of the newest decision; empty if there is none
      * @param after time since the loss until this happens, or until time alone may change it; null if neither is known
      * @param stoppedBy the deciding gate and what it found, or the state that causes no action; empty if nothing stops
      *     it
@@ -46,7 +47,7 @@ public record Timeline(AssumedLoss loss, Instant from, Duration horizon, List<Ev
     public record Outlook(String subject, String would, String verdict, @Nullable Duration after, String stoppedBy) {
 
         boolean wouldAct() {
-            return verdict.equals(Decision.Verdict.ACT.name()) || verdict.equals(Decision.Verdict.DRY_RUN.name());
+            return verdict.equals(Verdict.ACT.name()) || verdict.equals(Verdict.DRY_RUN.name());
         }
 
         Outlook but(String more) {

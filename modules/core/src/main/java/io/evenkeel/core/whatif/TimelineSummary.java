@@ -1,7 +1,10 @@
 package io.evenkeel.core.whatif;
 
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.OperationProgress;
+import io.evenkeel.core.decision.event.Stop;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.Fault;
@@ -45,7 +48,7 @@ final class TimelineSummary {
                 case Decided next -> decided.put(next.decision().incident() + " " + next.decision().subject(), next);
             }
         }
-        decided.values().removeIf(last -> last.decision().verdict() == Verdict.CLOSED);
+        decided.values().removeIf(last -> isOver(last.decision()));
     }
 
     /** @param touched ids of clusters */
@@ -79,7 +82,7 @@ final class TimelineSummary {
         var most = decided.values()
                 .stream()
                 .filter(last -> last.decision().subject().equals(id))
-                .min(Comparator.comparing(last -> last.decision().verdict()));
+                .min(Comparator.comparing(last -> rank(last.decision())));
         if (most.isEmpty()) {
             return new Outlook(id, "nothing", "", null, "the active cluster " + active + " is " + stateOf(active));
         }
@@ -91,8 +94,22 @@ final class TimelineSummary {
                 : outlook;
     }
 
+    private static boolean isOver(Decision decision) {
+        return switch (decision) {
+            case ActionVerdict verdict -> verdict.verdict() == Verdict.CLOSED;
+            case OperationProgress _ -> false;
+            case Stop stop -> stop.status() == Stop.Status.ENDED;
+        };
+    }
+
+    /** The progress of an earlier operation counts least. */
+    private static int rank(Decision decision) {
+        return decision instanceof ActionVerdict verdict ? verdict.verdict().ordinal() : Integer.MAX_VALUE;
+    }
+
     private static boolean acts(Decision decision) {
-        return decision.verdict() == Verdict.ACT || decision.verdict() == Verdict.DRY_RUN;
+        return decision instanceof ActionVerdict verdict
+                && (verdict.verdict() == Verdict.ACT || verdict.verdict() == Verdict.DRY_RUN);
     }
 
     private String stateOf(String cluster) {
@@ -109,13 +126,18 @@ final class TimelineSummary {
 
     private Outlook outlook(Decided last) {
         var decision = last.decision();
-        return new Outlook(decision.subject(), decision.action().label(), decision.verdict().name(),
-                acts(decision) ? last.after() : nextCheck(decision),
-                decision.verdict() == Verdict.ACT && !decision.gates().isEmpty() ? "" : decision.reason());
+        var after = switch (decision) {
+            case ActionVerdict verdict -> acts(verdict) ? last.after() : nextCheck(verdict);
+            case OperationProgress _ -> null;
+            case Stop _ -> last.after();
+        };
+        boolean passes = decision instanceof ActionVerdict verdict && verdict.verdict() == Verdict.ACT;
+        return new Outlook(decision.subject(), decision.label(), decision.result(), after,
+                passes ? "" : decision.reason());
     }
 
-    private @Nullable Duration nextCheck(Decision decision) {
-        return decision.nextCheckAt().isAfter(decision.at()) ? Duration.between(from, decision.nextCheckAt()) : null;
+    private @Nullable Duration nextCheck(ActionVerdict verdict) {
+        return verdict.nextCheckAt() == null ? null : Duration.between(from, verdict.nextCheckAt());
     }
 
     /** Decided before the loss, and not changed by it. */

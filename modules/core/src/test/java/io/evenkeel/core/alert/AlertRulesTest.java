@@ -14,11 +14,16 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionWorld;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.OperationProgress;
+import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -224,27 +229,26 @@ class AlertRulesTest {
     @Test
     void aStormPagesUntilItIsClosed() {
         var cause = new StopCause(StopCause.Kind.STORM, "primary", "2 of 5 nodes");
-        var storm = Decision.ofStop("storm/primary@1", cause, Decision.Verdict.ACT, "any words", T0, "r1");
+        var storm = new Stop("storm/primary@1", cause, Stop.Status.IMPOSED, "any words", T0, "r1");
         apply(new AlertInput.Decided(storm));
         tickAfter(Duration.ofSeconds(10));
-        apply(new AlertInput.Decided(
-                Decision.ofStop(storm.incident(), cause, Decision.Verdict.CLOSED, "calm", T0, "r1")));
+        apply(new AlertInput.Decided(new Stop(storm.incident(), cause, Stop.Status.ENDED, "calm", T0, "r1")));
         assertThat(alerts).extracting(Alert::status).containsExactly(Status.FIRING, Status.FIRING, Status.RESOLVED);
         assertThat(alerts.get(0).severity()).as("perhaps the whole cluster has failed").isEqualTo(Severity.INFO);
         assertThat(alerts.get(1).severity()).isEqualTo(Severity.PAGE);
         assertThat(alerts.getFirst().title()).isEqualTo("primary: 2 of 5 nodes. Evenkeel replaces none");
     }
 
-    private void decided(NodeTransition down, Decision.Verdict verdict, GateAnswer... gates) {
-        apply(new AlertInput.Decided(new Decision(IncidentId.of(down).toString(), down.node().toString(),
-                Action.REPLACE_INSTANCE, verdict, "", List.of(gates), "", T0, T0, 1, "r1")));
+    private void decided(NodeTransition down, Verdict verdict, GateAnswer... gates) {
+        apply(new AlertInput.Decided(new ActionVerdict(IncidentId.of(down).toString(), down.node().toString(),
+                Action.REPLACE_INSTANCE, verdict, "", List.of(gates), T0, 1, "r1")));
     }
 
     @Test
     void anActionThatWaitsForApprovalShowsTheCommand() {
         var down = DecisionWorld.transition("d1", NodeState.UP, NodeState.DOWN, T0, 1);
         apply(new AlertInput.Shared(new DecisionInput.NodeChanged(down)));
-        decided(down, Decision.Verdict.WAIT,
+        decided(down, Verdict.WAIT,
                 new GateAnswer(GateName.APPROVAL, GateAnswer.Answer.WAIT, "a person must approve it")
                         .endedBy(new Remedy.Approve("inc-1", null)));
         assertThat(alerts.getLast().title())
@@ -257,36 +261,36 @@ class AlertRulesTest {
         var down = DecisionWorld.transition("d1", NodeState.UP, NodeState.DOWN, T0, 1);
         apply(new AlertInput.Shared(new DecisionInput.NodeChanged(down)));
 
-        decided(down, Decision.Verdict.WAIT, GateAnswer.notYet(GateName.ALLOCATION, "1 delayed"));
+        decided(down, Verdict.WAIT, GateAnswer.notYet(GateName.ALLOCATION, "1 delayed"));
         assertThat(alerts.getLast().title()).contains("Evenkeel replaces it soon");
 
-        decided(down, Decision.Verdict.WAIT, GateAnswer.noData(GateName.ALLOCATION, "too old"));
+        decided(down, Verdict.WAIT, GateAnswer.noData(GateName.ALLOCATION, "too old"));
         assertThat(alerts.getLast().title()).endsWith("NOT replaced: no data: too old");
     }
 
     @Test
     void aReplacementHasAnAlertUntilItHasWorked() {
-        progress(Decision.Verdict.IN_PROGRESS);
+        progress(OperationProgress.Status.IN_PROGRESS);
         assertThat(alerts.getLast().severity()).isEqualTo(Alert.Severity.WARN);
-        progress(Decision.Verdict.OVERDUE);
+        progress(OperationProgress.Status.OVERDUE);
         assertThat(alerts.getLast().severity()).isEqualTo(Alert.Severity.PAGE);
         node("d1", NodeState.DOWN, NodeState.RETIRED);
         assertThat(alerts).hasSize(2);
-        progress(Decision.Verdict.DONE);
+        progress(OperationProgress.Status.DONE);
         assertThat(alerts.getLast().status()).isEqualTo(Alert.Status.RESOLVED);
         assertThat(alerts).extracting(Alert::key).containsOnly("inc-1");
     }
 
-    private void progress(Decision.Verdict verdict) {
-        apply(new AlertInput.Decided(new Decision("inc-1", "primary/d1", Action.REPLACE_INSTANCE, verdict,
-                "AWS launches a new instance", List.of(), "r", T0, T0, 1, "r1")));
+    private void progress(OperationProgress.Status status) {
+        apply(new AlertInput.Decided(new OperationProgress("inc-1", "primary/d1", Action.REPLACE_INSTANCE, "r",
+                OperationStep.LAUNCHING, status, "AWS launches a new instance", T0, "r1")));
     }
 
     @Test
     void aDelayByAwsIsNamedOnceAndPagesWhenEvenkeelStopsTrying() {
         var down = DecisionWorld.transition("d1", NodeState.UP, NodeState.DOWN, T0, 1);
         apply(new AlertInput.Shared(new DecisionInput.NodeChanged(down)));
-        decided(down, Decision.Verdict.ACT);
+        decided(down, Verdict.ACT);
         var request = new ActionRequest("r", IncidentId.of(down).toString(),
                 new Command.ReplaceInstance(down.node(), "g", "i-1"), T0, T0.plusSeconds(300), 1, "r1",
                 "all gates passed");
@@ -297,9 +301,8 @@ class AlertRulesTest {
         assertThat(alerts).hasSize(3);
         assertThat(alerts.getLast().lines()).first().asString().contains("delayed", "ExpiredToken");
         assertThat(alerts.getLast().severity()).isEqualTo(Alert.Severity.WARN);
-        decided(down, Decision.Verdict.REFUSE,
-                new GateAnswer(GateName.ATTEMPTS, GateAnswer.Answer.NO, "tried for 60 min")
-                        .endedBy(new Remedy.Approve("inc-1", null)));
+        decided(down, Verdict.REFUSE, new GateAnswer(GateName.ATTEMPTS, GateAnswer.Answer.NO, "tried for 60 min")
+                .endedBy(new Remedy.Approve("inc-1", null)));
         assertThat(alerts.getLast().severity()).isEqualTo(Alert.Severity.PAGE);
         assertThat(alerts.getLast().command()).isEqualTo("evenkeel approve inc-1 --reason TEXT");
     }
@@ -308,8 +311,8 @@ class AlertRulesTest {
     void aDecisionIsAnotherSequenceOfTheSameAlertUnlessItChangesNothing() {
         var down = DecisionWorld.transition("d1", NodeState.UP, NodeState.DOWN, T0, 1);
         apply(new AlertInput.Shared(new DecisionInput.NodeChanged(down)));
-        decided(down, Decision.Verdict.ACT);
-        decided(down, Decision.Verdict.ACT);
+        decided(down, Verdict.ACT);
+        decided(down, Verdict.ACT);
         assertThat(alerts).extracting(Alert::sequence).containsExactly(1, 2);
         assertThat(alerts.get(1).key()).isEqualTo(alerts.get(0).key());
         assertThat(alerts.get(1).title()).isEqualTo("primary/d1 is down. Evenkeel replaces it now");
@@ -331,7 +334,7 @@ class AlertRulesTest {
     }
 
     private static Decision stop(StopCause.Kind kind, String scope) {
-        return Decision.ofStop("any@1", new StopCause(kind, scope, "seen"), Decision.Verdict.ACT, "stop", T0, "r1");
+        return new Stop("any@1", new StopCause(kind, scope, "seen"), Stop.Status.IMPOSED, "stop", T0, "r1");
     }
 
     @Test
@@ -451,7 +454,7 @@ class AlertRulesTest {
     @EnumSource(GateName.class)
     void aHeadlineSaysNotUnlessTheGateIsBrief(GateName gate) {
         node("d1", NodeState.UP, NodeState.DOWN);
-        decide(Decision.Verdict.WAIT, List.of(GateAnswer.notYet(gate, "its reason")));
+        decide(Verdict.WAIT, List.of(GateAnswer.notYet(gate, "its reason")));
 
         boolean brief = gate == GateName.INPUT_LAG || gate == GateName.ALLOCATION;
         assertThat(alerts.getLast().title()).contains(brief ? "Evenkeel replaces it soon" : "is NOT replaced");
@@ -460,7 +463,7 @@ class AlertRulesTest {
     @Test
     void aHeadlineNamesTheBrakeFileWhileItExists() {
         node("d1", NodeState.UP, NodeState.DOWN);
-        decide(Decision.Verdict.ACT, List.of());
+        decide(Verdict.ACT, List.of());
 
         apply(new AlertInput.Reported(RunProblems.brakeFile("host-1", "/var/BRAKE", true)));
         assertThat(alerts.getLast().title()).contains("is NOT replaced", "/var/BRAKE on host-1");
@@ -468,9 +471,9 @@ class AlertRulesTest {
         assertThat(alerts.getLast().title()).endsWith("Evenkeel replaces it now");
     }
 
-    private void decide(Decision.Verdict verdict, List<GateAnswer> gates) {
-        apply(new AlertInput.Decided(new Decision(alerts.getFirst().key(), "primary/d1", Action.REPLACE_INSTANCE,
-                verdict, "because", gates, "", T0, T0, 1, "r1")));
+    private void decide(Verdict verdict, List<GateAnswer> gates) {
+        apply(new AlertInput.Decided(new ActionVerdict(alerts.getFirst().key(), "primary/d1", Action.REPLACE_INSTANCE,
+                verdict, "because", gates, T0, 1, "r1")));
     }
 
     @Test

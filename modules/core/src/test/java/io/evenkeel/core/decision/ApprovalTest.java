@@ -87,7 +87,7 @@ class ApprovalTest {
                 new DecisionPolicy(policy.revision(), true, policy.actAfter(), policy.standbyProof(), policy.coolDown(),
                         policy.replaceWithin(), policy.maxAttempts(), policy.failover(), services, policy.safety()));
         asked.cluster(PRIMARY, ClusterState.FAILED).later(600);
-        assertThat(asked.decisions).filteredOn(decision -> decision.subject().equals("search"))
+        assertThat(asked.verdicts()).filteredOn(decision -> decision.subject().equals("search"))
                 .last()
                 .satisfies(waits -> assertThat(waits.gates()).filteredOn(gate -> gate.gate() == GateName.APPROVAL)
                         .singleElement()

@@ -10,7 +10,9 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
+import io.evenkeel.core.decision.event.Stop;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -66,19 +68,19 @@ class CapacityGatesTest {
                 new TreeMap<>(Map.of("data-group", group))), next.now));
     }
 
-    private Decision after(Duration time) {
+    private ActionVerdict after(Duration time) {
         seen(world.later((int) time.toSeconds()));
-        return world.last();
+        return world.verdicts().getLast();
     }
 
-    private Decision dead(String node) {
+    private ActionVerdict dead(String node) {
         world.node(node, NodeState.DOWN);
         return after(ACT_AFTER);
     }
 
     @Test
     void aNodeOfAGroupThatLacksNothingIsReplaced() {
-        assertThat(dead("d1").verdict()).isEqualTo(Decision.Verdict.ACT);
+        assertThat(dead("d1").verdict()).isEqualTo(Verdict.ACT);
     }
 
     @Test
@@ -121,7 +123,7 @@ class CapacityGatesTest {
         group = group.with("i-d3", ScalingInstance.inService("z1").in(state), 2);
         copies = new Copies(new TreeMap<>(), new TreeSet<>(List.of("i-d3")));
         seen(world).node("d3", state.equals("Terminating:Wait") ? NodeState.DRAINING : NodeState.DOWN);
-        assertThat(dead("d1").verdict()).isEqualTo(Decision.Verdict.ACT);
+        assertThat(dead("d1").verdict()).isEqualTo(Verdict.ACT);
     }
 
     @Test
@@ -171,7 +173,7 @@ class CapacityGatesTest {
     @Test
     void aMachineWithAMasterIsNotEnded() {
         on("i-d1", PRIMARY, "z-master", NodeState.DOWN, List.of("master"));
-        assertThat(dead("d1").verdict()).isNotEqualTo(Decision.Verdict.ACT);
+        assertThat(dead("d1").verdict()).isNotEqualTo(Verdict.ACT);
     }
 
     @Test
@@ -210,12 +212,12 @@ class CapacityGatesTest {
                 none.allocation(), none.shutdowns(), none.disks(), none.scalingGroups(), missing);
         world.apply(new DecisionInput.FactsRead(blind, world.now)).later(120);
         world.apply(new DecisionInput.FactsRead(blind, world.now));
-        assertThat(world.last().subject()).isEqualTo("primary/*/facts");
-        assertThat(world.last().reason()).contains("autoscaling:DescribeAutoScalingGroups");
+        assertThat(world.stop().subject()).isEqualTo("primary/*/facts");
+        assertThat(world.stop().reason()).contains("autoscaling:DescribeAutoScalingGroups");
         seen(world);
-        assertThat(world.last().verdict()).isEqualTo(Decision.Verdict.CLOSED);
+        assertThat(world.stop().status()).isEqualTo(Stop.Status.ENDED);
         world.apply(new DecisionInput.FactsRead(blind, world.now)).later(1);
-        assertThat(world.last().verdict()).as("another agent can read it").isEqualTo(Decision.Verdict.CLOSED);
+        assertThat(world.stop().status()).as("another agent can read it").isEqualTo(Stop.Status.ENDED);
     }
 
     @Test
@@ -227,7 +229,7 @@ class CapacityGatesTest {
         after(Duration.ofHours(1));
         copies = new Copies(new TreeMap<>());
         members.remove("d3");
-        assertThat(dead("d3").verdict()).isEqualTo(Decision.Verdict.ACT);
+        assertThat(dead("d3").verdict()).isEqualTo(Verdict.ACT);
     }
 
     @Test

@@ -9,8 +9,11 @@ import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.OperationProgress;
+import io.evenkeel.core.decision.event.Stop;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
@@ -60,7 +63,7 @@ class DecisionRulesTest {
                 .node("d1", NodeState.UP)
                 .later(600);
         assertThat(world.requests).isEmpty();
-        assertThat(world.decisions).isNotEmpty().noneMatch(decision -> decision.verdict() == Verdict.ACT);
+        assertThat(world.verdicts()).isNotEmpty().noneMatch(decision -> decision.verdict() == Verdict.ACT);
     }
 
     @Test
@@ -108,11 +111,11 @@ class DecisionRulesTest {
         world.outcome(world.requests.getFirst(), Status.SUCCEEDED).later(30).later(30);
         world.node("d1", NodeState.RETIRED).later(60).node("d3", NodeState.JOINING).later(14 * 60);
         world.node("d3", NodeState.UP).later(1);
-        assertThat(world.decisions).filteredOn(decision -> !decision.requestId().isEmpty())
-                .extracting(Decision::verdict, decision -> decision.reason().split("[ ,(]", 4)[2])
-                .containsExactly(tuple(Verdict.ACT, "gates"), tuple(Verdict.IN_PROGRESS, "the"),
-                        tuple(Verdict.IN_PROGRESS, "instance"), tuple(Verdict.IN_PROGRESS, "instance"),
-                        tuple(Verdict.OVERDUE, "instance"), tuple(Verdict.DONE, "has"));
+        assertThat(world.decisions)
+                .filteredOn(decision -> !(decision instanceof ActionVerdict verdict) || verdict.requestId() != null)
+                .extracting(Decision::result, decision -> decision.reason().split("[ ,(]", 4)[2])
+                .containsExactly(tuple("ACT", "gates"), tuple("IN_PROGRESS", "the"), tuple("IN_PROGRESS", "instance"),
+                        tuple("IN_PROGRESS", "instance"), tuple("OVERDUE", "instance"), tuple("DONE", "has"));
     }
 
     @Test
@@ -120,10 +123,11 @@ class DecisionRulesTest {
         world.node("d1", NodeState.DOWN).later(60);
         world.outcome(world.requests.getFirst(), Status.SUCCEEDED).node("d1", NodeState.RETIRED).later(1);
         launches("no capacity in us-east-1a.");
-        assertThat(world.last().verdict()).isEqualTo(Verdict.OVERDUE);
-        assertThat(world.last().reason()).startsWith("AWS cannot launch a new instance: no capacity in us-east-1a.");
+        assertThat(world.progress().status()).isEqualTo(OperationProgress.Status.OVERDUE);
+        assertThat(world.progress().reason())
+                .startsWith("AWS cannot launch a new instance: no capacity in us-east-1a.");
         launches("");
-        assertThat(world.last().verdict()).isEqualTo(Verdict.IN_PROGRESS);
+        assertThat(world.progress().status()).isEqualTo(OperationProgress.Status.IN_PROGRESS);
     }
 
     private void launches(String failure) {
@@ -215,7 +219,7 @@ class DecisionRulesTest {
         var dry = new DecisionWorld(false);
         dry.node("d1", NodeState.DOWN).later(60).later(60);
         assertThat(dry.requests).isEmpty();
-        assertThat(dry.decisions).filteredOn(decision -> decision.verdict() == Verdict.DRY_RUN).hasSize(1);
+        assertThat(dry.verdicts()).filteredOn(decision -> decision.verdict() == Verdict.DRY_RUN).hasSize(1);
         dry.cluster(PRIMARY, ClusterState.FAILED).later(60);
         assertThat(dry.requests).isEmpty();
         assertThat(dry.moves).hasSize(1);
@@ -231,7 +235,7 @@ class DecisionRulesTest {
     @Test
     void aNodeThatIsDownAgainBeforeItRecoveredIsTheSameFault() {
         world.node("d1", NodeState.DOWN).later(30).node("d1", NodeState.UNKNOWN).later(10).node("d1", NodeState.DOWN);
-        assertThat(world.decisions).extracting(Decision::verdict).doesNotContain(Verdict.CLOSED);
+        assertThat(world.verdicts()).extracting(ActionVerdict::verdict).doesNotContain(Verdict.CLOSED);
         assertThat(world.requests).isEmpty();
         world.later(20);
         assertThat(world.requests).hasSize(1);
@@ -317,9 +321,9 @@ class DecisionRulesTest {
         world.node("d1", NodeState.DOWN).node("d2", NodeState.DOWN).later(10);
         world.node("d1", NodeState.UP).node("d2", NodeState.UP).later(10);
         world.node("d1", NodeState.DOWN).node("d2", NodeState.DOWN);
-        assertThat(world.decisions).filteredOn(decision -> decision.incident().startsWith("storm/"))
-                .extracting(Decision::verdict)
-                .containsExactly(Verdict.ACT, Verdict.ACT);
+        assertThat(world.published(Stop.class)).filteredOn(stop -> stop.incident().startsWith("storm/"))
+                .extracting(Stop::status)
+                .containsExactly(Stop.Status.IMPOSED, Stop.Status.IMPOSED);
     }
 
     @Test

@@ -9,9 +9,12 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
@@ -217,8 +220,27 @@ public final class DecisionWorld {
         return apply(new DecisionInput.StandingOrderReleased(StandingOrder.key(StandingOrder.Kind.HOLD, subject)));
     }
 
-    Decision last() {
-        return decisions.getLast();
+    /** The newest decision, which must be a verdict. */
+    ActionVerdict last() {
+        return (ActionVerdict) decisions.getLast();
+    }
+
+    /** The newest decision, which must be the progress of an operation. */
+    OperationProgress progress() {
+        return (OperationProgress) decisions.getLast();
+    }
+
+    /** The newest decision, which must be a stop. */
+    Stop stop() {
+        return (Stop) decisions.getLast();
+    }
+
+    List<ActionVerdict> verdicts() {
+        return published(ActionVerdict.class);
+    }
+
+    <T extends Decision> List<T> published(Class<T> type) {
+        return decisions.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
     /** Orders an operation that may take two minutes to prepare. */
@@ -237,10 +259,11 @@ public final class DecisionWorld {
 
     /** Lets requests succeed until the only operation is at this step. */
     DecisionWorld proceedTo(OperationStep step) {
-        for (int i = 0; i < OperationStep.values().length && last().step() != step; i++) {
+        for (int i = 0; i < OperationStep.values().length
+                && !(decisions.getLast() instanceof OperationProgress progress && progress.step() == step); i++) {
             answer(ActionOutcome.Status.SUCCEEDED);
         }
-        assertThat(last().step()).isEqualTo(step);
+        assertThat(progress().step()).isEqualTo(step);
         return this;
     }
 

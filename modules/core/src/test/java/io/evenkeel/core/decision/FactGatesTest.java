@@ -5,7 +5,7 @@ import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.GateName;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.ClusterFacts.Allocation;
@@ -59,7 +59,7 @@ class FactGatesTest {
         var world = worldWith(FactUse.REQUIRED, facts());
         assertThat(world.requests).hasSize(1);
         assertThat(world.last().factAges()).hasSize(FactGroup.values().length)
-                .contains(new Decision.FactAge("COPIES", Duration.ofSeconds(1)));
+                .contains(new ActionVerdict.FactAge("COPIES", Duration.ofSeconds(1)));
     }
 
     @Test

@@ -6,12 +6,12 @@ import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.Stop;
+import io.evenkeel.core.decision.event.StopCause;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
@@ -29,27 +29,27 @@ class FreezesTest {
 
     private final DecisionWorld world = new DecisionWorld(true);
 
-    private List<Decision> published(Action action) {
-        return world.decisions.stream().filter(decision -> decision.action() == action).toList();
+    private List<Stop> stops(StopCause.Kind kind) {
+        return world.published(Stop.class).stream().filter(stop -> stop.cause().kind() == kind).toList();
     }
 
     @Test
     void aStormStopsReplacementsUntilTenMinutesAfterItsEnd() {
         world.node("d1", NodeState.DOWN).node("d2", NodeState.DOWN).later(3_600);
         assertThat(world.requests).isEmpty();
-        assertThat(published(Action.FREEZE)).singleElement().satisfies(storm -> {
+        assertThat(world.published(Stop.class)).singleElement().satisfies(storm -> {
             assertThat(storm.subject()).isEqualTo("primary/*");
-            assertThat(storm.verdict()).isEqualTo(Verdict.ACT);
+            assertThat(storm.status()).isEqualTo(Stop.Status.IMPOSED);
             assertThat(storm.reason()).contains("2 of 5 nodes");
         });
         world.node("d2", NodeState.UP).later(599);
         assertThat(world.requests).isEmpty();
-        assertThat(world.decisions).filteredOn(decision -> decision.subject().equals("primary/d1"))
+        assertThat(world.verdicts()).filteredOn(decision -> decision.subject().equals("primary/d1"))
                 .last()
                 .satisfies(waits -> assertThat(waits.decidedBy()).contains(GateName.STORM));
         world.later(1);
         assertThat(world.requests).hasSize(1);
-        assertThat(published(Action.FREEZE).getLast().verdict()).isEqualTo(Verdict.CLOSED);
+        assertThat(world.published(Stop.class).getLast().status()).isEqualTo(Stop.Status.ENDED);
     }
 
     @Test
@@ -65,14 +65,14 @@ class FreezesTest {
         world.node("d1", NodeState.DOWN).node("d2", NodeState.DOWN).later(10);
         world.resume("primary").later(10);
         world.node("m1", NodeState.DOWN);
-        assertThat(published(Action.FREEZE)).extracting(Decision::verdict)
-                .containsExactly(Verdict.ACT, Verdict.CLOSED, Verdict.ACT);
+        assertThat(world.published(Stop.class)).extracting(Stop::status)
+                .containsExactly(Stop.Status.IMPOSED, Stop.Status.ENDED, Stop.Status.IMPOSED);
     }
 
     @Test
     void nodesThatFailHoursApartAreNoStorm() {
         world.node("d1", NodeState.DOWN).later(3_600).node("d2", NodeState.DOWN);
-        assertThat(published(Action.FREEZE)).isEmpty();
+        assertThat(world.published(Stop.class)).isEmpty();
     }
 
     private void threeZones() {
@@ -87,13 +87,13 @@ class FreezesTest {
     void inAFailingZoneNothingIsReplaced() {
         threeZones();
         world.node(STANDBY, "za", "za1", NodeState.DOWN).node(STANDBY, "za", "za2", NodeState.DOWN).later(7_200);
-        assertThat(published(Action.ZONAL_SHIFT)).singleElement().satisfies(zone -> {
+        assertThat(stops(StopCause.Kind.ZONE)).singleElement().satisfies(zone -> {
             assertThat(zone.subject()).isEqualTo("*/zone/za");
-            assertThat(zone.verdict()).isEqualTo(Verdict.DRY_RUN);
+            assertThat(zone.status()).isEqualTo(Stop.Status.IMPOSED);
             assertThat(zone.reason()).contains("zone impaired: at least 2 of 3 nodes");
         });
         assertThat(world.requests).isEmpty();
-        assertThat(world.decisions).filteredOn(decision -> decision.subject().startsWith("standby/za"))
+        assertThat(world.verdicts()).filteredOn(decision -> decision.subject().startsWith("standby/za"))
                 .isNotEmpty()
                 .last()
                 .satisfies(refused -> {
@@ -101,7 +101,7 @@ class FreezesTest {
                     assertThat(refused.reason()).startsWith("zone: zone impaired");
                 });
         world.node(STANDBY, "za", "za2", NodeState.UP).later(600);
-        assertThat(published(Action.ZONAL_SHIFT).getLast().verdict()).isEqualTo(Verdict.CLOSED);
+        assertThat(stops(StopCause.Kind.ZONE).getLast().status()).isEqualTo(Stop.Status.ENDED);
         assertThat(world.requests).as("the node that is still DOWN").hasSize(1);
     }
 
@@ -112,7 +112,7 @@ class FreezesTest {
         for (String node : List.of("zb1", "zc1", "za1", "za2")) {
             world.node(STANDBY, node.substring(0, 2), node, NodeState.DOWN);
         }
-        assertThat(published(Action.ZONAL_SHIFT)).as("3 of the 11 others fail too").isEmpty();
+        assertThat(stops(StopCause.Kind.ZONE)).as("3 of the 11 others fail too").isEmpty();
     }
 
     private DecisionWorld braked() {
@@ -142,8 +142,8 @@ class FreezesTest {
         braked.apply(new DecisionInput.StandingOrderSet(StandingOrder.brakeRelease("ann", "looked", braked.now)))
                 .later(60);
         assertThat(braked.requests).hasSize(2);
-        assertThat(braked.decisions).anyMatch(decision -> decision.verdict() == Verdict.CLOSED
-                && decision.reason().equals("brake released by ann: looked"));
+        assertThat(braked.published(Stop.class)).anyMatch(
+                stop -> stop.status() == Stop.Status.ENDED && stop.reason().equals("brake released by ann: looked"));
     }
 
     @Test
@@ -200,12 +200,12 @@ class FreezesTest {
             world.node(STANDBY, "z9", name, NodeState.UP);
         }
         world.downSince("d1", Instant.MAX);
-        assertThat(published(Action.FREEZE)).singleElement().satisfies(isolated -> {
+        assertThat(world.published(Stop.class)).singleElement().satisfies(isolated -> {
             assertThat(isolated.subject()).isEqualTo("primary/*/rule-error");
             assertThat(isolated.reason()).contains("a rule of Evenkeel failed for primary");
         });
         world.later(1).later(1);
-        assertThat(published(Action.FREEZE)).as("published once").hasSize(1);
+        assertThat(world.published(Stop.class)).as("published once").hasSize(1);
         assertThat(world.last().decidedBy()).contains(GateName.RULE_ERROR);
         world.node(STANDBY, "z9", "e1", NodeState.DOWN).later(60);
         assertThat(world.requests).as("of the other cluster").hasSize(1);
@@ -213,7 +213,7 @@ class FreezesTest {
         assertThat(world.requests).as("isolated").hasSize(1);
         world.release("primary").later(60);
         assertThat(world.requests).hasSize(2);
-        assertThat(published(Action.FREEZE).getLast().verdict()).isEqualTo(Verdict.CLOSED);
+        assertThat(world.published(Stop.class).getLast().status()).isEqualTo(Stop.Status.ENDED);
     }
 
     @Test
@@ -229,7 +229,7 @@ class FreezesTest {
     void aRuleErrorOfHealthIsolatesTheClusterUntilItsRelease() {
         var thrown = ruleError(8);
         world.node("d1", NodeState.DOWN).apply(thrown).later(60);
-        assertThat(published(Action.FREEZE)).singleElement().satisfies(isolated -> {
+        assertThat(world.published(Stop.class)).singleElement().satisfies(isolated -> {
             assertThat(isolated.subject()).isEqualTo("primary/*/rule-error");
             assertThat(isolated.reason()).contains("a rule of Evenkeel failed for primary")
                     .contains("NullPointerException");

@@ -11,10 +11,10 @@ import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
@@ -106,7 +106,7 @@ class GatesTest {
         assertThat(world.last().nextCheckAt()).isEqualTo(world.now.plusSeconds(60));
         world.node("d2", NodeState.SUSPECT);
         assertThat(world.last().decidedBy()).contains(GateName.OTHER_DATA_NODES);
-        assertThat(world.last().nextCheckAt()).isEqualTo(world.last().at());
+        assertThat(world.last().nextCheckAt()).isNull();
     }
 
     @Test

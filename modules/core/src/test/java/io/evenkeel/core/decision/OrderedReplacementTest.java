@@ -7,7 +7,8 @@ import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.Member;
 import io.evenkeel.core.cluster.NodeTarget;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.FactGroup;
@@ -69,10 +70,10 @@ class OrderedReplacementTest {
         world.later(1).apply(new DecisionInput.FactsRead(facts, world.now));
     }
 
-    private Decision replace(String node) {
+    private ActionVerdict replace(String node) {
         readFacts();
         world.operate(OneTimeOrder.Kind.REPLACE, "primary/" + node, "i-" + node);
-        return world.last();
+        return world.verdicts().getLast();
     }
 
     private void killMaster() {
@@ -177,8 +178,8 @@ class OrderedReplacementTest {
     @Test
     void aCallWithoutAnOutcomeIsOverdueUntilAPersonReleasesIt() {
         replace("d1");
-        assertThat(world.proceedTo(OperationStep.MARKING_UNHEALTHY).later(900).last().verdict())
-                .isEqualTo(Decision.Verdict.OVERDUE);
+        assertThat(world.proceedTo(OperationStep.MARKING_UNHEALTHY).later(900).progress().status())
+                .isEqualTo(OperationProgress.Status.OVERDUE);
         assertThat(world.hold("primary").release("primary").requested()).endsWith(REMOVAL);
     }
 }

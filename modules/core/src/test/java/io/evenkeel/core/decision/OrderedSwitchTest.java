@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision.Verdict;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.policy.CatchUp;
@@ -84,7 +84,7 @@ class OrderedSwitchTest {
         moveToStandby();
         assertThat(world.later(600).requested()).containsExactly("block the writes of search on primary",
                 "wait until standby has all writes of search", "fail search over from primary to standby");
-        assertThat(world.last().verdict()).isEqualTo(Verdict.DONE);
+        assertThat(world.progress().status()).isEqualTo(OperationProgress.Status.DONE);
         assertThat(world.moves.getLast().isStableOn(STANDBY)).isTrue();
     }
 
@@ -168,7 +168,7 @@ class OrderedSwitchTest {
     void aCleanupThatFailsIsOverdueAndContinues() {
         switchTo(STANDBY);
         world.hold("search").answer(Status.FAILED).later(120);
-        assertThat(world.last().verdict()).isEqualTo(Verdict.OVERDUE);
+        assertThat(world.progress().status()).isEqualTo(OperationProgress.Status.OVERDUE);
         assertStaysUnblockedOnPrimary();
     }
 
@@ -202,7 +202,8 @@ class OrderedSwitchTest {
         assertThat(world.last().decidedBy()).contains(GateName.HOLD);
 
         switchTo(STANDBY, GateName.HOLD);
-        assertThat(world.last().gates()).anyMatch(gate -> gate.detail().startsWith("forced by alex (planned)"));
+        assertThat(world.verdicts().getLast().gates())
+                .anyMatch(gate -> gate.detail().startsWith("forced by alex (planned)"));
         assertThat(world.later(1).moves.getLast().isSwitching()).isTrue();
 
         world.hold("standby");

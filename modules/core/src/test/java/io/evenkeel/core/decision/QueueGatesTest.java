@@ -47,7 +47,7 @@ class QueueGatesTest {
     }
 
     private String catchUp() {
-        var decided = world.decisions.stream().filter(decision -> !decision.gates().isEmpty()).toList().getLast();
+        var decided = world.verdicts().stream().filter(decision -> !decision.gates().isEmpty()).toList().getLast();
         return decided.gates()
                 .stream()
                 .filter(answer -> answer.gate() == GateName.CATCH_UP)

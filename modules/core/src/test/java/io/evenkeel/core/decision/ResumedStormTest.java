@@ -6,7 +6,7 @@ import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.order.OneTimeOrder;
 import java.util.List;
@@ -73,7 +73,7 @@ class ResumedStormTest {
     void theDecisionNamesTheNodesThatDoNotCount() {
         storm("d1", "d2");
         resume();
-        assertThat(world.decisions).filteredOn(decision -> decision.verdict() == Verdict.ACT)
+        assertThat(world.verdicts()).filteredOn(decision -> decision.verdict() == Verdict.ACT)
                 .last()
                 .satisfies(act -> assertThat(act.gates()).filteredOn(gate -> gate.gate() == GateName.OTHER_DATA_NODES)
                         .singleElement()
@@ -87,7 +87,7 @@ class ResumedStormTest {
         resume();
         world.later(600).node("d3", NodeState.DOWN).later(60);
         assertThat(requested()).containsExactly("d1");
-        assertThat(world.decisions).filteredOn(decision -> decision.subject().equals("primary/d3"))
+        assertThat(world.verdicts()).filteredOn(decision -> decision.subject().equals("primary/d3"))
                 .last()
                 .satisfies(waits -> assertThat(waits.decidedBy()).contains(GateName.OTHER_DATA_NODES));
         world.outcome(world.requests.getLast(), Status.FAILED).later(600);

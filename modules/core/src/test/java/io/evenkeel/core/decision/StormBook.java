@@ -2,16 +2,13 @@ package io.evenkeel.core.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.core.action.Action;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
-import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.health.event.NodeState;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -40,8 +37,7 @@ final class StormBook {
 
     /** Resumes after the open storm, if there is one. */
     void resume(ClusterId cluster) {
-        var newest = newest(cluster);
-        if (newest.verdict() == Verdict.ACT) {
+        if (hasStorm(cluster)) {
             var bad = new HashMap<>(states);
             bad.entrySet()
                     .removeIf(entry -> !entry.getKey().cluster().equals(cluster) || !BAD.contains(entry.getValue()));
@@ -50,16 +46,17 @@ final class StormBook {
         }
     }
 
-    private Decision newest(ClusterId cluster) {
-        return world.decisions.stream()
-                .filter(decision -> decision.action() == Action.FREEZE && decision.subject().equals(cluster + "/*"))
+    private boolean hasStorm(ClusterId cluster) {
+        return world.published(Stop.class)
+                .stream()
+                .filter(stop -> stop.subject().equals(cluster + "/*"))
                 .reduce((_, next) -> next)
-                .orElseGet(() -> new Decision("", cluster + "/*", Action.FREEZE, Verdict.CLOSED, "", List.of(), "",
-                        world.now, world.now, 0, ""));
+                .filter(stop -> stop.status() == Stop.Status.IMPOSED)
+                .isPresent();
     }
 
     void isAllowed(NodeId node) {
-        assertThat(newest(node.cluster()).verdict()).as("an open storm").isEqualTo(Verdict.CLOSED);
+        assertThat(hasStorm(node.cluster())).as("an open storm").isFalse();
         var missing = new HashSet<NodeId>();
         states.forEach((other, state) -> {
             if (other.cluster().equals(node.cluster()) && !other.equals(node) && state != NodeState.UP) {

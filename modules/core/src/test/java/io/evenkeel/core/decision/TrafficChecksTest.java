@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterState;
 import java.time.Duration;
@@ -36,14 +35,14 @@ class TrafficChecksTest {
     void aFailoverEndsWhenTheNameLeadsToTheStandbyAndASearchWorksThere() {
         failedOver();
         assertThat(world.moves.getLast().isStableOn(STANDBY)).as("at once").isTrue();
-        assertThat(world.last().verdict()).isEqualTo(Verdict.IN_PROGRESS);
+        assertThat(world.progress().status()).isEqualTo(OperationProgress.Status.IN_PROGRESS);
         check("standby", "primary", true);
         check("standby", "standby", false);
-        assertThat(world.last().verdict()).isEqualTo(Verdict.IN_PROGRESS);
+        assertThat(world.progress().status()).isEqualTo(OperationProgress.Status.IN_PROGRESS);
         check("standby", "standby", true);
-        assertThat(world.last().verdict()).isEqualTo(Verdict.DONE);
+        assertThat(world.progress().status()).isEqualTo(OperationProgress.Status.DONE);
         world.later(600);
-        assertThat(world.last().verdict()).isEqualTo(Verdict.DONE);
+        assertThat(world.progress().status()).isEqualTo(OperationProgress.Status.DONE);
     }
 
     @Test
@@ -58,11 +57,11 @@ class TrafficChecksTest {
     void clientsThatDoNotFollowWithinFiveMinutesPage() {
         failedOver();
         world.later(299);
-        assertThat(world.last().verdict()).isEqualTo(Verdict.IN_PROGRESS);
+        assertThat(world.progress().status()).isEqualTo(OperationProgress.Status.IN_PROGRESS);
         world.later(1);
-        assertThat(world.last().verdict()).isEqualTo(Verdict.OVERDUE);
+        assertThat(world.progress().status()).isEqualTo(OperationProgress.Status.OVERDUE);
         check("standby", "standby", true);
-        assertThat(world.last().verdict()).isEqualTo(Verdict.DONE);
+        assertThat(world.progress().status()).isEqualTo(OperationProgress.Status.DONE);
     }
 
     @Test
@@ -70,8 +69,8 @@ class TrafficChecksTest {
         failedOver();
         check("standby", "standby", true);
         check("primary", "standby", true);
-        assertThat(world.last().verdict()).isEqualTo(Verdict.OVERDUE);
-        assertThat(world.last().reason()).contains("changed Route 53 back to primary, which is FAILED");
+        assertThat(world.progress().status()).isEqualTo(OperationProgress.Status.OVERDUE);
+        assertThat(world.progress().reason()).contains("changed Route 53 back to primary, which is FAILED");
         world.later(10_000);
         assertThat(world.requests).hasSize(1);
         assertThat(world.moves.getLast().isStableOn(STANDBY)).isTrue();
@@ -93,7 +92,7 @@ class TrafficChecksTest {
         failedOver();
         world.apply(new DecisionInput.TrafficChecked(new TrafficCheck(DecisionWorld.SERVICE, Duration.ofSeconds(1),
                 "primary", "primary", true, List.of(), List.of())));
-        assertThat(world.last().verdict()).isEqualTo(Verdict.IN_PROGRESS);
+        assertThat(world.progress().status()).isEqualTo(OperationProgress.Status.IN_PROGRESS);
     }
 
     @Test
@@ -107,8 +106,9 @@ class TrafficChecksTest {
     @Test
     void anOverdueFailoverEndsWhenTheServiceGetsAnotherStandby() {
         failedOver();
-        assertThat(world.later(600).last().verdict()).isEqualTo(Verdict.OVERDUE);
+        assertThat(world.later(600).progress().status()).isEqualTo(OperationProgress.Status.OVERDUE);
         var changed = world.withService(PRIMARY, new ClusterId("other")).later(1);
-        assertThat(changed.decisions).extracting(Decision::verdict).contains(Verdict.DONE);
+        assertThat(changed.published(OperationProgress.class)).extracting(OperationProgress::status)
+                .contains(OperationProgress.Status.DONE);
     }
 }

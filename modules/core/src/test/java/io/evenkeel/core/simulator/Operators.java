@@ -3,8 +3,12 @@ package io.evenkeel.core.simulator;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert.Severity;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.OperationProgress;
+import io.evenkeel.core.decision.event.Stop;
+import io.evenkeel.core.decision.event.StopCause;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.OperationOptions;
@@ -16,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -132,11 +137,12 @@ final class Operators {
 
     /** Most decisions that wait for an operator get an answer. */
     void decided(Decision decision) {
-        if (decision.verdict() == Verdict.WAIT && decision.isDecidedBy(GateName.APPROVAL)) {
+        if (decision instanceof ActionVerdict verdict && verdict.verdict() == Verdict.WAIT
+                && verdict.isDecidedBy(GateName.APPROVAL)) {
             if (chance.happens(0.8)) {
-                world.timeline().in(chance.between(5_000, 10 * MINUTE), () -> approve(decision));
+                world.timeline().in(chance.between(5_000, 10 * MINUTE), () -> approve(verdict));
             }
-        } else if (decision.verdict() == Verdict.ACT && chance.happens(resumed(decision.action()))) {
+        } else if (chance.happens(resumed(decision))) {
             world.timeline()
                     .in(chance.between(MINUTE / 2, 15 * MINUTE),
                             () -> order(OneTimeOrder.Kind.RESUME, "", resumable(decision.subject()), 0));
@@ -160,19 +166,23 @@ final class Operators {
                 : subject.substring(0, Math.max(0, subject.indexOf('/')));
     }
 
-    private static double resumed(Action action) {
-        return switch (action) {
-            case FREEZE -> 0.7;
-            case REPLACE_INSTANCE, ZONAL_SHIFT -> 0.3;
-            case FAIL_OVER -> 0;
+    private static double resumed(Decision decision) {
+        return switch (decision) {
+            case Stop stop when stop.status() == Stop.Status.IMPOSED ->
+                stop.cause().kind() == StopCause.Kind.ZONE ? 0.3 : 0.7;
+            case ActionVerdict verdict when verdict.actsOnFault(Action.REPLACE_INSTANCE) -> 0.3;
+            case Stop _,
+                    ActionVerdict _,
+                    OperationProgress _ -> 0;
         };
     }
 
     /** Approves the current version, any version, or by mistake the one before. */
-    private void approve(Decision decision) {
+    private void approve(ActionVerdict decision) {
+        long current = Objects.requireNonNull(decision.transitionVersion());
         int version = chance.below(10);
         order(OneTimeOrder.Kind.APPROVE, decision.incident(), decision.subject(),
-                version < 2 ? decision.transitionVersion() - 1 : version < 5 ? 0 : decision.transitionVersion());
+                version < 2 ? current - 1 : version < 5 ? 0 : current);
     }
 
     private void order(OneTimeOrder.Kind kind, String incident, String subject, long version) {

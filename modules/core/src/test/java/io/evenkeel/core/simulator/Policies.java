@@ -1,5 +1,6 @@
 package io.evenkeel.core.simulator;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
@@ -28,7 +29,7 @@ final class Policies {
                         world.services().indexOf(service) % 2 == 0 ? CATCH_UP : null))
                 .toList();
         var usual = SafetyPolicy.defaults();
-        var safety = usual.with(mode.facts()).withApproval(mode.approval() ? SafetyPolicy.doable() : Set.of());
+        var safety = usual.with(mode.facts()).withApproval(mode.approval() ? Set.of(Action.values()) : Set.of());
         var decision = DecisionPolicy.defaults(REVISION, services)
                 .withArmed(mode.arming() == Arming.BY_CONFIGURATION)
                 .with(safety);

@@ -164,7 +164,7 @@ final class SimulatedDecisions implements PipelineTask {
         switch (output) {
             case DecisionOutput.Decided(var decision) -> {
                 world.timeline()
-                        .note("decided on " + decision.subject() + ": " + decision.action() + " " + decision.verdict()
+                        .note("decided on " + decision.subject() + ": " + decision.label() + " " + decision.result()
                                 + ", " + decision.reason());
                 events.accept(new PipelineEvent.Decided(decision));
                 outputs.decided(decision);

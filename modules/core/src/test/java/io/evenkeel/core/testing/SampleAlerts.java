@@ -23,13 +23,16 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.Placement;
@@ -111,10 +114,15 @@ public final class SampleAlerts {
                 VantageState.VOTING, to, T0, 2, 1, reason, "r1")));
     }
 
-    private SampleAlerts decision(String incident, String subject, Action action, Decision.Verdict verdict,
-            String reason) {
+    private SampleAlerts decision(String incident, String subject, Action action, Verdict verdict, String reason) {
         return on(new AlertInput.Decided(
-                new Decision(incident, subject, action, verdict, reason, List.of(), "", T0, T0, 2, "r1")));
+                new ActionVerdict(incident, subject, action, verdict, reason, List.of(), T0, 2, "r1")));
+    }
+
+    private SampleAlerts progress(String incident, String subject, Action action, OperationStep step,
+            OperationProgress.Status status, String reason) {
+        return on(new AlertInput.Decided(
+                new OperationProgress(incident, subject, action, "request-1", step, status, reason, T0, "r1")));
     }
 
     private SampleAlerts failedOver() {
@@ -132,20 +140,20 @@ public final class SampleAlerts {
     }
 
     private SampleAlerts held() {
-        return cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", "").on(
-                new AlertInput.Decided(new Decision(INCIDENT, "search", Action.FAIL_OVER, Decision.Verdict.WAIT, "hold",
+        return cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", "")
+                .on(new AlertInput.Decided(new ActionVerdict(INCIDENT, "search", Action.FAIL_OVER, Verdict.WAIT, "hold",
                         List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.WAIT,
                                 "ann holds search until 20:37 UTC (index rebuild)", T0.plusSeconds(3600))
                                 .endedBy(new Remedy.Release(StandingOrder.Kind.HOLD, new Subject.Named("search"),
                                         "3f9a1c2b"))),
-                        "", T0, T0, 2, "r1")));
+                        T0, 2, "r1")));
     }
 
     /** The same, after a failover. */
     public static Alert failedAndFailedOver(Alert.Status status) {
         var sample =
                 new SampleAlerts().cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", "")
-                        .decision(INCIDENT, "search", Action.FAIL_OVER, Decision.Verdict.ACT, "all 14 gates passed")
+                        .decision(INCIDENT, "search", Action.FAIL_OVER, Verdict.ACT, "all 14 gates passed")
                         .failedOver()
                         .onStandby()
                         .reached();
@@ -156,7 +164,7 @@ public final class SampleAlerts {
     /** A dead node of the failed cluster. */
     public static Alert down(Alert.Status status) {
         var sample = new SampleAlerts().node("data-2", NodeState.DOWN, "3 of 3 vantages DOWN: CONNECT_REFUSED")
-                .decision(DATA_2, "primary/data-2", Action.REPLACE_INSTANCE, Decision.Verdict.REFUSE,
+                .decision(DATA_2, "primary/data-2", Action.REPLACE_INSTANCE, Verdict.REFUSE,
                         "cluster: primary is FAILED");
         return last(status == Alert.Status.RESOLVED ? sample.node("data-2", NodeState.UP, "") : sample);
     }
@@ -196,10 +204,12 @@ public final class SampleAlerts {
             case RULE_ERROR -> sample.cluster(ClusterState.UNKNOWN, 3, "IllegalStateException: boom", "boom");
             case STORM -> sample.stop("storm/primary@1795342503250000", StopCause.Kind.STORM, "primary",
                     "4 of 6 nodes are DOWN or UNREACHABLE at once");
-            case REPLACEMENT_INCOMPLETE -> sample.decision(DATA_2, "primary/data-2", Action.REPLACE_INSTANCE,
-                    Decision.Verdict.IN_PROGRESS, "the old instance is gone, AWS launches a new one");
-            case FAILOVER_INCOMPLETE -> sample.decision(INCIDENT, "search", Action.FAIL_OVER,
-                    Decision.Verdict.IN_PROGRESS, "AWS has accepted the change, clients follow to standby");
+            case REPLACEMENT_INCOMPLETE ->
+                sample.progress(DATA_2, "primary/data-2", Action.REPLACE_INSTANCE, OperationStep.LAUNCHING,
+                        OperationProgress.Status.IN_PROGRESS, "the old instance is gone, AWS launches a new one");
+            case FAILOVER_INCOMPLETE ->
+                sample.progress(INCIDENT, "search", Action.FAIL_OVER, OperationStep.AWAITING_CLIENTS,
+                        OperationProgress.Status.IN_PROGRESS, "AWS has accepted the change, clients follow to standby");
             case FAILOVER_NOT_READY ->
                 sample.on(new DecisionInput.TrafficChecked(new TrafficCheck(new ServiceId("search"), Duration.ZERO, "",
                         "", false, List.of("AccessDenied"), List.of())));
@@ -227,9 +237,8 @@ public final class SampleAlerts {
             case WRITES_SPLIT -> sample.onStandby().compared(T0.plusSeconds(1), List.of());
             case FOLLOWER_ACTIVE -> sample.onStandby().compared(null, List.of("orders"));
             case WRITES_BLOCKED -> sample.blocked();
-            case CLEANUP_OVERDUE -> sample.on(new AlertInput.Decided(new Decision(INCIDENT, "search", Action.FAIL_OVER,
-                    Decision.Verdict.OVERDUE, "Elasticsearch refuses: primary answers 401", List.of(), "", T0, T0, 0,
-                    "r1", List.of(), OperationStep.UNBLOCKING, null)));
+            case CLEANUP_OVERDUE -> sample.progress(INCIDENT, "search", Action.FAIL_OVER, OperationStep.UNBLOCKING,
+                    OperationProgress.Status.OVERDUE, "Elasticsearch refuses: primary answers 401");
             case HEALTH_STALLED -> sample.stalled();
             case WRITES_DELAYED ->
                 sample.report(PRODUCTS.report(name, "the cluster does not answer: Connection refused"));
@@ -247,8 +256,8 @@ public final class SampleAlerts {
                     .cluster(ClusterState.UNKNOWN, 0, "0 of 3 vantages report", "")
                     .pass(Duration.ofMinutes(3));
             case ACTIONS_STALLED -> sample
-                    .on(new AlertInput.Decided(new Decision(INCIDENT, "search", Action.FAIL_OVER, Decision.Verdict.ACT,
-                            "all 14 gates passed", List.of(), "request-1", T0, T0, 2, "r1")))
+                    .on(new AlertInput.Decided(new ActionVerdict(INCIDENT, "search", Action.FAIL_OVER, Verdict.ACT,
+                            "all 14 gates passed", List.of(), "request-1", T0, null, 2L, "r1", List.of())))
                     .pass(Duration.ofMinutes(3));
             case PAGERS_FAILED -> sample
                     .on(new AlertInput.Delivered(new Delivery(INCIDENT, 1, "pager", "pager", Delivery.Outcome.FAILING,
@@ -266,7 +275,7 @@ public final class SampleAlerts {
 
     private SampleAlerts stop(String incident, StopCause.Kind kind, String scope, String finding) {
         var cause = new StopCause(kind, scope, finding);
-        return on(new AlertInput.Decided(Decision.ofStop(incident, cause, Decision.Verdict.ACT, finding, T0, "r1")));
+        return on(new AlertInput.Decided(new Stop(incident, cause, Stop.Status.IMPOSED, finding, T0, "r1")));
     }
 
     private SampleAlerts cutOff() {

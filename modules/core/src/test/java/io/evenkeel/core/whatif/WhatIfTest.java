@@ -10,8 +10,10 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.FailoverCheck;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.Stop;
+import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.facts.ClusterFacts.NodeDisk;
@@ -53,13 +55,17 @@ class WhatIfTest {
         return timeline.outlooks().stream().filter(line -> line.subject().equals(subject)).findFirst().orElseThrow();
     }
 
+    private static ActionVerdict verdict(Decided event) {
+        return (ActionVerdict) event.decision();
+    }
+
     private static List<Decision> acts(Timeline timeline, Action action) {
         return timeline.events()
                 .stream()
                 .filter(Decided.class::isInstance)
                 .map(Decided.class::cast)
                 .map(Decided::decision)
-                .filter(decision -> decision.action() == action && decision.verdict() == Verdict.ACT)
+                .filter(decision -> decision instanceof ActionVerdict verdict && verdict.actsOnFault(action))
                 .toList();
     }
 
@@ -68,8 +74,8 @@ class WhatIfTest {
         var timeline = Fleet.inThreeZones().without("primary/d1");
         assertThat(moves(timeline, "primary/d1")).containsExactly("0 SUSPECT", "1 DOWN");
         assertThat(decided(timeline, "primary/d1"))
-                .extracting(event -> event.after().toSeconds() + " " + event.decision().verdict() + " "
-                        + event.decision().decidedBy().map(GateName::label).orElse(""))
+                .extracting(event -> event.after().toSeconds() + " " + verdict(event).verdict() + " "
+                        + verdict(event).decidedBy().map(GateName::label).orElse(""))
                 .containsExactly("1 WAIT act-after", "300 ACT ");
         assertThat(outlook(timeline, "primary/d1"))
                 .isEqualTo(new Outlook("primary/d1", "replace", "ACT", Duration.ofMinutes(5), ""));
@@ -154,14 +160,15 @@ class WhatIfTest {
     void aLostZoneCausesNoReplacements() {
         var timeline = Fleet.inThreeZones().without("zone:za");
         assertThat(decided(timeline, "*/zone/za")).singleElement()
-                .satisfies(event -> assertThat(event.decision().action()).isEqualTo(Action.ZONAL_SHIFT));
+                .satisfies(
+                        event -> assertThat(((Stop) event.decision()).cause().kind()).isEqualTo(StopCause.Kind.ZONE));
         assertThat(acts(timeline, Action.REPLACE_INSTANCE)).isEmpty();
         assertThat(outlook(timeline, "primary/d1").stoppedBy()).startsWith("zone: zone impaired:");
         assertThat(moves(timeline, "primary/vantage/va")).as("the lost vantage")
                 .singleElement()
                 .asString()
                 .endsWith("SILENT");
-        assertThat(decided(timeline, "primary/d1").getFirst().decision().gates())
+        assertThat(verdict(decided(timeline, "primary/d1").getFirst()).gates())
                 .filteredOn(gate -> gate.gate() == GateName.VOTES)
                 .first()
                 .satisfies(votes -> assertThat(votes.detail()).startsWith("2 of 3 vantages see it DOWN, 2 needed"));
@@ -271,7 +278,7 @@ class WhatIfTest {
     void lostNodesAreNoMembers() {
         var fleet = Fleet.inThreeZones().members("m1", "m2", "m3", "d1", "d2", "d3");
         assertThat(outlook(fleet.without("primary/d1"), "primary/d1").verdict()).isEqualTo("ACT");
-        assertThat(decided(fleet.without("primary/d1"), "primary/d1").getLast().decision().gates())
+        assertThat(verdict(decided(fleet.without("primary/d1"), "primary/d1").getLast()).gates())
                 .filteredOn(gate -> gate.gate() == GateName.MEMBERSHIP)
                 .singleElement()
                 .satisfies(answer -> assertThat(answer.detail()).isEqualTo("not a member"));

@@ -6,7 +6,7 @@ import io.evenkeel.admin.OrderRefusedException;
 import io.evenkeel.admin.Orders;
 import io.evenkeel.admin.Preview;
 import io.evenkeel.admin.status.Overview;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.order.DurationLimits;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.dashboard.api.RequestInput.Given;
@@ -75,8 +75,8 @@ record OrderEndpoints(Orders orders) {
         return ApiResponse.of(200, Map.of("status", "released"));
     }
 
-    private Decision decision(Given given) {
-        return orders.newestDecision(given.text("incident"), given.text("subject"));
+    private ActionVerdict decision(Given given) {
+        return orders.newestVerdict(given.text("incident"), given.text("subject"));
     }
 
     private ApiResponse approve(ApiRequest call, Given given) throws InterruptedException {

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.admin.Change;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.GateName;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Topics;
@@ -82,9 +83,9 @@ class OrderEndpointsTest {
 
     private void decide(long version, GateAnswer gate) {
         world.log.publish(new Topics().decisions(),
-                new Decision(INCIDENT, "primary/d1", Action.REPLACE_INSTANCE,
-                        gate.isYes() ? Decision.Verdict.ACT : gate.verdict(), gate.detail(), List.of(gate), "",
-                        World.NOW, World.NOW, version, "policy"));
+                new ActionVerdict(INCIDENT, "primary/d1", Action.REPLACE_INSTANCE,
+                        gate.isYes() ? Verdict.ACT : gate.verdict(), gate.detail(), List.of(gate), World.NOW, version,
+                        "policy"));
     }
 
     private String preview() throws Exception {

@@ -7,9 +7,13 @@ import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.Stop;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
@@ -112,8 +116,8 @@ public record Course(List<Milestone> stages, int pages, int actions, List<Entry>
     }
 
     private static boolean isAboutNodes(Object event) {
-        return event instanceof NodeTransition || (event instanceof Decision decision
-                && decision.action() != Action.FAIL_OVER && decision.requestId().isEmpty());
+        return event instanceof NodeTransition || event instanceof Stop || (event instanceof ActionVerdict verdict
+                && verdict.action() == Action.REPLACE_INSTANCE && verdict.requestId() == null);
     }
 
     /** Adds what only the drill has seen. */
@@ -165,14 +169,10 @@ public record Course(List<Milestone> stages, int pages, int actions, List<Entry>
                 case HEALTHY -> Stage.HEALTHY;
                 case DEGRADED, UNKNOWN, RETIRED -> null;
             };
-            case Decision decision when decision.verdict() == Decision.Verdict.ACT && decision.stop() == null ->
-                Stage.DECIDED;
-            case Decision decision when decision.verdict() == Decision.Verdict.DONE
-                    && decision.step() == OperationStep.AWAITING_CLIENTS ->
+            case ActionVerdict verdict when verdict.verdict() == Verdict.ACT -> Stage.DECIDED;
+            case OperationProgress progress when progress.status() == OperationProgress.Status.DONE
+                    && progress.step() == OperationStep.AWAITING_CLIENTS ->
                 Stage.NAME_MOVED;
-            case Decision decision when decision.verdict() == Decision.Verdict.IN_PROGRESS
-                    && decision.step() == OperationStep.BLOCKING_WRITES ->
-                Stage.DECIDED;
             case Alert alert when !alert.fires() -> Stage.HEALTHY;
             case ActionOutcome outcome when outcome.status().isEffective()
                     && !(outcome.request().command() instanceof Command.ClusterTask) ->
@@ -190,7 +190,7 @@ public record Course(List<Milestone> stages, int pages, int actions, List<Entry>
             case FailoverTransition move when !move.isSwitching() ->
                 new Entry(after, "Traffic", move.service() + " is served by " + move.active());
             case Decision decision ->
-                new Entry(after, "Decision", decision.subject() + ": " + decision.verdict() + ", " + decision.reason());
+                new Entry(after, "Decision", decision.subject() + ": " + decision.result() + ", " + decision.reason());
             case ActionOutcome outcome when outcome.status().isEnd()
                     && outcome.status() != ActionOutcome.Status.POSTPONED ->
                 new Entry(after, "Action", outcome.status() + ": " + outcome.detail());

@@ -2,64 +2,99 @@ package io.evenkeel.events.codec;
 
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.GateName;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.events.avro.DecisionAction;
 import io.evenkeel.events.avro.FactAge;
 import io.evenkeel.events.avro.GateVerdict;
+import io.evenkeel.events.avro.OperationStatus;
 import io.evenkeel.events.avro.StopKind;
-import io.evenkeel.events.avro.Verdict;
-import java.util.Objects;
+import io.evenkeel.events.avro.StopStatus;
 
-/** Decisions with the answers of their gates. */
+/** The three kinds of decisions. */
 final class DecisionCodec {
 
     private DecisionCodec() {}
 
-    static io.evenkeel.events.avro.Decision encode(Decision decision) {
-        return io.evenkeel.events.avro.Decision.newBuilder()
-                .setIncident(decision.incident())
-                .setSubject(decision.subject())
-                .setAction(AvroValues.same(DecisionAction.class, decision.action()))
-                .setVerdict(AvroValues.same(Verdict.class, decision.verdict()))
-                .setReason(decision.reason())
-                .setGates(decision.gates().stream().map(DecisionCodec::gate).toList())
-                .setStep(Objects.toString(decision.step(), ""))
-                .setRequestId(decision.requestId())
-                .setAtMicros(AvroValues.micros(decision.at()))
-                .setNextCheckAtMicros(AvroValues.micros(decision.nextCheckAt()))
-                .setTransitionVersion(decision.transitionVersion())
-                .setPolicyRevision(decision.policyRevision())
-                .setFactAges(decision.factAges()
+    static io.evenkeel.events.avro.ActionVerdict encode(ActionVerdict verdict) {
+        return io.evenkeel.events.avro.ActionVerdict.newBuilder()
+                .setIncident(verdict.incident())
+                .setSubject(verdict.subject())
+                .setAction(AvroValues.same(DecisionAction.class, verdict.action()))
+                .setVerdict(AvroValues.same(io.evenkeel.events.avro.Verdict.class, verdict.verdict()))
+                .setReason(verdict.reason())
+                .setGates(verdict.gates().stream().map(DecisionCodec::gate).toList())
+                .setRequestId(verdict.requestId())
+                .setAtMicros(AvroValues.micros(verdict.at()))
+                .setNextCheckAtMicros(verdict.nextCheckAt() == null ? null : AvroValues.micros(verdict.nextCheckAt()))
+                .setTransitionVersion(verdict.transitionVersion())
+                .setPolicyRevision(verdict.policyRevision())
+                .setFactAges(verdict.factAges()
                         .stream()
                         .map(fact -> new FactAge(fact.group(), AvroValues.micros(fact.age())))
                         .toList())
-                .setStop(decision.stop() == null ? null : stop(decision.stop()))
                 .build();
     }
 
-    static Decision decode(io.evenkeel.events.avro.Decision avro) {
-        return new Decision(avro.getIncident(), avro.getSubject(), AvroValues.same(Action.class, avro.getAction()),
-                AvroValues.same(Decision.Verdict.class, avro.getVerdict()), avro.getReason(),
+    static ActionVerdict decode(io.evenkeel.events.avro.ActionVerdict avro) {
+        return new ActionVerdict(avro.getIncident(), avro.getSubject(), AvroValues.same(Action.class, avro.getAction()),
+                AvroValues.same(Verdict.class, avro.getVerdict()), avro.getReason(),
                 avro.getGates().stream().map(DecisionCodec::gate).toList(), avro.getRequestId(),
-                AvroValues.instant(avro.getAtMicros()), AvroValues.instant(avro.getNextCheckAtMicros()),
+                AvroValues.instant(avro.getAtMicros()),
+                avro.getNextCheckAtMicros() == null ? null : AvroValues.instant(avro.getNextCheckAtMicros()),
                 avro.getTransitionVersion(), avro.getPolicyRevision(),
                 avro.getFactAges()
                         .stream()
-                        .map(fact -> new Decision.FactAge(fact.getGroup(), AvroValues.duration(fact.getAgeMicros())))
-                        .toList(),
-                OperationStep.parse(avro.getStep()).orElse(null), avro.getStop() == null ? null : stop(avro.getStop()));
+                        .map(fact -> new ActionVerdict.FactAge(fact.getGroup(),
+                                AvroValues.duration(fact.getAgeMicros())))
+                        .toList());
     }
 
-    private static io.evenkeel.events.avro.StopCause stop(StopCause stop) {
-        return new io.evenkeel.events.avro.StopCause(AvroValues.same(StopKind.class, stop.kind()), stop.scope(),
-                stop.finding());
+    static io.evenkeel.events.avro.OperationProgress encode(OperationProgress progress) {
+        return io.evenkeel.events.avro.OperationProgress.newBuilder()
+                .setIncident(progress.incident())
+                .setSubject(progress.subject())
+                .setAction(AvroValues.same(DecisionAction.class, progress.action()))
+                .setRequestId(progress.requestId())
+                .setStep(AvroValues.same(io.evenkeel.events.avro.OperationStep.class, progress.step()))
+                .setStatus(AvroValues.same(OperationStatus.class, progress.status()))
+                .setReason(progress.reason())
+                .setAtMicros(AvroValues.micros(progress.at()))
+                .setPolicyRevision(progress.policyRevision())
+                .build();
     }
 
-    private static StopCause stop(io.evenkeel.events.avro.StopCause avro) {
-        return new StopCause(AvroValues.same(StopCause.Kind.class, avro.getKind()), avro.getScope(), avro.getFinding());
+    static OperationProgress decode(io.evenkeel.events.avro.OperationProgress avro) {
+        return new OperationProgress(avro.getIncident(), avro.getSubject(),
+                AvroValues.same(Action.class, avro.getAction()), avro.getRequestId(),
+                AvroValues.same(OperationStep.class, avro.getStep()),
+                AvroValues.same(OperationProgress.Status.class, avro.getStatus()), avro.getReason(),
+                AvroValues.instant(avro.getAtMicros()), avro.getPolicyRevision());
+    }
+
+    static io.evenkeel.events.avro.Stop encode(Stop stop) {
+        return io.evenkeel.events.avro.Stop.newBuilder()
+                .setIncident(stop.incident())
+                .setKind(AvroValues.same(StopKind.class, stop.cause().kind()))
+                .setScope(stop.cause().scope())
+                .setFinding(stop.cause().finding())
+                .setStatus(AvroValues.same(StopStatus.class, stop.status()))
+                .setReason(stop.reason())
+                .setAtMicros(AvroValues.micros(stop.at()))
+                .setPolicyRevision(stop.policyRevision())
+                .build();
+    }
+
+    static Stop decode(io.evenkeel.events.avro.Stop avro) {
+        var cause = new StopCause(AvroValues.same(StopCause.Kind.class, avro.getKind()), avro.getScope(),
+                avro.getFinding());
+        return new Stop(avro.getIncident(), cause, AvroValues.same(Stop.Status.class, avro.getStatus()),
+                avro.getReason(), AvroValues.instant(avro.getAtMicros()), avro.getPolicyRevision());
     }
 
     private static io.evenkeel.events.avro.GateAnswer gate(GateAnswer answer) {

@@ -1,5 +1,7 @@
 package io.evenkeel.events.json;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,6 +15,7 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.io.IOException;
@@ -26,8 +29,16 @@ public final class Json {
             .addModule(new SimpleModule().addSerializer(GateName.class, ToStringSerializer.instance)
                     .addSerializer(Subject.class, ToStringSerializer.instance)
                     .addSerializer(Remedy.class, new AsCommand()))
+            .addMixIn(Decision.class, DecisionFields.class)
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
             .build();
+
+    /** A list of decisions has all three kinds, so each names its own. */
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "type")
+    private interface DecisionFields {
+        @JsonProperty
+        String subject();
+    }
 
     private Json() {}
 

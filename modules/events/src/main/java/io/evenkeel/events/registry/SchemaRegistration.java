@@ -4,12 +4,12 @@ import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.avro.ActionOutcome;
 import io.evenkeel.events.avro.ActionRequest;
+import io.evenkeel.events.avro.ActionVerdict;
 import io.evenkeel.events.avro.Alert;
 import io.evenkeel.events.avro.ClusterFacts;
 import io.evenkeel.events.avro.ClusterStatus;
 import io.evenkeel.events.avro.ClusterTransition;
 import io.evenkeel.events.avro.DataComparison;
-import io.evenkeel.events.avro.Decision;
 import io.evenkeel.events.avro.Delivery;
 import io.evenkeel.events.avro.DrillRun;
 import io.evenkeel.events.avro.FailoverTransition;
@@ -17,11 +17,13 @@ import io.evenkeel.events.avro.HealthProgress;
 import io.evenkeel.events.avro.NodeStatus;
 import io.evenkeel.events.avro.NodeTransition;
 import io.evenkeel.events.avro.Notification;
+import io.evenkeel.events.avro.OperationProgress;
 import io.evenkeel.events.avro.Policy;
 import io.evenkeel.events.avro.ProbeResult;
 import io.evenkeel.events.avro.ProblemReported;
 import io.evenkeel.events.avro.QueueReading;
 import io.evenkeel.events.avro.ServiceStatus;
+import io.evenkeel.events.avro.Stop;
 import io.evenkeel.events.avro.Target;
 import io.evenkeel.events.avro.Tick;
 import io.evenkeel.events.avro.TrafficCheck;
@@ -170,7 +172,7 @@ public final class SchemaRegistration {
                         FailoverTransition.SCHEMA$, TrafficCheck.SCHEMA$, ActionOutcome.SCHEMA$, Target.SCHEMA$,
                         ClusterFacts.SCHEMA$, DataComparison.SCHEMA$, QueueReading.SCHEMA$, HealthProgress.SCHEMA$,
                         Tick.SCHEMA$));
-        schemas.put(topics.decisions(), List.of(Decision.SCHEMA$));
+        schemas.put(topics.decisions(), List.of(ActionVerdict.SCHEMA$, OperationProgress.SCHEMA$, Stop.SCHEMA$));
         schemas.put(topics.actionRequests(), List.of(ActionRequest.SCHEMA$));
         schemas.put(topics.actionOutcomes(), List.of(ActionOutcome.SCHEMA$));
         schemas.put(topics.problems(), List.of(ProblemReported.SCHEMA$));

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.decision.event.OperationProgress;
+import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
@@ -19,6 +21,7 @@ import io.evenkeel.events.UndecodableEventException.Reason;
 import io.evenkeel.events.avro.AllowedResponse;
 import io.evenkeel.events.avro.CommandKind;
 import io.evenkeel.events.avro.DecisionAction;
+import io.evenkeel.events.avro.OperationStatus;
 import io.evenkeel.events.avro.OutcomeStatus;
 import io.evenkeel.events.avro.ProbeReason;
 import io.evenkeel.events.avro.ProbeResult;
@@ -85,6 +88,8 @@ class EventCodecTest {
         assertThat(names(ProbeReason.values())).containsAll(names(FailureReason.values()));
         assertThat(names(AllowedResponse.values())).containsAll(names(Consequence.values()));
         assertThat(names(DecisionAction.values())).containsAll(names(Action.values()));
+        assertThat(names(io.evenkeel.events.avro.OperationStep.values())).containsAll(names(OperationStep.values()));
+        assertThat(names(OperationStatus.values())).containsAll(names(OperationProgress.Status.values()));
         assertThat(names(StopKind.values())).containsAll(names(StopCause.Kind.values()));
         assertThat(names(OutcomeStatus.values())).containsAll(names(ActionOutcome.Status.values()));
     }

@@ -17,14 +17,17 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
@@ -186,7 +189,7 @@ public final class SampleEvents {
                 new ServiceStatus(new ServiceId("search"), CLUSTER,
                         new ServicePhase.Switching(new ClusterId("standby")), T0, 17,
                         new Steering(Steering.Mode.BLIND, true, "no agent reports")),
-                new Decision("inc-1", NODE.toString(), Action.REPLACE_INSTANCE, Decision.Verdict.DRY_RUN, "not armed",
+                new ActionVerdict("inc-1", NODE.toString(), Action.REPLACE_INSTANCE, Verdict.DRY_RUN, "not armed",
                         List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.YES, "none"),
                                 new GateAnswer(GateName.ACT_AFTER, GateAnswer.Answer.WAIT, "1 of 60 s",
                                         T0.plusSeconds(59))
@@ -201,9 +204,12 @@ public final class SampleEvents {
                                                 new Remedy.Switch(new ServiceId("search"), new ClusterId("standby"),
                                                         GateName.CATCH_UP))),
                                 GateAnswer.noData(GateName.ALLOCATION, "too old")),
-                        "req-1", T0, T0.plusSeconds(5), 12, "rev-1",
-                        List.of(new Decision.FactAge("COPIES", Duration.ofMillis(1_500))), OperationStep.LAUNCHING,
-                        null),
+                        "req-1", T0, T0.plusSeconds(5), 12L, "rev-1",
+                        List.of(new ActionVerdict.FactAge("COPIES", Duration.ofMillis(1_500)))),
+                new ActionVerdict("inc-2", "search", Action.FAIL_OVER, Verdict.REFUSE, "held", List.of(), null, T0,
+                        null, null, "rev-1", List.of()),
+                new OperationProgress("inc-1", NODE.toString(), Action.REPLACE_INSTANCE, "req-1",
+                        OperationStep.LAUNCHING, OperationProgress.Status.OVERDUE, "no capacity", T0, "rev-1"),
                 REPLACE,
                 new ActionRequest("req-2", "inc-2",
                         new Command.FailOver(new ServiceId("search"), CLUSTER, new ClusterId("search-us"), 16), T0,
@@ -216,8 +222,8 @@ public final class SampleEvents {
                 alert(Alert.Severity.WARN), notification(),
                 new Delivery("inc-1", 3, "pager", "chat", Delivery.Outcome.HANDED_OVER, 4, "r-1", "503", T0),
                 RunProblems.rights("host-1", "kafka-acls.sh").withLabel("zone", "a"),
-                Decision.ofStop("storm/a@1", new StopCause(StopCause.Kind.STORM, "a", "3 of 5"), Decision.Verdict.ACT,
-                        "storm", T0, "rev-1"),
+                new Stop("storm/a@1", new StopCause(StopCause.Kind.STORM, "a", "3 of 5"), Stop.Status.IMPOSED, "storm",
+                        T0, "rev-1"),
                 facts(), ClusterFacts.none(CLUSTER),
                 new PolicyRecord("rev-1", 2, 3, "health: {failureThreshold: 3}", "run-1"), new HealthProgress(7, T0),
                 new DrillRun("run-1", "kill-primary", "ann", new ServiceId("search"),

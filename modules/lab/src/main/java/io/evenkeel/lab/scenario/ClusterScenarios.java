@@ -8,9 +8,9 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
@@ -104,9 +104,8 @@ final class ClusterScenarios {
     }
 
     private static void awaitDecided(Stage stage) throws InterruptedException {
-        stage.await("decided to fail over", Decision.class,
-                decision -> decision.action() == Action.FAIL_OVER && decision.verdict() == Verdict.ACT,
-                Decision::reason, ACTED_WITHIN);
+        stage.await("decided to fail over", ActionVerdict.class, decision -> decision.actsOnFault(Action.FAIL_OVER),
+                ActionVerdict::reason, ACTED_WITHIN);
     }
 
     private static void awaitMoved(Stage stage, List<String> standby) throws InterruptedException {
@@ -137,10 +136,7 @@ final class ClusterScenarios {
         awaitMoved(stage, standby);
         stage.require("Route 53 was changed once", () -> stage.calls(lab.failoverCall()) == 1);
         stage.require("there was one request",
-                () -> stage
-                        .all(Decision.class,
-                                decision -> decision.verdict() == Verdict.ACT && decision.action() == Action.FAIL_OVER)
-                        .size() == 1);
+                () -> stage.all(ActionVerdict.class, decision -> decision.actsOnFault(Action.FAIL_OVER)).size() == 1);
         stage.require("the service began and completed one switch, each version after the other",
                 () -> movedInOrder(stage.all(FailoverTransition.class, _ -> true)));
     }
@@ -164,9 +160,9 @@ final class ClusterScenarios {
                 alert -> alert.severity() == Alert.Severity.PAGE && alert.subject().equals(LabPlan.PRIMARY.value()),
                 Alert::title, ACTED_WITHIN);
         stage.await(
-                "decided to wait: standby", Decision.class, decision -> decision.action() == Action.FAIL_OVER
+                "decided to wait: standby", ActionVerdict.class, decision -> decision.action() == Action.FAIL_OVER
                         && decision.verdict() == Verdict.WAIT && decision.isDecidedBy(GateName.STANDBY),
-                Decision::reason, ACTED_WITHIN);
+                ActionVerdict::reason, ACTED_WITHIN);
         stage.stays("no failover, DNS unchanged",
                 () -> stage.noneSinceFault(FailoverTransition.class, _ -> true)
                         && stage.noneSinceFault(ActionOutcome.class, _ -> true) && stage.resolved().equals(before),
@@ -183,9 +179,9 @@ final class ClusterScenarios {
                 alert -> alert.severity() == Alert.Severity.PAGE && alert.subject().equals(LabPlan.PRIMARY.value())
                         && alert.title().contains("1 of 3 masters up, 2 needed"),
                 Alert::title, ACTED_WITHIN);
-        stage.await("decided to refuse", Decision.class,
+        stage.await("decided to refuse", ActionVerdict.class,
                 decision -> decision.action() == Action.FAIL_OVER && decision.verdict() == Verdict.REFUSE,
-                Decision::reason, ACTED_WITHIN);
+                ActionVerdict::reason, ACTED_WITHIN);
         stage.stays("no action, DNS unchanged",
                 () -> stage.noneSinceFault(ActionOutcome.class, _ -> true) && stage.resolved().equals(before),
                 LabPlan.ACT_AFTER.plus(Duration.ofSeconds(5)));

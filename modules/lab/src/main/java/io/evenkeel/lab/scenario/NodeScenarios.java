@@ -6,8 +6,8 @@ import static io.evenkeel.lab.scenario.Replacement.DETECTED_WITHIN;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.ActionVerdict;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.drills.stage.StageFailure;
@@ -37,9 +37,9 @@ final class NodeScenarios {
         var victim = anyDataNode(stage);
         stage.fault("kill -9 " + victim.spec().name(), victim::kill9);
         replacement.awaitDown(victim.spec().name());
-        stage.await("decided to wait: held", Decision.class,
-                decision -> decision.verdict() == Verdict.WAIT && decision.isDecidedBy(GateName.HOLD), Decision::reason,
-                ACTED_WITHIN);
+        stage.await("decided to wait: held", ActionVerdict.class,
+                decision -> decision.verdict() == Verdict.WAIT && decision.isDecidedBy(GateName.HOLD),
+                ActionVerdict::reason, ACTED_WITHIN);
         stage.stays("no action", () -> stage.calls("SetInstanceHealth") == 0,
                 LabPlan.ACT_AFTER.plus(Duration.ofSeconds(5)));
         stage.act("released", () -> stage.command("release", LabPlan.PRIMARY.value(), "--by", "lab"));
@@ -53,8 +53,8 @@ final class NodeScenarios {
         Replacement.on(stage).awaitDown(victim.spec().name());
         stage.await("alert", Alert.class, alert -> alert.lines().toString().contains("2 of 3 masters up"), Alert::title,
                 ACTED_WITHIN);
-        stage.await("decided to refuse", Decision.class, decision -> decision.verdict() == Verdict.REFUSE,
-                Decision::reason, ACTED_WITHIN);
+        stage.await("decided to refuse", ActionVerdict.class, decision -> decision.verdict() == Verdict.REFUSE,
+                ActionVerdict::reason, ACTED_WITHIN);
         stage.stays(
                 "no action, DNS unchanged", () -> stage.noneSinceFault(ActionOutcome.class, _ -> true)
                         && stage.calls("SetInstanceHealth") == 0 && stage.resolved().equals(before),

@@ -2,7 +2,7 @@ package io.evenkeel.lab.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
@@ -196,9 +196,8 @@ final class OrderScenarios {
         stage.fault("evenkeel " + String.join(" ", command), () -> Thread.startVirtualThread(result));
         for (var step : steps) {
             // Without run, AWS may finish a step before DECISION has seen it.
-            stage.await("step " + step, Decision.class,
-                    decision -> decision.step() != null && decision.step().compareTo(step) >= 0, Decision::reason,
-                    STEP_WITHIN);
+            stage.await("step " + step, OperationProgress.class, progress -> progress.step().compareTo(step) >= 0,
+                    OperationProgress::reason, STEP_WITHIN);
             stage.act("kill -9 run, and start another", () -> {
                 lab.pipeline().kill9();
                 lab.startPipeline();

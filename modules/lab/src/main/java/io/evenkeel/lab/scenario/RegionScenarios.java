@@ -3,8 +3,7 @@ package io.evenkeel.lab.scenario;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
@@ -43,7 +42,7 @@ final class RegionScenarios {
             awaitMove(moves, 1, LabPlan.STANDBY);
             awaitFailedOver();
             check(hasThirdRegion() ? "Evenkeel decided it" : "Route 53 decided it",
-                    () -> stage.noneSinceFault(Decision.class, RegionScenarios::isFailover) != hasThirdRegion());
+                    () -> stage.noneSinceFault(ActionVerdict.class, RegionScenarios::isFailover) != hasThirdRegion());
             awaitPage();
             stage.act("us-east-1 returns", lab.regions()::repair);
             awaitPrimaryHealthy();
@@ -65,7 +64,7 @@ final class RegionScenarios {
             awaitPublished(1);
             stay(moves, 0, LabPlan.PRIMARY, FOLLOWED_AFTER);
             stage.require("no failover was requested",
-                    () -> stage.noneSinceFault(Decision.class, RegionScenarios::isFailover));
+                    () -> stage.noneSinceFault(ActionVerdict.class, RegionScenarios::isFailover));
             requireNoReplacement();
         }
     }
@@ -179,8 +178,8 @@ final class RegionScenarios {
 
     /** A call to the lost Region would have no effect, so look at the decisions. */
     private void requireNoReplacement() {
-        check("no replacement was requested", () -> stage.noneSinceFault(Decision.class,
-                decision -> decision.verdict() == Verdict.ACT && decision.action() == Action.REPLACE_INSTANCE));
+        check("no replacement was requested", () -> stage.noneSinceFault(ActionVerdict.class,
+                decision -> decision.actsOnFault(Action.REPLACE_INSTANCE)));
     }
 
     private void check(String name, BooleanSupplier condition) {
@@ -188,7 +187,7 @@ final class RegionScenarios {
         stage.reach(name, "");
     }
 
-    private static boolean isFailover(Decision decision) {
-        return decision.action() == Action.FAIL_OVER && decision.verdict() == Verdict.ACT;
+    private static boolean isFailover(ActionVerdict decision) {
+        return decision.actsOnFault(Action.FAIL_OVER);
     }
 }

@@ -3,8 +3,7 @@ package io.evenkeel.lab.scenario;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.drills.stage.StageFailure;
@@ -43,14 +42,13 @@ record Replacement(Stage stage, Set<String> known) {
 
     /** Waits for the first decision to replace another node than these, and returns its name. */
     String awaitDecision(Set<String> besides) throws InterruptedException {
-        var decided = stage.await("decided to replace", Decision.class,
-                decision -> decision.verdict() == Verdict.ACT && decision.action() == Action.REPLACE_INSTANCE
-                        && !besides.contains(nodeOf(decision)),
+        var decided = stage.await("decided to replace", ActionVerdict.class,
+                decision -> decision.actsOnFault(Action.REPLACE_INSTANCE) && !besides.contains(nodeOf(decision)),
                 decision -> nodeOf(decision) + ": " + decision.reason(), ACTED_WITHIN);
         return nodeOf(decided);
     }
 
-    private static String nodeOf(Decision decision) {
+    private static String nodeOf(ActionVerdict decision) {
         return decision.subject().substring(decision.subject().indexOf('/') + 1);
     }
 

@@ -3,13 +3,14 @@ package io.evenkeel.lab.scenario;
 import static io.evenkeel.lab.scenario.Replacement.ACTED_WITHIN;
 import static io.evenkeel.lab.scenario.Replacement.DETECTED_WITHIN;
 
-import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.decision.event.Decision;
-import io.evenkeel.core.decision.event.Decision.Verdict;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.Stop;
+import io.evenkeel.core.decision.event.StopCause;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
@@ -49,7 +50,7 @@ final class StormScenarios {
         for (String victim : victims) {
             awaitDown(stage, victim);
         }
-        awaitPage(stage, Action.FREEZE, LabPlan.PRIMARY + "/*");
+        awaitPage(stage, LabPlan.PRIMARY + "/*");
         stage.stays("no action", () -> stage.calls("SetInstanceHealth") == 0, NOTHING_FOR);
         stage.act("resumed by a person",
                 () -> stage.command("resume", LabPlan.PRIMARY.value(), "--by", "lab", "--reason", "scenario: go on"));
@@ -111,20 +112,20 @@ final class StormScenarios {
         for (var node : zone.getValue()) {
             awaitDown(stage, node.spec().name());
         }
-        awaitPage(stage, Action.ZONAL_SHIFT, "*/zone/" + zone.getKey());
+        awaitPage(stage, "*/zone/" + zone.getKey());
         for (var node : zone.getValue()) {
             if (lab.instances().containsKey(node.spec().name())) {
-                stage.await("no replacement", Decision.class,
+                stage.await("no replacement", ActionVerdict.class,
                         decision -> decision.subject().equals(LabPlan.PRIMARY + "/" + node.spec().name())
                                 && decision.isDecidedBy(GateName.ZONE) && decision.verdict() == Verdict.REFUSE,
-                        Decision::reason, ACTED_WITHIN);
+                        ActionVerdict::reason, ACTED_WITHIN);
             }
         }
         stage.stays("no action, DNS unchanged", () -> nothingDone(stage) && stage.resolved().equals(before),
                 NOTHING_FOR);
         stage.reach("a client of that name got an answer", NamedClient.search(lab));
         stage.require("there was one decision to leave a zone",
-                () -> stage.all(Decision.class, decision -> decision.action() == Action.ZONAL_SHIFT).size() == 1);
+                () -> stage.all(Stop.class, stop -> stop.cause().kind() == StopCause.Kind.ZONE).size() == 1);
     }
 
     private static boolean nothingDone(Stage stage) {
@@ -148,13 +149,11 @@ final class StormScenarios {
     }
 
     /** Waits for the decision to stop actions and for its page. */
-    private static Decision awaitPage(Stage stage, Action action, String subject) throws InterruptedException {
-        var stopped = stage.await("decided to stop", Decision.class,
-                decision -> decision.action() == action && decision.subject().equals(subject), Decision::reason,
-                ACTED_WITHIN);
+    private static void awaitPage(Stage stage, String subject) throws InterruptedException {
+        stage.await("decided to stop", Stop.class, stop -> stop.subject().equals(subject), Stop::reason, ACTED_WITHIN);
         stage.await("page", Alert.class,
                 alert -> alert.severity() == Alert.Severity.PAGE && alert.subject().equals(subject), Alert::title,
                 ACTED_WITHIN);
-        return stopped;
+
     }
 }

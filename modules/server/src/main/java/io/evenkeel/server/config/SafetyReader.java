@@ -4,6 +4,7 @@ import io.evenkeel.core.action.Action;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
@@ -55,12 +56,11 @@ final class SafetyReader {
     private Set<Action> approval() {
         var actions = EnumSet.noneOf(Action.class);
         for (String label : section.texts("approval")) {
-            SafetyPolicy.doable()
-                    .stream()
+            Arrays.stream(Action.values())
                     .filter(action -> action.label().equals(label))
                     .findFirst()
                     .ifPresentOrElse(actions::add, () -> section.complain("approval", "must list some of "
-                            + SafetyPolicy.doable().stream().map(Action::label).collect(Collectors.joining(", "))
+                            + Arrays.stream(Action.values()).map(Action::label).collect(Collectors.joining(", "))
                             + ", was '" + label + "'"));
         }
         return actions;

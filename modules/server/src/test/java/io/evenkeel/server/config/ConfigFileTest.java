@@ -3,6 +3,7 @@ package io.evenkeel.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Vantage;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -167,7 +169,7 @@ class ConfigFileTest {
         assertThat(decision.safety()).isEqualTo(new SafetyPolicy(new SafetyPolicy.Limits(9, 10, 11),
                 new SafetyPolicy.Storm(13, 14, Duration.ofSeconds(15), Duration.ofSeconds(16)),
                 new SafetyPolicy.Brake(20, Duration.ofSeconds(21)), FactUse.REQUIRED, Duration.ofSeconds(8),
-                new TreeSet<>(SafetyPolicy.doable())));
+                new TreeSet<>(Set.of(Action.values()))));
         assertThat(List.of(decision.actAfter(), decision.standbyProof(), decision.coolDown(), decision.replaceWithin()))
                 .extracting(Duration::toSeconds)
                 .containsExactly(1L, 2L, 3L, 5L);

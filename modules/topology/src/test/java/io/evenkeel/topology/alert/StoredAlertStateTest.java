@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.KnownDecision;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.topology.state.StateJson;
@@ -18,7 +18,7 @@ class StoredAlertStateTest {
 
     @Test
     void aDecisionIsReadAsItWasWritten() {
-        var known = new KnownDecision("primary@1", Decision.Verdict.WAIT,
+        var known = new KnownDecision("primary@1", Verdict.WAIT,
                 List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.WAIT, "ann holds search",
                         Instant.EPOCH.plusSeconds(60))
                         .endedBy(List.of(new Remedy.Release(StandingOrder.Kind.HOLD, new Subject.Named("search"), null),

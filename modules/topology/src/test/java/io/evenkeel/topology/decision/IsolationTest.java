@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
@@ -53,21 +53,21 @@ class IsolationTest {
                 "because", Voters.of(3, 0), List.of(), List.of(), "r1", ruleError));
     }
 
-    private List<Decision> decisions() {
-        return processor.forwarded(Decision.class);
+    private List<ActionVerdict> decisions() {
+        return processor.forwarded(ActionVerdict.class);
     }
 
     @Test
     void aClusterStaysIsolatedAfterATakeoverUntilAPersonReleasesIt() {
         moved(ClusterState.UNKNOWN, "NullPointerException");
         anotherTakesOver();
-        moved(ClusterState.FAILED, "");
+        moved(ClusterState.FAILED, null);
         assertThat(decisions()).singleElement()
                 .satisfies(decision -> assertThat(decision.decidedBy()).contains(GateName.RULE_ERROR));
         write(new Tombstone("standing-orders", "hold/bad"));
         anotherTakesOver();
-        moved(ClusterState.HEALTHY, "");
-        moved(ClusterState.FAILED, "");
+        moved(ClusterState.HEALTHY, null);
+        moved(ClusterState.FAILED, null);
         assertThat(decisions()).last().satisfies(decision -> assertThat(decision.decidedBy()).contains(GateName.VOTES));
     }
 }

@@ -9,7 +9,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
@@ -70,7 +70,7 @@ final class ProgressFaultIT {
                 ticks.start();
                 oneOfTwoNodesIsDown(parts);
                 await().atMost(LIMIT)
-                        .untilAsserted(() -> assertThat(read(parts, TOPICS.decisions(), Decision.class)).last()
+                        .untilAsserted(() -> assertThat(read(parts, TOPICS.decisions(), ActionVerdict.class)).last()
                                 .satisfies(decided -> {
                                     assertThat(decided.decidedBy()).contains(GateName.INPUT_LAG);
                                     assertThat(decided.reason()).contains("health of shop is");

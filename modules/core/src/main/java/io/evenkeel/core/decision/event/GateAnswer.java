@@ -85,10 +85,10 @@ public record GateAnswer(GateName gate, Answer answer, String detail, Instant ne
     }
 
     /** The verdict if this is the first gate that does not pass. */
-    public Decision.Verdict verdict() {
+    public Verdict verdict() {
         if (gate.isDryRun()) {
-            return Decision.Verdict.DRY_RUN;
+            return Verdict.DRY_RUN;
         }
-        return answer == Answer.WAIT ? Decision.Verdict.WAIT : Decision.Verdict.REFUSE;
+        return answer == Answer.WAIT ? Verdict.WAIT : Verdict.REFUSE;
     }
 }

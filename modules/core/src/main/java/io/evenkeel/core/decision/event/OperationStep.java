@@ -1,9 +1,6 @@
 package io.evenkeel.core.decision.event;
 
-import java.util.Arrays;
-import java.util.Optional;
-
-/** The steps of operations, in their order. DECISION publishes a decision when a step begins. */
+/** The steps of operations, in their order. DECISION publishes its progress when a step begins. */
 public enum OperationStep {
 
     /** Of a replacement. */
@@ -30,11 +27,6 @@ public enum OperationStep {
 
     OperationStep(String text) {
         this.text = text;
-    }
-
-    /** Empty for a step that this version does not know. */
-    public static Optional<OperationStep> parse(String name) {
-        return Arrays.stream(values()).filter(step -> step.name().equals(name)).findFirst();
     }
 
     /** What happens in this step, for people. */

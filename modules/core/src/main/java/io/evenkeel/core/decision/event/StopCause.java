@@ -3,7 +3,7 @@ package io.evenkeel.core.decision.event;
 /**
  * Why DECISION stops actions by itself.
  *
- * @param scope the cluster; the zone for {@link Kind#ZONE}; empty for {@link Kind#BRAKE}
+ * @param scope the cluster; the zone for {@link Kind#ZONE}; {@code *} for {@link Kind#BRAKE}
  * @param finding what was seen, for people
  */
 public record StopCause(Kind kind, String scope, String finding) {
@@ -24,6 +24,6 @@ public record StopCause(Kind kind, String scope, String finding) {
     }
 
     public static StopCause brake(String finding) {
-        return new StopCause(Kind.BRAKE, "", finding);
+        return new StopCause(Kind.BRAKE, "*", finding);
     }
 }

@@ -3,7 +3,6 @@ package io.evenkeel.core.decision.policy;
 import io.evenkeel.core.action.Action;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -97,11 +96,6 @@ public record SafetyPolicy(Limits limits, Storm storm, Brake brake, FactUse fact
 
     public SafetyPolicy withApproval(Set<Action> next) {
         return new SafetyPolicy(limits, storm, brake, facts, blockPeriod, new TreeSet<>(next));
-    }
-
-    /** Actions that Evenkeel can carry out, so that they can be approved and armed. */
-    public static Set<Action> doable() {
-        return EnumSet.of(Action.REPLACE_INSTANCE, Action.FAIL_OVER);
     }
 
     private static void atLeastOne(String key, int value) {

@@ -1,12 +1,11 @@
 package io.evenkeel.core.simulator.rule;
 
-import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
@@ -88,7 +87,7 @@ final class LimitsRule extends Rule {
     void on(PipelineEvent event, long now) {
         switch (event) {
             case PipelineEvent.InputRead(var input) -> read(input, now);
-            case PipelineEvent.Decided(var decision) when decision.action() == Action.FREEZE -> storm(decision);
+            case PipelineEvent.Decided(Stop stop) -> storm(stop);
             case PipelineEvent.Requested(var request) when request.command() instanceof ReplaceInstance replace ->
                 requested(request, replace);
             default -> {
@@ -145,11 +144,11 @@ final class LimitsRule extends Rule {
         history.flights.removeIf(history::isOver);
     }
 
-    private void storm(Decision decision) {
+    private void storm(Stop stop) {
         histories.forEach((cluster, history) -> {
-            if (decision.subject().equals(cluster + "/*")) {
-                boolean over = decision.verdict() == Decision.Verdict.CLOSED;
-                history.storm = over ? "" : decision.incident();
+            if (stop.subject().equals(cluster + "/*")) {
+                boolean over = stop.status() == Stop.Status.ENDED;
+                history.storm = over ? "" : stop.incident();
                 if (!over) {
                     history.resumed.clear();
                 }

@@ -6,7 +6,7 @@ import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -56,8 +56,8 @@ final class OperationRule extends Rule {
                 unwanted.keySet().removeIf(restriction -> restriction.subject().equals(move.service().value()));
                 unwanted.put(new Restriction(move.active(), move.service().value()), now);
             }
-            case PipelineEvent.Decided(var decision) when decision.action() == Action.REPLACE_INSTANCE ->
-                decided(decision, now);
+            case PipelineEvent.Decided(OperationProgress progress) when progress.action() == Action.REPLACE_INSTANCE ->
+                progressed(progress, now);
             case PipelineEvent.DecisionStored _ ->
                 unwanted.replaceAll((restriction, since) -> check(restriction, since, now));
             default -> {
@@ -85,12 +85,11 @@ final class OperationRule extends Rule {
         }
     }
 
-    private void decided(Decision decision, long now) {
-        var exclusion = new Restriction(NodeId.parse(decision.subject()).cluster(), decision.subject());
-        boolean ended = decision.verdict() == Decision.Verdict.DONE || decision.verdict() == Decision.Verdict.REFUSE;
-        if (ended && !decision.requestId().isEmpty()) {
+    private void progressed(OperationProgress progress, long now) {
+        var exclusion = new Restriction(NodeId.parse(progress.subject()).cluster(), progress.subject());
+        if (progress.status().isEnd()) {
             unwanted.put(exclusion, now);
-        } else if (decision.step() == OperationStep.EXCLUDING && !ended) {
+        } else if (progress.step() == OperationStep.EXCLUDING) {
             unwanted.remove(exclusion);
         }
     }

@@ -20,12 +20,14 @@ function summary(alert) {
 }
 
 function step(decision) {
-  const passed = decision.gates.filter(passes);
+  const result = decision.verdict ?? decision.status;
+  const answers = decision.gates ?? [];
+  const passed = answers.filter(passes);
   return html`
-    <li class=${tone(decision.verdict)}>
+    <li class=${tone(result)}>
       <p class="muted">${clock(decision.at)} · ${decision.subject}</p>
-      <h3>${badge(decision.verdict)} ${decision.reason}</h3>
-      ${gates(decision.gates.filter((gate) => !passes(gate)))}
+      <h3>${badge(result)} ${decision.reason}</h3>
+      ${gates(answers.filter((gate) => !passes(gate)))}
       ${folded(`${count(passed.length, 'gate')} passed`, passed, gates)}
     </li>`;
 }

@@ -2,9 +2,10 @@ import { html, nothing } from '../lit.js';
 import { now, state } from '../state.js';
 
 const TONES = {
-  good: ['OK', 'HEALTHY', 'UP', 'READY', 'YES', 'DONE', 'CLOSED', 'RESOLVED', 'PASSED'],
+  good: ['OK', 'HEALTHY', 'UP', 'READY', 'YES', 'DONE', 'CLOSED', 'ENDED', 'RESOLVED', 'PASSED'],
   warn: ['WARN', 'DEGRADED', 'SUSPECT', 'RECOVERING', 'FLAPPING', 'UNREACHABLE', 'WAIT', 'BLOCKED', 'HOLD', 'FAILING'],
-  bad: ['PAGE', 'FAILED', 'OVERLOADED', 'QUORUM_LOST', 'DOWN', 'CONFIRMED_DOWN', 'NO', 'REFUSE', 'OVERDUE', 'BRAKE'],
+  bad: ['PAGE', 'FAILED', 'OVERLOADED', 'QUORUM_LOST', 'DOWN', 'CONFIRMED_DOWN', 'NO', 'REFUSE', 'OVERDUE',
+    'GIVEN_UP', 'IMPOSED', 'BRAKE'],
   busy: ['ACT', 'IN_PROGRESS', 'JOINING', 'DRAINING', 'RUNNING'],
 };
 
