@@ -39,7 +39,7 @@ check 'lab status' 'the lab is running' ./evenkeel lab status
 # Exit code 1 only means that an alert from the start of the lab still fires.
 check 'status' '^primary  *HEALTHY' sh -c './evenkeel status --all || [ $? = 1 ]'
 check 'a reason survives the C locale' größe env -u HOME LC_ALL=C sh -c \
-  './evenkeel silence standby --reason größe --for 1m >/dev/null && ./evenkeel orders'
+  './evenkeel alerts silence standby --reason größe --for 1m >/dev/null && ./evenkeel orders'
 check 'kcat lists the topics' evenkeel.node-transitions.v1 kcat -L -b "$EVENKEEL_BOOTSTRAP_SERVERS"
 check 'kcat reads transitions' primary/master-1 \
   kcat -C -q -e -b "$EVENKEEL_BOOTSTRAP_SERVERS" -t evenkeel.node-transitions.v1 -f '%k\n'

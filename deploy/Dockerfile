@@ -1,6 +1,6 @@
 # Evenkeel for production, from source: docker build -f deploy/Dockerfile -t evenkeel .
 # Read-only, it needs a folder for temporary files from which it may load libraries:
-# docker run --read-only --tmpfs /tmp:exec -v ./evenkeel.yaml:/etc/evenkeel/evenkeel.yaml:ro evenkeel check-config
+# docker run --read-only --tmpfs /tmp:exec -v ./evenkeel.yaml:/etc/evenkeel/evenkeel.yaml:ro evenkeel config check
 FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .

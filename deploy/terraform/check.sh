@@ -46,7 +46,7 @@ test_first_apply() {
   passed "a second plan changes nothing"
 
   terraform output -raw evenkeel_yaml >evenkeel.yaml
-  quietly "$evenkeel" check-config --config evenkeel.yaml
+  quietly "$evenkeel" config check --config evenkeel.yaml
   passed "$(tail -1 "$log")"
   # That file exists only on the machines.
   sed -i.bak '/"caCertificate"/d' evenkeel.yaml

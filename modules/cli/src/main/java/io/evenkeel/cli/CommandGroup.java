@@ -4,11 +4,8 @@ import io.evenkeel.cli.agent.AgentCommand;
 import io.evenkeel.cli.agent.NodeHealthCommand;
 import io.evenkeel.cli.alerts.AlertsCommand;
 import io.evenkeel.cli.drill.DrillCommand;
-import io.evenkeel.cli.drill.ReportCommand;
 import io.evenkeel.cli.explain.ReplayCommand;
 import io.evenkeel.cli.explain.WhyCommand;
-import io.evenkeel.cli.orders.AcceptCommand;
-import io.evenkeel.cli.orders.AcknowledgeCommand;
 import io.evenkeel.cli.orders.ApproveCommand;
 import io.evenkeel.cli.orders.ArmCommand;
 import io.evenkeel.cli.orders.BrakeCommand;
@@ -19,14 +16,11 @@ import io.evenkeel.cli.orders.OrdersCommand;
 import io.evenkeel.cli.orders.ReleaseCommand;
 import io.evenkeel.cli.orders.ReplaceCommand;
 import io.evenkeel.cli.orders.ResumeCommand;
-import io.evenkeel.cli.orders.RetireCommand;
-import io.evenkeel.cli.orders.SilenceCommand;
 import io.evenkeel.cli.orders.SwitchCommand;
-import io.evenkeel.cli.platform.CheckConfigCommand;
+import io.evenkeel.cli.orders.TargetCommand;
+import io.evenkeel.cli.platform.ConfigCommand;
 import io.evenkeel.cli.platform.DoctorCommand;
-import io.evenkeel.cli.platform.RightsCommand;
-import io.evenkeel.cli.platform.TopicsCommand;
-import io.evenkeel.cli.run.PublishPolicyCommand;
+import io.evenkeel.cli.platform.KafkaCommand;
 import io.evenkeel.cli.run.RunCommand;
 import io.evenkeel.cli.serve.ServeCommand;
 import io.evenkeel.cli.status.StatusCommand;
@@ -40,12 +34,10 @@ import java.util.List;
 
 /** The commands, as {@code evenkeel --help} groups them. */
 enum CommandGroup {
-    LOOK("Look", "status", "alerts", "why", "can-failover", "what-if", "orders", "report"),
-    DECIDE("Decide", "switch", "replace", "acknowledge", "approve", "resume", "accept", "silence", "arm", "disarm",
-            "retire", "restore"),
+    LOOK("Look", "status", "alerts", "why", "can-failover", "what-if", "orders"),
+    DECIDE("Decide", "switch", "replace", "approve", "resume", "arm", "disarm", "target", "restore"),
     STOP("Stop", "hold", "maintenance", "brake", "release"),
-    RUN("Run", "run", "agent", "node-health", "writer", "serve", "check-config", "publish-policy", "doctor", "rights",
-            "topics"),
+    RUN("Run", "run", "agent", "node-health", "writer", "serve", "config", "doctor", "kafka"),
     TRY("Try out", "watch", "drill", "replay");
 
     private final String title;
@@ -78,16 +70,13 @@ enum CommandGroup {
             case "can-failover" -> CanFailOverCommand.class;
             case "what-if" -> WhatIfCommand.class;
             case "orders" -> OrdersCommand.class;
-            case "acknowledge" -> AcknowledgeCommand.class;
             case "switch" -> SwitchCommand.class;
             case "replace" -> ReplaceCommand.class;
             case "approve" -> ApproveCommand.class;
-            case "accept" -> AcceptCommand.class;
+            case "target" -> TargetCommand.class;
             case "resume" -> ResumeCommand.class;
-            case "silence" -> SilenceCommand.class;
             case "arm" -> ArmCommand.class;
             case "disarm" -> DisarmCommand.class;
-            case "retire" -> RetireCommand.class;
             case "hold" -> HoldCommand.class;
             case "maintenance" -> MaintenanceCommand.class;
             case "brake" -> BrakeCommand.class;
@@ -98,14 +87,11 @@ enum CommandGroup {
             case "writer" -> WriterCommand.class;
             case "restore" -> RestoreCommand.class;
             case "serve" -> ServeCommand.class;
-            case "check-config" -> CheckConfigCommand.class;
-            case "publish-policy" -> PublishPolicyCommand.class;
+            case "config" -> ConfigCommand.class;
             case "doctor" -> DoctorCommand.class;
-            case "rights" -> RightsCommand.class;
-            case "topics" -> TopicsCommand.class;
+            case "kafka" -> KafkaCommand.class;
             case "watch" -> WatchCommand.class;
             case "drill" -> DrillCommand.class;
-            case "report" -> ReportCommand.class;
             case "replay" -> ReplayCommand.class;
             default -> throw new IllegalArgumentException("unknown command " + command);
         };

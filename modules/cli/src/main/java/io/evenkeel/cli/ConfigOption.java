@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
 /** {@code --config}, for every command that needs the configuration. */
@@ -18,7 +17,6 @@ public final class ConfigOption {
     private static final Path INSTALLED = Path.of("/etc/evenkeel/evenkeel.yaml");
 
     @Option(names = {"-c", "--config"}, paramLabel = "FILE", defaultValue = "${env:EVENKEEL_CONFIG}",
-            scope = ScopeType.INHERIT,
             description = "configuration file; default: $EVENKEEL_CONFIG, evenkeel.yaml, or /etc/evenkeel/evenkeel.yaml")
     private @Nullable Path file;
     @Spec

@@ -91,12 +91,25 @@ public final class Evenkeel implements Runnable {
                 .setExpandAtFiles(false)
                 .registerConverter(Duration.class, Evenkeel::duration)
                 .registerConverter(Subject.class, Subject::parse)
+                .setExecutionStrategy(Evenkeel::execute)
                 .setParameterExceptionHandler(Evenkeel::correct)
                 .setExecutionExceptionHandler(Evenkeel::explain);
     }
 
     AdminSession openSession(EvenkeelConfig config) {
         return sessions.apply(config);
+    }
+
+    /** A subcommand does not see the options before its name, so it could read another file than it was given. */
+    private static int execute(CommandLine.ParseResult parsed) {
+        var command = parsed.subcommand();
+        if (command != null && command.hasSubcommand() && !command.isUsageHelpRequested()
+                && !command.matchedOptions().isEmpty()) {
+            var last = command.subcommand().commandSpec();
+            throw new ParameterException(last.commandLine(),
+                    "write " + command.matchedOptions().getFirst().longestName() + " after '" + last.name() + "'");
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     private static Duration duration(String text) {

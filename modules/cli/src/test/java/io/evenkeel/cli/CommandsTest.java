@@ -116,23 +116,39 @@ class CommandsTest {
                 var same = known.computeIfAbsent(option.longestName(), _ -> option);
                 assertThat(option.names()).as(command.getCommandSpec().qualifiedName()).containsExactly(same.names());
                 assertThat(option.paramLabel()).as(option.longestName()).isEqualTo(same.paramLabel());
-                assertThat(option.type()).as(option.longestName()).isEqualTo(same.type());
+                // Only 'why' has a further format.
+                if (!option.type().isEnum() || !command.getCommandName().equals("why")) {
+                    assertThat(option.type()).as(option.longestName()).isEqualTo(same.type());
+                }
             }
         }
     }
 
-    /** {@code alerts --config FILE send-test} must not read another file than it was given. */
+    /** {@code alerts --config FILE silence} must not read another file than it was given. */
     @Test
-    void optionsOfACommandReachItsSubcommands() {
-        var parsed = Evenkeel.commandLine()
-                .parseArgs("alerts", "--output", "json", "send-test", "pager", "--config", "x.yaml");
-        assertThat(parsed.subcommand().matchedOptionValue("--output", OutputOption.Format.TEXT))
-                .isEqualTo(OutputOption.Format.JSON);
-        assertThat(parsed.subcommand().subcommand().matchedOption("--config")).isNotNull();
+    void anOptionBeforeASubcommandIsRefused() {
+        var answer = call("alerts --config x.yaml silence primary --reason r");
+        assertThat(answer.code()).isEqualTo(2);
+        assertThat(answer.errors()).contains("write --config after 'silence'");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"maintenance primary/d1 --reason r", "silence primary/d1 --reason r --for 8h",
+    @CsvSource({"config, config check", "kafka, kafka topics", "target, target accept"})
+    void aGroupWithoutItsSubcommandIsAnsweredWithAnExample(String group, String example) {
+        var answer = call(group);
+        assertThat(answer.code()).isEqualTo(2);
+        assertThat(answer.errors()).contains("Example: evenkeel " + example);
+    }
+
+    @Test
+    void onlyAnIncidentHasAReportInHtml() {
+        assertThat(call("why primary --output html").errors()).contains("--output html needs the id of an incident");
+        assertThat(call("why primary --output xml").errors()).contains("--output", "[TEXT, JSON, HTML]", "'xml'");
+        assertThat(call("orders --output html").errors()).contains("[TEXT, JSON]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"maintenance primary/d1 --reason r", "alerts silence primary/d1 --reason r --for 8h",
             "alerts --output json", "orders --output json", "arm * --reason r",
             "arm primary replace --reason r --by ann", "disarm primary failover", "brake --reason r",
             "release --brake --by ann --reason r", "release cluster=quiet --silence"})
@@ -141,8 +157,8 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"approve primary/d1@1", "acknowledge primary/d1@1", "arm primary", "hold primary",
-            "maintenance primary", "silence primary", "brake"})
+    @ValueSource(strings = {"approve primary/d1@1", "alerts acknowledge primary/d1@1", "arm primary", "hold primary",
+            "maintenance primary", "alerts silence primary", "brake"})
     void anOrderNeedsAReason(String line) {
         assertThatThrownBy(() -> Evenkeel.commandLine().parseArgs(line.split(" ", -1)))
                 .isInstanceOf(CommandLine.MissingParameterException.class)
@@ -175,9 +191,9 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"hodl primary, hold", "can-fail-over, can-failover", "alert, alerts", "acknowledged x, acknowledge",
-            "hold primary --raeson r, --reason", "orders --ouput json, --output", "aproove x, approve",
-            "staus, status"})
+    @CsvSource({"hodl primary, hold", "can-fail-over, can-failover", "alert, alerts",
+            "alerts acknowledged x, acknowledge", "hold primary --raeson r, --reason", "orders --ouput json, --output",
+            "aproove x, approve", "staus, status"})
     void aWrongWordIsAnsweredWithTheRightOne(String line, String meant) {
         var answer = call(line);
         assertThat(answer.code()).isEqualTo(2);
@@ -194,7 +210,7 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"why primary", "what-if primary", "can-failover", "orders", "check-config"})
+    @ValueSource(strings = {"what-if primary", "can-failover", "orders", "config check"})
     void aFormatIsTextOrJson(String line) {
         assertThat(Evenkeel.commandLine().parseArgs((line + " --output JSON").split(" ", -1)).subcommand()).isNotNull();
         assertThat(call(line + " --output xml").errors()).contains("--output", "[TEXT, JSON]", "'xml'");
@@ -225,7 +241,7 @@ class CommandsTest {
     void jsonThatCannotBeWrittenIsAFailure() {
         var closed = new PrintWriter(new StringWriter());
         closed.close();
-        var check = Evenkeel.commandLine().setOut(closed).getSubcommands().get("check-config");
+        var check = Evenkeel.commandLine().setOut(closed).getSubcommands().get("doctor");
         var output = (OutputOption) Objects.requireNonNull(Objects.requireNonNull(check).getMixins().get("output"));
         assertThatIllegalStateException().isThrownBy(() -> output.printJson("text"));
     }

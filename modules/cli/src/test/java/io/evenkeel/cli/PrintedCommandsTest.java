@@ -110,7 +110,8 @@ class PrintedCommandsTest {
         }
 
         void check(String command) {
-            var parsed = PrintedCommands.parsed(command).subcommand();
+            var first = PrintedCommands.parsed(command).subcommand();
+            var parsed = first.hasSubcommand() ? first.subcommand() : first;
             String subject = parsed.matchedPositionals().isEmpty()
                     ? ""
                     : parsed.matchedPositionals().getFirst().originalStringValues().getFirst();

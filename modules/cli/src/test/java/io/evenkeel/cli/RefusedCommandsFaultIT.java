@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import picocli.CommandLine;
 
 /** Each command that needs Kafka says why Kafka refuses it. */
 final class RefusedCommandsFaultIT {
@@ -26,7 +27,7 @@ final class RefusedCommandsFaultIT {
     enum Cause {
         PASSWORD("Kafka refuses the login"),
         CERTIFICATE("The TLS handshake with Kafka failed"),
-        RIGHT("evenkeel rights");
+        RIGHT("evenkeel kafka rights");
 
         private final String text;
 
@@ -60,14 +61,23 @@ final class RefusedCommandsFaultIT {
     private static List<List<String>> commands() {
         return Stream
                 .of(CommandGroup.LOOK.commands(), CommandGroup.DECIDE.commands(), CommandGroup.STOP.commands(),
-                        List.of("publish-policy", "doctor", "topics", "replay"))
+                        List.of("alerts acknowledge", "alerts silence", "target retire", "config publish", "doctor",
+                                "kafka topics", "replay"))
                 .flatMap(List::stream)
                 // It needs its cluster first, and Kafka only for queued indices.
                 .filter(name -> !name.equals("restore"))
-                .map(name -> Objects.requireNonNull(Evenkeel.commandLine().getSubcommands().get(name), name))
+                .map(RefusedCommandsFaultIT::command)
                 .map(command -> HelpLayout.examples(command.getCommandSpec()).getFirst())
                 .map(example -> PrintedCommands.words(PrintedCommands.in(example).findFirst().orElseThrow()))
                 .toList();
+    }
+
+    private static CommandLine command(String name) {
+        var command = Evenkeel.commandLine();
+        for (String word : PrintedCommands.words(name)) {
+            command = Objects.requireNonNull(command.getSubcommands().get(word), name);
+        }
+        return command;
     }
 
     private static String configuration(Cause cause) throws Exception {

@@ -94,7 +94,7 @@ class DocumentationTest {
             var parsed = commands.parseArgs(PrintedCommands.words(command).toArray(String[]::new));
             return parsed.hasSubcommand() || parsed.isUsageHelpRequested();
         } catch (CommandLine.MissingParameterException missing) {
-            return !command.contains(" ");
+            return missing.getCommandLine().getCommandSpec().qualifiedName().equals("evenkeel " + command);
         } catch (CommandLine.ParameterException refused) {
             return false;
         }

@@ -42,7 +42,7 @@ class ContentTest {
     void anAcknowledgedIncidentHasNoAcknowledgeCommand() {
         assertThat(Content.of(Notifications.of(Kind.FIRING)).commands()).containsExactly(
                 "evenkeel release search --id 3f9a1c2b",
-                "evenkeel acknowledge " + Notifications.INCIDENT + " --reason TEXT");
+                "evenkeel alerts acknowledge " + Notifications.INCIDENT + " --reason TEXT");
         assertThat(Content.of(Notifications.of(Kind.ACKNOWLEDGED)).commands())
                 .noneMatch(command -> command.contains("acknowledge"))
                 .hasSize(2);
@@ -59,7 +59,7 @@ class ContentTest {
     void aSingleNodeIsSilencedWithoutItsCluster() {
         var one = Notifications.with("i", 1, "t",
                 List.of(Notifications.alert("primary/data-2", "t", List.of()).withLabel(Labels.NODE, "data-2")));
-        assertThat(Content.of(one).commands()).contains("evenkeel silence primary/data-2 --reason TEXT");
+        assertThat(Content.of(one).commands()).contains("evenkeel alerts silence primary/data-2 --reason TEXT");
     }
 
     @Test
@@ -68,7 +68,7 @@ class ContentTest {
                 List.of(Notifications.alert("primary/*", "t", List.of())));
         assertThat(Content.of(storm).commands()).anyMatch(command -> command.contains("acknowledge storm/primary@"))
                 .as("'primary/*' is no subject")
-                .contains("evenkeel silence name=NodeDown,cluster=primary --reason TEXT");
+                .contains("evenkeel alerts silence name=NodeDown,cluster=primary --reason TEXT");
     }
 
     @Test
@@ -76,7 +76,7 @@ class ContentTest {
         var evil = Notifications.with("x'; rm -rf ~ #\n`id`", 1, "t",
                 List.of(Notifications.alert("primary/data-2", "t", List.of())));
         assertThat(Content.of(evil).commands())
-                .contains("evenkeel acknowledge 'x'\\''; rm -rf ~ # `id`' --reason TEXT");
+                .contains("evenkeel alerts acknowledge 'x'\\''; rm -rf ~ # `id`' --reason TEXT");
     }
 
     @Test

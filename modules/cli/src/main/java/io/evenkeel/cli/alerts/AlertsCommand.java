@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.TextTable;
+import io.evenkeel.cli.orders.AcknowledgeCommand;
+import io.evenkeel.cli.orders.SilenceCommand;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.notification.FiringAlert;
 import io.evenkeel.core.remedy.CommandLine;
@@ -17,11 +19,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-@Command(name = "alerts", header = "List the alerts that fire now", description = """
+@Command(name = "alerts", header = "List the alerts that fire, or acknowledge or silence them", description = """
         Pages come first, then the oldest. SUPPRESSED says why an alert is not sent. 'why' and 'acknowledge' take the \
-        INCIDENT.""", subcommands = SendTestCommand.class, footer = """
-        evenkeel alerts
-        evenkeel alerts send-test pager""")
+        INCIDENT.""", subcommands = {AcknowledgeCommand.class, SilenceCommand.class, SendTestCommand.class},
+        footer = """
+                evenkeel alerts
+                evenkeel alerts acknowledge primary@1795341720000000 --reason looking
+                evenkeel alerts silence primary/data-1 --reason "known disk"
+                evenkeel alerts send-test pager""")
 public final class AlertsCommand implements Callable<Integer> {
 
     @Mixin
@@ -59,13 +64,5 @@ public final class AlertsCommand implements Callable<Integer> {
         }
         table.print(out);
         out.println("\nFor details and your next step: " + CommandLine.of(firing.getFirst().alert().explanation()));
-    }
-
-    ConfigOption config() {
-        return config;
-    }
-
-    boolean isJson() {
-        return output.isJson();
     }
 }

@@ -2,6 +2,8 @@ package io.evenkeel.cli.alerts;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.channels.Channel.Receipt;
+import io.evenkeel.cli.ConfigOption;
+import io.evenkeel.cli.OutputOption;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.events.json.Json;
@@ -14,10 +16,10 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** Sends a test message to a channel, without Kafka, retries or failover. */
@@ -29,8 +31,10 @@ import picocli.CommandLine.Spec;
                 evenkeel alerts send-test pager""")
 final class SendTestCommand implements Callable<Integer> {
 
-    @ParentCommand
-    private AlertsCommand parent = new AlertsCommand();
+    @Mixin
+    private ConfigOption config = new ConfigOption();
+    @Mixin
+    private OutputOption output = new OutputOption();
     @Spec
     private CommandSpec spec;
     @Parameters(paramLabel = "CHANNEL", description = "a name below alerts.channels")
@@ -38,7 +42,7 @@ final class SendTestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws JsonProcessingException {
-        var channels = parent.config().read().alerts().channels();
+        var channels = config.read().alerts().channels();
         var found = channels.get(channel);
         if (found == null) {
             throw new ParameterException(spec.commandLine(),
@@ -79,7 +83,7 @@ final class SendTestCommand implements Callable<Integer> {
             }
         };
         var out = spec.commandLine().getOut();
-        if (parent.isJson()) {
+        if (output.isJson()) {
             out.println(Json.pretty(report));
         } else {
             String detail = String.valueOf(report.get("detail"));

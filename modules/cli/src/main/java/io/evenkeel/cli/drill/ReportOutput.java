@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Where a report goes: a file for people, and text or JSON on standard output. */
+/** Where the report of a drill goes: a file for people, and text or JSON on standard output. */
 final class ReportOutput {
 
     @Mixin
@@ -60,7 +60,7 @@ final class ReportOutput {
         }
         print("");
         var verdict = report.verdict();
-        print(report.title() + (verdict == null ? ". " + report.description() : ": " + verdict));
+        print(report.title() + ": " + verdict);
         report.reasons().forEach(reason -> print("  " + reason));
         if (verdict != DrillRun.Status.REFUSED) {
             Files.writeString(file(name), new ReportPage(report, spec.root().version()[0]).html());

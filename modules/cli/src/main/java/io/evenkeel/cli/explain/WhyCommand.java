@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.History;
 import io.evenkeel.cli.ConfigOption;
-import io.evenkeel.cli.OutputOption;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
@@ -23,6 +22,8 @@ import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.drills.report.IncidentReports;
+import io.evenkeel.drills.report.ReportPage;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.server.config.EvenkeelConfig;
@@ -51,7 +52,8 @@ import picocli.CommandLine.Spec;
         evenkeel why primary
         evenkeel why ClusterFailed
         evenkeel why primary/data-1 --window 2h
-        evenkeel why primary/data-1@1795341720000000""")
+        evenkeel why primary/data-1@1795341720000000
+        evenkeel why primary@1795341720000000 --output html > report.html""")
 public final class WhyCommand implements Callable<Integer> {
     /** Rules remember 16 results of a vantage. */
     private static final int RESULTS = 17;
@@ -68,13 +70,19 @@ public final class WhyCommand implements Callable<Integer> {
             description = "how far back to read probe results; default: 17 probe intervals, at least 10m")
     private @Nullable Duration window;
     @Mixin
-    private OutputOption output = new OutputOption();
+    private WhyOutput output = new WhyOutput();
 
     @Override
     public Integer call() throws JsonProcessingException {
+        if (output.isHtml() && IncidentId.parse(asked).isEmpty()) {
+            throw new ParameterException(spec.commandLine(),
+                    "--output html needs the id of an incident, which has an @, was '" + asked + "'");
+        }
         var read = config.read();
         try (var session = config.openSession(read)) {
-            if (IncidentId.parse(asked).isPresent()) {
+            if (output.isHtml()) {
+                report(read, session, asked);
+            } else if (IncidentId.parse(asked).isPresent()) {
                 incident(session, asked);
             } else {
                 explain(read, session, Subject.parse(asked));
@@ -137,6 +145,12 @@ public final class WhyCommand implements Callable<Integer> {
         if (!decisions.isEmpty()) {
             new IncidentReport(out, session.fleet().now()).print(decisions);
         }
+    }
+
+    private void report(EvenkeelConfig read, AdminSession session, String incident) {
+        var report = IncidentReports.read(session, read.policies().decision().services(), incident)
+                .orElseThrow(() -> new ParameterException(spec.commandLine(), History.unknown(incident)));
+        output.printDocument(new ReportPage(report, spec.root().version()[0]).html());
     }
 
     private void firingAlerts(AdminSession session, String name) throws JsonProcessingException {

@@ -11,8 +11,8 @@ import picocli.CommandLine.Spec;
 @Command(name = "accept", header = "Accept that a new cluster has the addresses of an old one", description = """
         For example after a restore or a blue/green deployment. Until then, Evenkeel does nothing for this cluster. \
         It forgets the nodes of the old one.""", footer = """
-        evenkeel accept primary""")
-public final class AcceptCommand implements Callable<Integer> {
+        evenkeel target accept primary""")
+final class AcceptCommand implements Callable<Integer> {
 
     @Mixin
     private ConfigOption config = new ConfigOption();

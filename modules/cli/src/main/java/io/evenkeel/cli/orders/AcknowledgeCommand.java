@@ -7,7 +7,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "acknowledge", header = "Acknowledge an incident: stop its reminders", description = """
         It starts no action and resolves nothing. After a storm, use 'resume' to continue replacements.""", footer = """
-        evenkeel acknowledge primary/data-1@1795341720000000 --reason looking""")
+        evenkeel alerts acknowledge primary@1795341720000000 --reason looking""")
 public final class AcknowledgeCommand implements Callable<Integer> {
 
     @Mixin

@@ -10,9 +10,9 @@ import picocli.CommandLine.Parameters;
         A node: needed only if AWS cannot prove that it is terminated. Refused while the node answers, or while the \
         elected master lists it as a member.
         A cluster: first remove it from the configuration of all processes.""", footer = """
-        evenkeel retire primary/data-1
-        evenkeel retire old-cluster""")
-public final class RetireCommand implements Callable<Integer> {
+        evenkeel target retire primary/data-1
+        evenkeel target retire old-cluster""")
+final class RetireCommand implements Callable<Integer> {
 
     @Mixin
     private OrderOptions options = new OrderOptions();

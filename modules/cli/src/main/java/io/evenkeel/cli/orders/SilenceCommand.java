@@ -11,8 +11,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "silence", header = "Stop notifications about a cluster, a node, or matching alerts", description = """
         Probes and actions continue; 'hold' stops actions. Alerts that still fire when the silence ends are sent then. \
         Alerts that were sent before the silence are still resolved.""", footer = """
-        evenkeel silence primary/data-1 --reason "known disk" --for 8h
-        evenkeel silence 'name=NodeDown,cluster=~prod-.*' --reason upgrade
+        evenkeel alerts silence primary/data-1 --reason "known disk" --for 8h
+        evenkeel alerts silence 'name=NodeDown,cluster=~prod.*' --reason upgrade
         evenkeel release primary/data-1 --silence""")
 public final class SilenceCommand implements Callable<Integer> {
 

@@ -14,10 +14,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-@Command(name = "check-config", header = "Check a configuration file and list all its errors", description = """
+@Command(name = "check", header = "Check a configuration file and list all its errors", description = """
         Each error names the file, the line, the key and the rule.""", footer = """
-        evenkeel check-config --config evenkeel.yaml""")
-public final class CheckConfigCommand implements Callable<Integer> {
+        evenkeel config check --config evenkeel.yaml""")
+final class CheckConfigCommand implements Callable<Integer> {
 
     @Mixin
     private ConfigOption config = new ConfigOption();

@@ -20,10 +20,10 @@ import picocli.CommandLine.Spec;
                 Prints commands for kafka-acls.sh. Add --bootstrap-server and --command-config to them. With --msk it prints an IAM \
                 policy for Amazon MSK.""",
         footer = """
-                evenkeel rights --role run
-                evenkeel rights --role agent --principal User:agents
-                evenkeel rights --role run --msk CLUSTER_ARN""")
-public final class RightsCommand implements Callable<Integer> {
+                evenkeel kafka rights --role run
+                evenkeel kafka rights --role agent --principal User:agents
+                evenkeel kafka rights --role run --msk CLUSTER_ARN""")
+final class RightsCommand implements Callable<Integer> {
 
     @Mixin
     private ConfigOption config = new ConfigOption();

@@ -36,10 +36,10 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n", exitCodeList = {" 0:all topics are right, or --offline",
                 " 1:a topic is missing or wrong", " 2:wrong command line or configuration"},
         footer = """
-                evenkeel topics
-                evenkeel topics --offline --output json
-                evenkeel topics --offline --schemas subjects""")
-public final class TopicsCommand implements Callable<Integer> {
+                evenkeel kafka topics
+                evenkeel kafka topics --offline --output json
+                evenkeel kafka topics --offline --schemas subjects""")
+final class TopicsCommand implements Callable<Integer> {
 
     @Mixin
     private ConfigOption config = new ConfigOption();

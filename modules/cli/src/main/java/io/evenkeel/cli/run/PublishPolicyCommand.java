@@ -23,10 +23,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-@Command(name = "publish-policy", header = "Make all 'run' processes use the policy of a file", description = """
+@Command(name = "publish", header = "Make all 'run' processes use the policy of a file", description = """
         It takes effect within 2 s. A 'run' process publishes a new policy itself when it starts. Use this command to \
         return to an older one, or to end the dry run.""", footer = """
-        evenkeel publish-policy --config evenkeel.yaml""")
+        evenkeel config publish --config evenkeel.yaml""")
 public final class PublishPolicyCommand implements Callable<Integer> {
 
     private static final int ACKNOWLEDGED_WITHIN_SECONDS = 10;
@@ -48,7 +48,7 @@ public final class PublishPolicyCommand implements Callable<Integer> {
         try (var serdes = new EventSerdes(read.registry().settings());
                 var publisher = new EventPublisher(new KafkaSettings(read.kafka().clientSettings()), "evenkeel-cli",
                         serdes.serializer())) {
-            new PolicyPublisher(publisher, topics).publish(read.policies(), "evenkeel publish-policy")
+            new PolicyPublisher(publisher, topics).publish(read.policies(), "evenkeel config publish")
                     .get(ACKNOWLEDGED_WITHIN_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException failed) {
             throw new IllegalStateException(

@@ -53,7 +53,7 @@ class FirstDayTest {
 
         int exit = Evenkeel.commandLine()
                 .setErr(new PrintWriter(printed, true))
-                .execute("check-config", "--config", file.toString());
+                .execute("config", "check", "--config", file.toString());
 
         assertThat(printed.toString()).contains(reason);
         assertThat(exit).isEqualTo(2);

@@ -75,7 +75,7 @@ final class AlertsIT {
         assertThat(hook.newest("loud").path("links").path(0).path("url").asText())
                 .isEqualTo("https://runbooks.example.org/NodeDown?of=loud");
         String incident = hook.newest("loud").path("incident").asText();
-        assertThat(call(0, "acknowledge", incident, "--by", "ann", "--reason", "I look", "--config", config))
+        assertThat(call(0, "alerts", "acknowledge", incident, "--by", "ann", "--reason", "I look", "--config", config))
                 .contains("acknowledged: ");
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(hook.newest("loud").path("kind").asText()).isEqualTo("ACKNOWLEDGED"));
@@ -90,14 +90,15 @@ final class AlertsIT {
         assertThat(call(0, "alerts", "--config", config)).doesNotContain("loud/n1");
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(call(0, "alerts", "--config", config)).doesNotContain("out of date"));
-        assertThat(call(2, "acknowledge", "no-such@1", "--reason", "r", "--config", config))
+        assertThat(call(2, "alerts", "acknowledge", "no-such@1", "--reason", "r", "--config", config))
                 .contains("there is no incident 'no-such@1'");
     }
 
     @Test
     void aSilencedAlertIsSentWhenTheSilenceEnds() throws Exception {
         var agent = bench.reports("quiet");
-        call(0, "silence", "cluster=quiet", "--by", "ann", "--reason", "known disk", "--for", "1h", "--config", config);
+        call(0, "alerts", "silence", "cluster=quiet", "--by", "ann", "--reason", "known disk", "--for", "1h",
+                "--config", config);
         assertThat(call(0, "orders", "--config", config)).containsPattern(
                 "ORDER +SUBJECT +EXPIRES +GIVEN +BY +ID +REASON\\Rsilence +cluster=quiet +in \\d+ min +\\d\\.\\d s ago +ann +[0-9a-f]{8} +known disk");
         down(agent);
@@ -113,9 +114,9 @@ final class AlertsIT {
         call(0, "release", "cluster=quiet", "--silence", "--by", "ann", "--config", config);
         await().atMost(LIMIT).untilAsserted(() -> assertThat(hook.taken("quiet")).startsWith("FIRING 1"));
         assertThat(call(0, "orders", "--config", config)).contains("no orders in force");
-        assertThat(call(2, "silence", "quite", "--reason", "r", "--config", config))
+        assertThat(call(2, "alerts", "silence", "quite", "--reason", "r", "--config", config))
                 .contains("there is no cluster 'quite'");
-        assertThat(call(2, "silence", "color=red", "--reason", "r", "--config", config))
+        assertThat(call(2, "alerts", "silence", "color=red", "--reason", "r", "--config", config))
                 .contains("no alert has a label");
     }
 

@@ -102,13 +102,13 @@ final class OrdersIT {
     @Test
     void whatAnAnswerPrintsToBeTypedWorks() {
         String shared = " --by ann --reason r";
-        for (String order : List.of("hold shop", "hold '*'", "maintenance shop", "silence shop",
+        for (String order : List.of("hold shop", "hold '*'", "maintenance shop", "alerts silence shop",
                 "silence 'name=NodeDown'", "disarm shop replace", "disarm '*'", "arm shop replace --for 1h", "brake")) {
             String answer = paste(0, order + shared);
             assertThat(PrintedCommands.in(answer)).as(answer).isNotEmpty().allSatisfy(command -> paste(0, command));
         }
         paste(0, "hold shop" + shared);
-        paste(0, "silence shop" + shared);
+        paste(0, "alerts silence shop" + shared);
         assertThat(PrintedCommands.in(paste(2, "release shop --by bob"))).filteredOn(OrdersIT::namesAnOrder).hasSize(1);
         assertThat(PrintedCommands.in(paste(2, "release shop --maintenance"))).filteredOn(OrdersIT::namesAnOrder)
                 .as("hold, silence, and the disarming that ended the arming")
@@ -139,12 +139,13 @@ final class OrdersIT {
                     .toCompletableFuture()
                     .get(30, TimeUnit.SECONDS);
 
-            assertThat(call(0, "accept", "restored", "--config", file.toString())).contains("UUID new");
+            assertThat(call(0, "target", "accept", "restored", "--config", file.toString())).contains("UUID new");
 
             assertThat(session.fleet().clusterTarget("restored"))
                     .contains(new ClusterExpected(restored, List.of(), new ClusterUuids("new", "")));
             assertThat(session.fleet().nodeTargets()).contains(node.withPhase(Phase.RETIRED));
-            assertThat(call(1, "accept", "restored", "--config", file.toString())).contains("nothing to accept");
+            assertThat(call(1, "target", "accept", "restored", "--config", file.toString()))
+                    .contains("nothing to accept");
         }
     }
 
@@ -185,7 +186,8 @@ final class OrdersIT {
         assertThat(retire(2, "shop")).contains("shop is still in the configuration");
         var outdated =
                 Files.writeString(folder.resolve("outdated.yaml"), Files.readString(file).replace("shop", "old"));
-        assertThat(call(2, "retire", "shop", "--config", outdated.toString())).contains("still in the policy in force");
+        assertThat(call(2, "target", "retire", "shop", "--config", outdated.toString()))
+                .contains("still in the policy in force");
         assertThat(retire(2, "typo")).contains("there is no cluster 'typo'");
         assertThat(retire(0, "gone")).contains("gone is retired");
         awaitState(reports.node(), NodeState.RETIRED);
@@ -201,7 +203,7 @@ final class OrdersIT {
     }
 
     private static String retire(int exit, String subject) {
-        return call(exit, "retire", subject, "--config", file.toString());
+        return call(exit, "target", "retire", subject, "--config", file.toString());
     }
 
     private static void awaitState(NodeId node, NodeState state) {
@@ -229,11 +231,11 @@ final class OrdersIT {
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(call(0, "alerts", "--config", file.toString()))
                         .contains("differs from the policy in force"));
-        assertThat(call(0, "publish-policy", "--config", armed.toString())).contains("ARMED");
+        assertThat(call(0, "config", "publish", "--config", armed.toString())).contains("ARMED");
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(call(0, "alerts", "--config", file.toString()))
                         .as("now the other process has the old file")
                         .contains("differs from the policy in force"));
-        call(0, "publish-policy", "--config", file.toString());
+        call(0, "config", "publish", "--config", file.toString());
     }
 }

@@ -30,12 +30,12 @@ public final class CommandLine {
                 words("switch", service, "--to", to, "--direct") + REASON;
             case Remedy.Unblock(var service) -> words("switch", service, "--unblock") + REASON;
             case Remedy.Replace(var node) -> words("replace", node) + REASON;
-            case Remedy.Acknowledge(var incident) -> words("acknowledge", incident) + REASON;
-            case Remedy.Silence(var subject) -> words("silence", subject) + REASON;
+            case Remedy.Acknowledge(var incident) -> words("alerts", "acknowledge", incident) + REASON;
+            case Remedy.Silence(var subject) -> words("alerts", "silence", subject) + REASON;
             case Remedy.Restore(var cluster) -> words("restore", cluster, "--repository", "NAME");
             case Remedy.ReplayWrites(var cluster, var index) ->
                 words("restore", cluster, "--index", index, "--replay-only");
-            case Remedy.PublishPolicy(var file) -> words("publish-policy", "--config", file);
+            case Remedy.PublishPolicy(var file) -> words("config", "publish", "--config", file);
             case Remedy.UndoDrill() -> "drill undo";
             case Remedy.Explain(var subject) -> words("why", subject);
             case Remedy.ExplainIncident(var incident) -> words("why", incident);
@@ -44,7 +44,7 @@ public final class CommandLine {
             case Remedy.Diagnose() -> "doctor";
             case Remedy.ListAlerts() -> "alerts";
             case Remedy.ListOrders() -> "orders";
-            case Remedy.ListTopics() -> "topics";
+            case Remedy.ListTopics() -> "kafka topics";
         };
     }
 

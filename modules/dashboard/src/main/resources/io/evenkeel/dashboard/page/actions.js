@@ -20,14 +20,14 @@ const button = (level, order) => may(level)
 export const acknowledge = ({ incident, title }) => button('operate', {
   verb: 'Acknowledge', title: 'Acknowledge this incident', reason: 'I am looking at it',
   text: `${title}. Reminders stop, and no action starts.`,
-  path: 'incidents/acknowledge', parameters: { incident }, command: command('acknowledge', incident),
+  path: 'incidents/acknowledge', parameters: { incident }, command: command('alerts', 'acknowledge', incident),
   done: 'The incident is acknowledged.',
 });
 
 export const silence = (subject) => button('operate', {
   verb: 'Silence', title: `Silence ${subject}`, duration: '2h',
   text: `Evenkeel sends no alert about ${subject}, not even a page. It still acts.`,
-  path: 'silences', parameters: { subject }, command: command('silence', subject), done: `${subject} is silenced.`,
+  path: 'silences', parameters: { subject }, command: command('alerts', 'silence', subject), done: `${subject} is silenced.`,
 });
 
 export const hold = (subject) => button('act', {

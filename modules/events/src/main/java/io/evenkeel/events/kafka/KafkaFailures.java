@@ -99,7 +99,7 @@ public final class KafkaFailures {
     }
 
     private static final String RIGHTS =
-            ". 'evenkeel rights --role ROLE' prints what run, agent, serve or operator needs";
+            ". 'evenkeel kafka rights --role ROLE' prints what run, agent, serve or operator needs";
 
     private static String innermost(Throwable failure) {
         var cause = failure;

@@ -56,10 +56,6 @@ public final class LabCommand implements Callable<Integer> {
         return background ? new BackgroundLab(spec, flags).start() : foreground();
     }
 
-    boolean isJson() {
-        return output.isJson();
-    }
-
     private int foreground() throws IOException, InterruptedException {
         var out = spec.commandLine().getOut();
         var up = new AtomicBoolean();

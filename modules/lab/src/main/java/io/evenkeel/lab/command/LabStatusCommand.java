@@ -1,13 +1,14 @@
 package io.evenkeel.lab.command;
 
+import io.evenkeel.cli.OutputOption;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.events.json.Json;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 @Command(name = "status", header = "Show the addresses of the running lab", footer = """
@@ -16,15 +17,15 @@ final class LabStatusCommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec;
-    @ParentCommand
-    private LabCommand parent = new LabCommand();
+    @Mixin
+    private OutputOption output = new OutputOption();
 
     @Override
     public Integer call() throws IOException {
         var addresses = RunningLab.require().addresses();
 
         var out = spec.commandLine().getOut();
-        if (parent.isJson()) {
+        if (output.isJson()) {
             out.println(Json.pretty(Map.of("addresses", addresses)));
             return 0;
         }

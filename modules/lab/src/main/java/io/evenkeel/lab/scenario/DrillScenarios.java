@@ -52,7 +52,7 @@ final class DrillScenarios {
         var page = stage.await("its page was marked", Notification.class,
                 sent -> sent.severity() == Alert.Severity.PAGE && sent.title().startsWith("Drill: "),
                 Notification::title, STEP_WITHIN);
-        var report = expect(start("report", page.incident()), 0, "Decided");
+        var report = expect(start("why", page.incident(), "--output", "html"), 0, "Decided");
         stage.require("the report knows the failover", () -> report.contains("Actions on AWS: 1"));
     }
 

@@ -85,7 +85,7 @@ final class OrderScenarios {
             requireSuccess(restore, lab.command(restore));
             stage.await("the primary has every product", () -> products.isApplied(lab.primaryUrl()), STEP_WITHIN);
         }
-        awaitSuccess("the new cluster is accepted", List.of("accept", LabPlan.PRIMARY.value()));
+        awaitSuccess("the new cluster is accepted", List.of("target", "accept", LabPlan.PRIMARY.value()));
         lab.copier().resume();
         move(LabPlan.PRIMARY);
         unblock();

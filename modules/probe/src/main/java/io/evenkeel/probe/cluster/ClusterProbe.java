@@ -213,7 +213,7 @@ public final class ClusterProbe implements AutoCloseable {
                 .findFirst();
         if (unknown.isPresent()) {
             return unjudged(nodes, unknown.get().url() + " leads to an unknown cluster now. If it is the right one: "
-                    + "evenkeel accept " + known.id());
+                    + "evenkeel target accept " + known.id());
         }
         var own = nodes.stream()
                 .filter(node -> node.origin() == Origin.OWN)

@@ -60,7 +60,7 @@ class ClusterOriginTest {
         assertThat(ask()).matches(view -> !view.healthy())
                 .extracting(ClusterView::detail)
                 .asString()
-                .contains(seed.url(), "evenkeel accept primary");
+                .contains(seed.url(), "evenkeel target accept primary");
     }
 
     @Test

@@ -67,7 +67,7 @@ record KafkaChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka) {
         return missing.isEmpty()
                 ? Finding.OK
                 : Finding.warning("you lack rights that some commands need",
-                        "evenkeel rights --role operator --principal User:NAME");
+                        "evenkeel kafka rights --role operator --principal User:NAME");
     }
 
     List<Finding> registry() {

@@ -42,7 +42,7 @@ public final class ConfigText {
     /** @param findings in the order of the clusters */
     public static String forInstallation(List<NamedCluster> clusters, List<Findings> findings) {
         var text = new StringBuilder("""
-                # Written by evenkeel watch. Fill in each line that says CHANGE, then run: evenkeel check-config
+                # Written by evenkeel watch. Fill in each line that says CHANGE, then run: evenkeel config check
                 # This is a dry run: Evenkeel records what it would do, and changes nothing.
                 kafka: {bootstrapServers: "kafka-1:9092,kafka-2:9092,kafka-3:9092"}  # CHANGE
                 schemaRegistry: {url: "http://registry:8081", autoRegister: true}    # CHANGE

@@ -1,0 +1,10 @@
+package io.evenkeel.cli.platform;
+
+import io.evenkeel.cli.run.PublishPolicyCommand;
+import picocli.CommandLine.Command;
+
+@Command(name = "config", header = "Check a configuration file, or put its policy in force",
+        subcommands = {CheckConfigCommand.class, PublishPolicyCommand.class}, footer = """
+                evenkeel config check --config evenkeel.yaml
+                evenkeel config publish --config evenkeel.yaml""")
+public final class ConfigCommand {}
