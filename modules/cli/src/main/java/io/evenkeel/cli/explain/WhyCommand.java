@@ -48,12 +48,13 @@ import picocli.CommandLine.Spec;
 
 @Command(name = "why", header = "Explain a node, a cluster, a service or an incident", description = """
         For a cluster or a node: probe results, votes of the vantages, thresholds, policy, next check and alerts. \
-        For an incident: the answer of each gate, and what was done.""", footer = """
-        evenkeel why primary
-        evenkeel why ClusterFailed
-        evenkeel why primary/data-1 --window 2h
-        evenkeel why primary/data-1@1795341720000000
-        evenkeel why primary@1795341720000000 --output html > report.html""")
+        For an incident: the answer of each gate, and what was done. --output html prints a report on it.""",
+        footer = """
+                evenkeel why primary
+                evenkeel why ClusterFailed
+                evenkeel why primary/data-1 --window 2h
+                evenkeel why primary/data-1@1795341720000000
+                evenkeel why primary@1795341720000000 --output html""")
 public final class WhyCommand implements Callable<Integer> {
     /** Rules remember 16 results of a vantage. */
     private static final int RESULTS = 17;

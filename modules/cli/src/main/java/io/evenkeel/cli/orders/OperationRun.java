@@ -1,11 +1,13 @@
 package io.evenkeel.cli.orders;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.actions.DirectSwitch;
 import io.evenkeel.actions.FailoverRehearsal;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.History;
 import io.evenkeel.admin.OperationState;
 import io.evenkeel.admin.OrderDraft;
+import io.evenkeel.cli.Confirmation;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.explain.GateTable;
 import io.evenkeel.core.cluster.ClusterId;
@@ -70,11 +72,38 @@ final class OperationRun {
     /** Returns 0 if the name has moved, and with {@code --dry-run}. Otherwise 1. */
     int runDirect(FailoverRehearsal rehearsal, ClusterId to, boolean confirmed, Duration within)
             throws InterruptedException, IOException {
-        var report = new DirectSwitch(rehearsal, to, text()).run(dryRun, confirmed, within);
+        var direct = new DirectSwitch(rehearsal, to, text()::println, DirectSwitch.Timer.SYSTEM);
+        var report = moveIfConfirmed(direct, confirmed, within);
+        text().println(report.detail());
         if (output.isJson()) {
             output.printJson(report);
         }
         return dryRun || report.state() == OperationState.DONE ? 0 : 1;
+    }
+
+    /** @param name id of the cluster that the name of the service leads to at the end; empty if unknown */
+    record DirectReport(String service, String to, OperationState state, String name, String detail) {}
+
+    private DirectReport moveIfConfirmed(DirectSwitch direct, boolean confirmed, Duration within)
+            throws InterruptedException, IOException {
+        String service = direct.rehearsal().service().id().value();
+        String to = direct.to().value();
+        var plan = direct.plan();
+        if (dryRun) {
+            return new DirectReport(service, to, OperationState.NOT_STARTED, plan.name(),
+                    "Nothing was changed, because of --dry-run.");
+        }
+        if (!confirmed && !Confirmation.ask(service, text()::println)) {
+            return new DirectReport(service, to, OperationState.REFUSED, plan.name(),
+                    "Nothing was changed. To skip the question, add: --yes");
+        }
+        var result = direct.move(plan, within);
+        var state = switch (result.status()) {
+            case DONE -> OperationState.DONE;
+            case REFUSED -> OperationState.REFUSED;
+            case OVERDUE -> OperationState.OVERDUE;
+        };
+        return new DirectReport(service, to, state, result.name(), result.detail());
     }
 
     private void print(OperationPlan plan) {

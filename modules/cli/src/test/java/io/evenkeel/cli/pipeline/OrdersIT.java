@@ -103,7 +103,8 @@ final class OrdersIT {
     void whatAnAnswerPrintsToBeTypedWorks() {
         String shared = " --by ann --reason r";
         for (String order : List.of("hold shop", "hold '*'", "maintenance shop", "alerts silence shop",
-                "silence 'name=NodeDown'", "disarm shop replace", "disarm '*'", "arm shop replace --for 1h", "brake")) {
+                "alerts silence 'name=NodeDown'", "disarm shop replace", "disarm '*'", "arm shop replace --for 1h",
+                "brake")) {
             String answer = paste(0, order + shared);
             assertThat(PrintedCommands.in(answer)).as(answer).isNotEmpty().allSatisfy(command -> paste(0, command));
         }

@@ -74,7 +74,7 @@ final class WhatIfTest {
     @Test
     void statusShowsServicesClustersAndNodes() throws IOException {
         // An alert says that Route 53 cannot be reached.
-        pipeline.call(0, "silence '*' --reason 'no Route 53'");
+        pipeline.call(0, "alerts silence '*' --reason 'no Route 53'");
         assertThat(pipeline.call(0, "status")).startsWith("OK: 1 service served, 2 clusters healthy, 6 nodes up")
                 .contains("search   shop         HEALTHY  never       blocked: Route 53", "silence *")
                 .doesNotContain("NODES UP");

@@ -4,6 +4,7 @@ import io.evenkeel.admin.status.ClusterRow;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.probe.facts.ClusterLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.evenkeel.server.watch;
 
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.probe.facts.ClusterLayout;
 import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;

@@ -1,4 +1,4 @@
-package io.evenkeel.server.watch;
+package io.evenkeel.probe.facts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.health.event.Voters;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 public record ClusterLayout(Set<String> voters, SortedMap<String, Set<String>> shards, Set<String> onKnownInstance) {
 
     /** Needs only the cluster privilege {@code monitor}. */
-    static final String PATH = "/_cluster/state/nodes,metadata,routing_table?local=true&filter_path="
+    public static final String PATH = "/_cluster/state/nodes,metadata,routing_table?local=true&filter_path="
             + "nodes.*.name,nodes.*.attributes," + "metadata.cluster_coordination.last_committed_config,"
             + "routing_table.indices.*.shards.*.state,routing_table.indices.*.shards.*.node";
 
@@ -65,7 +65,7 @@ public record ClusterLayout(Set<String> voters, SortedMap<String, Set<String>> s
      * @param lost ids of nodes
      * @param members ids of all nodes that run now
      */
-    List<String> damage(Set<String> lost, Set<String> members) {
+    public List<String> damage(Set<String> lost, Set<String> members) {
         var damage = new ArrayList<String>();
         var left = new HashSet<>(voters);
         left.retainAll(members);
@@ -84,7 +84,7 @@ public record ClusterLayout(Set<String> voters, SortedMap<String, Set<String>> s
     }
 
     /** The shards that have copies only on these nodes. */
-    List<String> lastCopies(Set<String> nodes) {
+    public List<String> lastCopies(Set<String> nodes) {
         return shards.entrySet()
                 .stream()
                 .filter(shard -> !shard.getValue().isEmpty() && nodes.containsAll(shard.getValue()))

@@ -1,13 +1,8 @@
-package io.evenkeel.cli.orders;
+package io.evenkeel.actions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.actions.DnsRouting;
-import io.evenkeel.actions.FailoverRehearsal;
-import io.evenkeel.actions.NameLookup;
-import io.evenkeel.actions.TrafficSwitch;
 import io.evenkeel.actions.testing.InMemoryPreflight;
-import io.evenkeel.admin.OperationState;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
@@ -18,8 +13,6 @@ import io.evenkeel.testkit.aws.PublishedZone;
 import io.evenkeel.testkit.aws.PublishedZones;
 import io.evenkeel.testkit.aws.ResourceRecordSet;
 import io.evenkeel.testkit.dns.DnsServer;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -55,7 +48,7 @@ final class DirectSwitchTest {
     void itEndsWhenTheNameHasMovedAndNoEarlierMoveIsInFlight(int value, String to, String names) throws Exception {
         var route53 = new ScriptedRoute53(value, Stream.of(names.split(" ")).map(ClusterId::new).toList());
 
-        assertThat(run(route53, new ClusterId(to), LIMIT)).isEqualTo(OperationState.DONE);
+        assertThat(run(route53, new ClusterId(to), LIMIT)).isEqualTo(DirectSwitch.Status.DONE);
         assertThat(route53.calls()).hasValue(route53.names().size() - 1);
     }
 
@@ -63,15 +56,29 @@ final class DirectSwitchTest {
     void itEndsIfTheEarlierMoveNeverArrives() throws Exception {
         var route53 = new ScriptedRoute53(0, Collections.nCopies(100, PRIMARY));
 
-        assertThat(run(route53, PRIMARY, Duration.ofSeconds(1))).isEqualTo(OperationState.DONE);
+        assertThat(run(route53, PRIMARY, Duration.ofSeconds(1))).isEqualTo(DirectSwitch.Status.DONE);
     }
 
-    private static OperationState run(ScriptedRoute53 route53, ClusterId to, Duration within) throws Exception {
+    private static DirectSwitch.Status run(ScriptedRoute53 route53, ClusterId to, Duration within) throws Exception {
         try (var dns = DnsServer.start(route53, 0)) {
             var rehearsal = new FailoverRehearsal(SERVICE, route53,
                     new NameLookup("127.0.0.1:" + dns.address().getPort()), new InMemoryPreflight(), LIMIT);
-            return new DirectSwitch(rehearsal, to, new PrintWriter(Writer.nullWriter())).run(false, true, within)
-                    .state();
+            var direct = new DirectSwitch(rehearsal, to, _ -> {}, new InstantTimer());
+            return direct.move(direct.plan(), within).status();
+        }
+    }
+
+    private static final class InstantTimer implements DirectSwitch.Timer {
+        private long nanos;
+
+        @Override
+        public long nanoTime() {
+            return nanos;
+        }
+
+        @Override
+        public void sleep(Duration time) {
+            nanos += time.toNanos();
         }
     }
 
