@@ -188,9 +188,9 @@ def markup_in_a_reason_stays_text(page):
     order(region(page, "Services"), "Hold", MARKUP)
     expect(region(page, "Standing orders")).to_contain_text(MARKUP)
     order(page.get_by_role("banner"), "Stop everything", MARKUP)
-    expect(page.get_by_role("main")).to_contain_text(f"The brake is set by ann: {MARKUP}")
+    expect(page.get_by_role("main")).to_contain_text(f"ann holds everything: {MARKUP}")
     order(page.get_by_role("main"), "Release", "false alarm")
-    expect(region(page, "Last hour")).to_contain_text("ann released the brake")
+    expect(region(page, "Last hour")).to_contain_text("ann released the hold on everything")
 
 
 def the_last_picture_stays_while_kafka_is_away(page, active):

@@ -3,7 +3,7 @@ package io.evenkeel.actions;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.decision.gate.StopSignals;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.StandingOrderRecord;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.DeadLetters;
@@ -55,7 +55,7 @@ public final class ActionConsumer implements AutoCloseable {
         var clients = new KafkaClients(kafka, "evenkeel-actions");
         var outcomes = new OutcomeLedger();
         var state = TopicReader.fromBeginning(kafka, "evenkeel-actions-state", serdes.deserializer())
-                .follow(topics.standingOrders(), StandingOrder.class, new OrderListener(signals))
+                .follow(topics.standingOrders(), StandingOrderRecord.class, new OrderListener(signals))
                 .follow(topics.actionOutcomes(), ActionOutcome.class, outcomes);
         var orders = new TopicPartition(topics.standingOrders().name(), 0);
         var runner = new ActionRunner(handlers, times, signals,

@@ -2,14 +2,15 @@ package io.evenkeel.actions;
 
 import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.StandingOrderRecord;
 import io.evenkeel.events.kafka.TopicReader;
 import java.time.Instant;
 
 /** Keeps the orders in the {@link StopSignals} up to date. */
-record OrderListener(StopSignals signals) implements TopicReader.Listener<StandingOrder> {
+record OrderListener(StopSignals signals) implements TopicReader.Listener<StandingOrderRecord> {
 
     @Override
-    public void read(TopicReader.Entry<StandingOrder> entry) {
+    public void read(TopicReader.Entry<StandingOrderRecord> entry) {
         var order = entry.value();
         if (order == null) {
             signals.release(entry.key());

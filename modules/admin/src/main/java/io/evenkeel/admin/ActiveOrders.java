@@ -5,7 +5,6 @@ import io.evenkeel.core.order.StandingOrder.Kind;
 import io.evenkeel.core.remedy.CommandLine;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
@@ -37,13 +36,13 @@ public record ActiveOrders(Instant now, List<StandingOrder> all) {
     public static String releaseCommands(List<StandingOrder> orders) {
         return orders.stream()
                 .map(order -> "%n  %s  # %s of %s by %s%s".formatted(CommandLine.of(order.remedy()),
-                        order.kind().name().toLowerCase(Locale.ROOT), order.subject(), order.by(),
+                        order.kind().label(), order.subject(), order.by(),
                         order.reason().isEmpty() ? "" : ": " + order.reason()))
                 .collect(Collectors.joining());
     }
 
     /** Such as {@code hold of primary}. */
     public static String name(Kind kind, String subject) {
-        return kind == Kind.BRAKE ? "brake" : kind.name().toLowerCase(Locale.ROOT) + " of " + subject;
+        return kind.label() + " of " + subject;
     }
 }

@@ -14,6 +14,7 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
@@ -22,6 +23,7 @@ import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.notification.FiringAlert;
 import io.evenkeel.core.notification.NotificationState;
+import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.whatif.DecisionSnapshot;
@@ -130,7 +132,17 @@ public final class FleetView {
     }
 
     private static Optional<StandingOrder> order(LogRecord record) {
+        if (record.event(HoldRelease.class).isPresent()) {
+            return Optional.empty();
+        }
         return record.event(StandingOrder.class).or(() -> StandingOrder.unreadable(record.key(), record.appendedAt()));
+    }
+
+    /** The brake, if it has tripped. Needs no schema registry. */
+    public Optional<Freeze> brake() {
+        var state = new DecisionState(Partitioning.SPREAD::forCluster);
+        decoded.load(state.tables(), StoredRows.in(table(Changelogs.decision(topics)).bytes()));
+        return state.brake();
     }
 
     /** The newest record of each run of a drill, the oldest run first. */

@@ -1,10 +1,9 @@
 package io.evenkeel.admin;
 
-import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.OperationPlan;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OperationOptions;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
@@ -17,17 +16,13 @@ public record OrderDraft(OneTimeOrder order, OperationPlan plan) {
     public static final Duration ANSWERED_WITHIN = OneTimeOrder.STARTS_WITHIN.plusSeconds(15);
 
     public String incident() {
-        return order.incident();
-    }
-
-    public boolean canForce(GateName gate) {
-        return order.kind() == OneTimeOrder.Kind.SWITCH && OperationOptions.FORCEABLE.contains(gate);
+        return plan.start().incident();
     }
 
     /** The command that ends the operation before its call to AWS. Empty for a clean-up, which nothing stops. */
     public Optional<String> stopCommand() {
-        return order.kind() == OneTimeOrder.Kind.UNBLOCK
+        return plan.start() instanceof Instruction.Unblock
                 ? Optional.empty()
-                : Optional.of(CommandLine.of(new Remedy.Hold(Subject.parse(order.subject()))));
+                : Optional.of(CommandLine.of(new Remedy.Hold(Subject.parse(plan.start().subject()))));
     }
 }

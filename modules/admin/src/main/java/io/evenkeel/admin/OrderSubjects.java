@@ -5,6 +5,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.notification.Silences;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.Subjects;
 import java.util.Arrays;
 import java.util.Collection;
@@ -56,10 +57,11 @@ record OrderSubjects(FleetView fleet) implements Subjects.Nodes {
     }
 
     String checkResumed(String subject) {
-        if (!subject.startsWith(ZONE) && !fleet.config().hasCluster(subject)) {
+        if (!subject.startsWith(ZONE) && !subject.equals(StandingOrder.EVERYTHING)
+                && !fleet.config().hasCluster(subject)) {
             var clusters = fleet.config().clusters().stream().map(ClusterId::value).toList();
             throw new OrderRefusedException("there is no cluster '" + subject + "' in the configuration. There are: "
-                    + String.join(", ", clusters) + ", zone:NAME");
+                    + String.join(", ", clusters) + ", zone:NAME, *");
         }
         return subject;
     }

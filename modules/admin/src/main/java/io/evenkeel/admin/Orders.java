@@ -3,10 +3,10 @@ package io.evenkeel.admin;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.alert.AlertName;
-import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.OperationPlan;
+import io.evenkeel.core.decision.OwnStops;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
@@ -15,8 +15,11 @@ import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.IncidentId;
+import io.evenkeel.core.order.Expiry;
+import io.evenkeel.core.order.HoldRelease;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OperationOptions;
+import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import io.evenkeel.core.remedy.CommandLine;
@@ -28,8 +31,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -41,8 +44,8 @@ import org.jspecify.annotations.Nullable;
  * {@link io.evenkeel.events.kafka.NotAcknowledgedException}.
  *
  * <p>
- * Stopping must work when little else does. The brake, and a hold of anything but a node, read no topic and need no
- * schema registry. Thread-safe.
+ * Stopping must work when little else does. A hold of anything but a node reads no topic and needs no schema registry.
+ * Thread-safe.
  */
 public final class Orders {
     private static final int ID_LENGTH = 8;
@@ -59,13 +62,11 @@ public final class Orders {
     /** @param remaining orders of the same kind on the same subject that stay in force */
     public record Released(List<StandingOrder> ended, List<StandingOrder> remaining) {}
 
-    /** @param decision the newest one before the approval; null while the schema registry is down */
-    public record Approved(OneTimeOrder order, @Nullable ActionVerdict decision) {
-        /** The node or the service that may be acted on. */
-        public String subject() {
-            return order.subject();
-        }
-    }
+    /**
+     * @param subject the node or the service that may be acted on
+     * @param decision the newest one before the approval; null while the schema registry is down
+     */
+    public record Approved(String subject, @Nullable ActionVerdict decision) {}
 
     public Orders(FleetView fleet, History history, OperatorLog log, InstantSource clock) {
         this.fleet = fleet;
@@ -75,20 +76,20 @@ public final class Orders {
         subjects = new OrderSubjects(fleet);
     }
 
-    public StandingOrder hold(String subject, Duration lasting, Author author) throws InterruptedException {
-        return set(shortId(), Kind.HOLD, subjects.checkAny(subject), lasting, author);
-    }
-
-    public StandingOrder startMaintenance(String subject, Duration lasting, Author author) throws InterruptedException {
-        return set(shortId(), Kind.MAINTENANCE, subjects.checkAny(subject), lasting, author);
-    }
-
-    public StandingOrder brake(Author author) throws InterruptedException {
-        // The account that runs Evenkeel has the same name as the author of a brake that has tripped, which stops less.
-        var person = author.name().equals(StandingOrder.ITSELF)
-                ? new Author("the account " + author.name(), author.reason())
-                : author;
-        return set("", Kind.BRAKE, StandingOrder.EVERYTHING, null, person);
+    /**
+     * Adds a hold beside all others, so a short one never shortens a long one.
+     *
+     * @param lasting null for ever
+     * @param silencing whether it also suppresses the alerts that planned work causes
+     */
+    public StandingOrder hold(String subject, @Nullable Duration lasting, boolean silencing, Author author)
+            throws InterruptedException {
+        if (silencing && lasting == null) {
+            throw new OrderRefusedException(
+                    "nothing is held: a hold that silences alerts must expire. Add a duration, such as --for 4h, or leave out --silence");
+        }
+        return log
+                .set(new StandingOrder.Hold(terms(shortId(), subjects.checkAny(subject), lasting, author), silencing));
     }
 
     /** Adds a silence beside all others. */
@@ -128,11 +129,11 @@ public final class Orders {
         if (!fleet.hasPolicy()) {
             throw new OrderRefusedException("'evenkeel run' has not started on these topics yet. Start it first");
         }
-        boolean waits = fleet.orders().all().stream().anyMatch(order -> order.key().equals(StandingOrder.AFTER_LOSS));
+        boolean waits = fleet.orders().all().stream().anyMatch(order -> order.key().equals(OrderKeys.AFTER_LOSS));
         if (!waits || fleet.newestPolicy().filter(policy -> policy.decision().armed()).isEmpty()) {
             return false;
         }
-        log.release(StandingOrder.AFTER_LOSS);
+        log.release(OrderKeys.AFTER_LOSS);
         return true;
     }
 
@@ -149,47 +150,76 @@ public final class Orders {
      * @param id if not empty, ends this order instead, whoever gave it
      */
     public Released release(Kind kind, String subject, String by, String id) throws InterruptedException {
-        if (kind == Kind.BRAKE) {
-            throw new IllegalArgumentException("the release of the brake needs an author: use releaseBrake");
+        if (kind == Kind.HOLD && subject.equals(StandingOrder.EVERYTHING)) {
+            throw new OrderRefusedException("to end a hold of everything, give your name and a reason:"
+                    + ActiveOrders.releaseCommands(inForce(kind, subject)));
         }
-        var active = fleet.orders();
-        var all = active.of(kind, subject);
+        var released = select(kind, subject, by, id);
+        end(released.ended());
+        return released;
+    }
+
+    /** As {@link #release}, for holds of everything. Kafka keeps who ended them, and why. */
+    public Released releaseEverything(Author author, String id) throws InterruptedException {
+        var released = select(Kind.HOLD, StandingOrder.EVERYTHING, author.name(), id);
+        for (var hold : released.ended()) {
+            log.release(new HoldRelease(hold.id(), author.name(), author.reason()));
+        }
+        return released;
+    }
+
+    private Released select(Kind kind, String subject, String by, String id) {
+        var all = inForce(kind, subject);
         var ended = all.stream().filter(order -> id.isEmpty() ? order.by().equals(by) : order.id().equals(id)).toList();
         var others = all.stream().filter(order -> !ended.contains(order)).toList();
-        if (!ended.isEmpty()) {
-            end(ended);
-        } else if (kind == Kind.HOLD && hasRuleError(subject)) {
-            log.release(StandingOrder.key(kind, subject));
-        } else if (others.isEmpty()) {
-            throw active.missing(kind, subject);
-        } else {
+        if (ended.isEmpty()) {
             throw new OrderRefusedException("you (" + by + ") have given no " + ActiveOrders.name(kind, subject)
                     + ". Others have. To end theirs:" + ActiveOrders.releaseCommands(others));
         }
         return new Released(ended, others);
     }
 
-    /** After a rule error, DECISION takes no action on the cluster until a hold is released, even if there was none. */
-    private boolean hasRuleError(String subject) {
-        return fleet.alerts()
-                .stream()
-                .filter(alert -> alert.label(Labels.NAME).equals(AlertName.RULE_ERROR.label()))
-                .anyMatch(alert -> subject.equals(StandingOrder.EVERYTHING)
-                        || subject.equals(alert.label(Labels.CLUSTER)));
-    }
-
-    public void releaseBrake(Author author) throws InterruptedException {
+    /** Not empty. */
+    private List<StandingOrder> inForce(Kind kind, String subject) {
         var active = fleet.orders();
-        if (active.of(Kind.BRAKE).isEmpty()) {
-            throw active.missing(Kind.BRAKE, StandingOrder.EVERYTHING);
+        var all = active.of(kind, subject);
+        if (!all.isEmpty()) {
+            return all;
         }
-        log.set(StandingOrder.brakeRelease(author.name(), author.reason(), now()));
+        var stops = kind == Kind.HOLD ? ownStops(subject).orElse(List.of()) : List.<String>of();
+        throw stops.isEmpty()
+                ? active.missing(kind, subject)
+                : new OrderRefusedException("there is no " + ActiveOrders.name(kind, subject)
+                        + ". Evenkeel has stopped by itself, because of " + String.join(" and ", stops)
+                        + ". To end that: " + CommandLine.of(new Remedy.Resume(Subject.parse(subject))));
     }
 
-    /** @param subject a cluster or {@code zone:NAME} */
-    public void resume(String subject, Author author) throws InterruptedException {
+    /**
+     * Ends what Evenkeel has stopped by itself.
+     *
+     * @param subject a cluster, {@code zone:NAME}, or {@code *} for the brake
+     * @return the holds that still cover the subject
+     */
+    public List<StandingOrder> resume(String subject, Author author) throws InterruptedException {
+        var holds = fleet.orders().of(Kind.HOLD).stream().filter(hold -> hold.covers(subject)).toList();
+        if (!holds.isEmpty() && ownStops(subject).filter(List::isEmpty).isPresent()) {
+            throw new OrderRefusedException("there is nothing to resume: a person holds " + subject + ". To end that:"
+                    + ActiveOrders.releaseCommands(holds));
+        }
         log.give(OneTimeOrder.resumption(uniqueId(), subjects.checkResumed(subject), author.name(), author.reason(),
                 now()));
+        return holds;
+    }
+
+    /** Empty while the state of DECISION cannot be read, which must not keep a person from giving an order. */
+    private Optional<List<String>> ownStops(String subject) {
+        try {
+            var decision = fleet.decision();
+            return Optional
+                    .of(new OwnStops(decision.state(), decision.policies().decision(), decision.asOf()).of(subject));
+        } catch (ReadFailedException _) {
+            return Optional.empty();
+        }
     }
 
     /**
@@ -200,9 +230,9 @@ public final class Orders {
         var snapshot = fleet.decision();
         String target =
                 snapshot.policies().decision().service(service).map(known -> resolveSide(known, to).value()).orElse(to);
-        var gates = forced.stream().map(Orders::forceable).toList();
-        return draft(snapshot, OneTimeOrder.Kind.SWITCH, subjects.checkService(service),
-                new OperationOptions(target, gates, within), author);
+        var gates = gates(forced, Instruction.Switch.FORCEABLE);
+        String name = subjects.checkService(service);
+        return draft(snapshot, new Instruction.Switch(newIncident(name), name, target, gates, within), author);
     }
 
     /**
@@ -221,30 +251,40 @@ public final class Orders {
         };
     }
 
-    private static GateName forceable(String label) {
-        return GateName.parse(label)
-                .filter(OperationOptions.FORCEABLE::contains)
-                .orElseThrow(() -> new OrderRefusedException(
-                        "'" + label + "' cannot be forced. These gates can: " + OperationOptions.FORCEABLE));
+    private static List<GateName> gates(List<String> labels, Set<GateName> forceable) {
+        return labels.stream()
+                .map(label -> GateName.parse(label)
+                        .filter(forceable::contains)
+                        .orElseThrow(() -> new OrderRefusedException(
+                                "'" + label + "' cannot be forced. These gates can: " + forceable)))
+                .toList();
     }
 
     public OrderDraft draftUnblock(String service, Author author) {
-        return draft(fleet.decision(), OneTimeOrder.Kind.UNBLOCK, subjects.checkService(service), OperationOptions.NONE,
-                author);
+        String name = subjects.checkService(service);
+        return draft(fleet.decision(), new Instruction.Unblock(newIncident(name), name), author);
     }
 
-    /** @param node {@code cluster/node} or {@code cluster/instance} */
-    public OrderDraft draftReplacement(String node, Duration within, Author author) {
+    /**
+     * @param node {@code cluster/node} or {@code cluster/instance}
+     * @param forced labels of gates
+     */
+    public OrderDraft draftReplacement(String node, List<String> forced, Duration within, Author author) {
+        var gates = gates(forced, Instruction.Replace.FORCEABLE);
         var target = subjects.findNode(node);
-        return draft(fleet.decision(), OneTimeOrder.Kind.REPLACE, target.node().toString(),
-                new OperationOptions(target.incarnation(), List.of(), within), author);
+        String name = target.node().toString();
+        return draft(fleet.decision(),
+                new Instruction.Replace(newIncident(name), name, target.incarnation(), gates, within), author);
     }
 
-    private OrderDraft draft(DecisionSnapshot snapshot, OneTimeOrder.Kind kind, String subject,
-            OperationOptions options, Author author) {
-        var order = OneTimeOrder.operation(uniqueId(), kind, subject, options, author.name(), author.reason(), now());
+    private String newIncident(String subject) {
+        return new IncidentId(subject, now()).toString();
+    }
+
+    private OrderDraft draft(DecisionSnapshot snapshot, Instruction.Start start, Author author) {
+        var order = OneTimeOrder.operation(uniqueId(), start, author.name(), author.reason(), now());
         return new OrderDraft(order,
-                OperationPlan.of(snapshot.state(), snapshot.policies().decision(), order, snapshot.asOf()));
+                OperationPlan.of(snapshot.state(), snapshot.policies().decision(), order, start, snapshot.asOf()));
     }
 
     /** DECISION asks the gates again. Its answer and each step are decisions of the order's incident. */
@@ -283,12 +323,11 @@ public final class Orders {
     /** @param service may be empty, unless several services use the cluster that failed */
     public Approved approve(String incident, String service, Duration lasting, Author author)
             throws InterruptedException {
-        Approved approved;
+        ActionVerdict decision;
         try {
             var decisions = history.decisions(incident);
-            var decision = newestVerdict(decisions, incident, service);
+            decision = newestVerdict(decisions, incident, service);
             checkWaits(decision, decisions);
-            approved = new Approved(approval(decision, lasting, author), decision);
         } catch (ReadFailedException failed) {
             if (!failed.isRegistryDown()) {
                 throw failed;
@@ -298,11 +337,13 @@ public final class Orders {
             if (!history.hasDecision(incident)) {
                 throw noDecision(incident);
             }
-            approved = new Approved(approval(incident, service.isEmpty() ? id.subject() : service, 0, lasting, author),
-                    null);
+            String subject = service.isEmpty() ? id.subject() : service;
+            approve(new Instruction.Approve(incident, subject, null), lasting, author);
+            return new Approved(subject, null);
         }
-        log.give(approved.order());
-        return approved;
+
+        approveAsSeen(decision, lasting, author);
+        return new Approved(decision.subject(), decision);
     }
 
     /** An approval must not be reported as given if no action can follow it. */
@@ -326,12 +367,7 @@ public final class Orders {
 
     /** Approves the action of this decision. DECISION asks again if the failure has changed since. */
     public void approveAsSeen(ActionVerdict seen, Duration lasting, Author author) throws InterruptedException {
-        log.give(approval(seen, lasting, author));
-    }
-
-    private OneTimeOrder approval(ActionVerdict seen, Duration lasting, Author author) {
-        return approval(seen.incident(), seen.subject(), Objects.requireNonNull(seen.transitionVersion()), lasting,
-                author);
+        approve(new Instruction.Approve(seen.incident(), seen.subject(), seen.transitionVersion()), lasting, author);
     }
 
     /** The verdict that an approval would answer. */
@@ -369,17 +405,20 @@ public final class Orders {
                 + "'. To see the incidents: " + CommandLine.of(new Remedy.ListAlerts()));
     }
 
-    private OneTimeOrder approval(String incident, String subject, long version, Duration lasting, Author author) {
+    private void approve(Instruction.Approve approval, Duration lasting, Author author) throws InterruptedException {
         var now = now();
-        return new OneTimeOrder(uniqueId(), OneTimeOrder.Kind.APPROVE, incident, subject, author.name(),
-                author.reason(), now, now.plus(lasting), version);
+        log.give(new OneTimeOrder(uniqueId(), approval, author.name(), author.reason(), now, now.plus(lasting)));
     }
 
     private StandingOrder set(String id, Kind kind, String subject, @Nullable Duration lasting, Author author)
             throws InterruptedException {
+        return log.set(kind.with(terms(id, subject, lasting, author)));
+    }
+
+    private StandingOrder.Terms terms(String id, String subject, @Nullable Duration lasting, Author author) {
         var now = now();
-        var expiresAt = lasting == null ? Instant.MAX : now.plus(lasting);
-        return log.set(new StandingOrder(id, kind, subject, author.name(), author.reason(), now, expiresAt));
+        return new StandingOrder.Terms(id, subject, author.name(), author.reason(), now,
+                Expiry.after(now, Optional.ofNullable(lasting)));
     }
 
     private void end(List<StandingOrder> orders) throws InterruptedException {

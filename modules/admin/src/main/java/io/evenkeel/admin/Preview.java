@@ -7,7 +7,6 @@ import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.gate.GateContext;
-import io.evenkeel.core.order.StandingOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,16 +24,16 @@ public record Preview(String version, boolean allowed, List<GateAnswer> gates, L
 
     public static Preview ofSwitch(OrderDraft draft) {
         var plan = draft.plan();
-        var situation = new ArrayList<Object>(
-                List.of(draft.order().subject(), plan.options().target(), plan.options().forced(), plan.steps()));
+        var situation = new ArrayList<Object>(List.of(plan.start().subject(), plan.start().forced(), plan.steps()));
         if (plan.context() instanceof GateContext.OrderedSwitch move) {
+            situation.add(move.to());
             // A forced gate passes whatever it finds, so its answer would hide these changes.
             situation.add(move.state().cluster(move.from()).version());
             situation.add(move.state().cluster(move.to()).version());
-            situation.add(move.orders().stopping(StandingOrder.Kind.HOLD, move.action(), move.subjects()));
+            situation.add(move.orders().holding(move.subjects()));
         }
         return new Preview(version(situation, plan.gates()), plan.blocking().isEmpty(), plan.gates(),
-                plan.gates().stream().map(GateAnswer::gate).filter(draft::canForce).toList(),
+                plan.gates().stream().map(GateAnswer::gate).filter(plan::canForce).toList(),
                 plan.steps().stream().map(OperationStep::text).toList(), plan.warnings());
     }
 

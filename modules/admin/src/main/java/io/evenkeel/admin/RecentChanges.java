@@ -7,7 +7,10 @@ import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.order.HoldRelease;
+import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.StandingOrderRecord;
 import io.evenkeel.events.Keys;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
@@ -99,13 +102,14 @@ final class RecentChanges {
 
     private static Optional<String> describeOrder(LogRecord record) {
         String kind = record.key().split("/", 2)[0];
-        String subject = StandingOrder.subjectOf(record.key());
+        String subject = OrderKeys.subject(record.key());
         String name = "the " + kind + " on " + (subject.equals(StandingOrder.EVERYTHING) ? "everything" : subject);
         if (record.isTombstone()) {
-            return Optional.of(name + " has ended");
+            return OrderKeys.endsByTombstone(record.key()) ? Optional.of(name + " has ended") : Optional.empty();
         }
-        return record.event(StandingOrder.class)
-                .map(order -> order.by() + (order.activeAt(order.setAt()) ? " set " : " released ") + name + ": "
-                        + order.reason());
+        return record.event(StandingOrderRecord.class).map(event -> switch (event) {
+            case StandingOrder order -> order.by() + " set " + name + ": " + order.reason();
+            case HoldRelease release -> release.by() + " released " + name + ": " + release.reason();
+        });
     }
 }

@@ -3,15 +3,19 @@ package io.evenkeel.admin;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
 import io.evenkeel.admin.log.TopicTable;
+import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.AlertState;
+import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.state.ClusterSituation;
 import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.health.ClusterHealth;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.NodeHealth;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.remedy.CommandLine;
@@ -34,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,8 +79,9 @@ public final class Recovery {
         var followed = decisionState().standingOrders().values();
         var published = newest(topics.standingOrders());
         var now = fleet.now();
-        var lost =
-                followed.stream().filter(order -> order.activeAt(now) && !published.containsKey(order.key())).toList();
+        var lost = followed.stream()
+                .filter(order -> order.activeAt(now) && isLost(order, published.get(order.key())))
+                .toList();
         if (lost.isEmpty()) {
             return;
         }
@@ -84,14 +90,18 @@ public final class Recovery {
             if (order.kind() == StandingOrder.Kind.ARM) {
                 publisher.sendTombstone(topics.standingOrders(), order.key(), 0).toCompletableFuture().join();
             } else {
-                publish(topics.standingOrders(), new StandingOrder(order.id(), order.kind(), order.subject(),
-                        order.by(), order.reason(), now, order.expiresAt()));
+                publish(topics.standingOrders(), order.withTimes(now, order.terms().expiry()));
             }
         }
     }
 
+    /** A tombstone does not end a hold of everything, but compaction would delete the hold. */
+    private static boolean isLost(StandingOrder order, @Nullable LogRecord newest) {
+        return newest == null || (newest.isTombstone() && !OrderKeys.endsByTombstone(order.key()));
+    }
+
     /**
-     * Gives DECISION back the orders. Call this before DECISION starts.
+     * Gives DECISION back the orders, and a brake that has tripped. Call this before DECISION starts.
      *
      * @param changelog publishes bytes as they are
      */
@@ -105,6 +115,12 @@ public final class Recovery {
             disarm("the state of DECISION is lost, and " + topics.standingOrders() + " is empty");
         }
         orders.stream().filter(order -> !state.standingOrders().contains(order.key())).forEach(state::put);
+        if (hasWorked && state.clusters().values().isEmpty()) {
+            fleet.alerts()
+                    .stream()
+                    .filter(alert -> alert.label(Labels.NAME).equals(AlertName.BRAKE_TRIPPED.label()))
+                    .forEach(alert -> state.put(Freeze.brake(alert.since())));
+        }
         StoredTables.save(state.tables(), (key,
                 value) -> changelog.send(Changelogs.decision(topics), key, 0, value).toCompletableFuture().join());
     }

@@ -8,6 +8,7 @@ import io.evenkeel.admin.testing.InMemoryLog;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Verdict;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import io.evenkeel.core.testing.SampleAlerts;
@@ -33,25 +34,58 @@ class OrdersTest {
     }
 
     @Test
-    void holdAndBrakeWorkWhileNothingCanBeRead() throws Exception {
+    void holdsWorkWhileNothingCanBeRead() throws Exception {
         log.setReadable(false);
-        var hold = orders.hold("primary", HOUR, ANN);
-        var brake = orders.brake(ANN);
+        var hold = orders.hold("primary", HOUR, false, ANN);
+        var everything = orders.hold("*", null, false, ANN);
 
         log.setReadable(true);
-        assertThat(fleet.orders().all()).containsExactly(hold, brake);
+        assertThat(fleet.orders().all()).containsExactly(everything, hold);
     }
 
     @Test
     void anOrderNeedsANameAndAReason() {
-        assertThatThrownBy(() -> orders.brake(new Author("ann", " "))).hasMessageContaining("the reason is empty");
-        assertThatThrownBy(() -> orders.brake(new Author("", "upgrade"))).hasMessageContaining("the name is empty");
+        assertThatThrownBy(() -> orders.hold("*", null, false, new Author("ann", " ")))
+                .hasMessageContaining("the reason is empty");
+        assertThatThrownBy(() -> orders.hold("*", null, false, new Author("", "upgrade")))
+                .hasMessageContaining("the name is empty");
+    }
+
+    @Test
+    void aHoldThatSilencesAlertsMustExpire() {
+        assertThatThrownBy(() -> orders.hold("*", null, true, ANN)).hasMessageContainingAll("nothing is held", "--for");
+    }
+
+    @Test
+    void aMisspeltSubjectIsNotHeld() {
+        assertThatThrownBy(() -> orders.hold("primry", HOUR, false, ANN)).hasMessageContainingAll("primry", "primary");
+        assertThat(fleet.orders().all()).isEmpty();
+    }
+
+    @Test
+    void aShortHoldOfEverythingLeavesAnEndlessOne() throws Exception {
+        var endless = orders.hold("*", null, false, ANN);
+        var brief = orders.hold("*", HOUR, false, ANN);
+        assertThat(fleet.orders().all()).containsExactlyInAnyOrder(endless, brief);
+    }
+
+    @Test
+    void aHoldOfEverythingEndsOnlyWithANameAndAReason() throws Exception {
+        var hold = orders.hold("*", null, false, ANN);
+        assertThatThrownBy(() -> orders.release(Kind.HOLD, "*", "ann", ""))
+                .hasMessageContaining("evenkeel release '*' --by NAME --reason TEXT --id " + hold.id());
+        assertThatThrownBy(() -> orders.releaseEverything(new Author("bob", "fixed"), ""))
+                .hasMessageContaining("Others have");
+
+        orders.releaseEverything(new Author("bob", "fixed"), hold.id());
+
+        assertThat(fleet.orders().all()).isEmpty();
     }
 
     @Test
     void aReleaseLeavesTheOrdersOfOthers() throws Exception {
-        orders.hold("primary", HOUR, ANN);
-        var bobs = orders.hold("primary", HOUR, new Author("bob", "new disks"));
+        orders.hold("primary", HOUR, false, ANN);
+        var bobs = orders.hold("primary", HOUR, false, new Author("bob", "new disks"));
 
         assertThat(orders.release(Kind.HOLD, "primary", "ann", "").remaining()).containsExactly(bobs);
         assertThat(fleet.orders().all()).containsExactly(bobs);
@@ -78,8 +112,7 @@ class OrdersTest {
         orders.approve(SampleAlerts.INCIDENT, "search", HOUR, ANN);
 
         assertThat(log.oneTimeOrders()).singleElement()
-                .returns("search", OneTimeOrder::subject)
-                .returns(7L, OneTimeOrder::version);
+                .returns(new Instruction.Approve(SampleAlerts.INCIDENT, "search", 7L), OneTimeOrder::instruction);
     }
 
     @Test

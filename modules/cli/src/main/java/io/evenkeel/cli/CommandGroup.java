@@ -8,10 +8,8 @@ import io.evenkeel.cli.explain.ReplayCommand;
 import io.evenkeel.cli.explain.WhyCommand;
 import io.evenkeel.cli.orders.ApproveCommand;
 import io.evenkeel.cli.orders.ArmCommand;
-import io.evenkeel.cli.orders.BrakeCommand;
 import io.evenkeel.cli.orders.DisarmCommand;
 import io.evenkeel.cli.orders.HoldCommand;
-import io.evenkeel.cli.orders.MaintenanceCommand;
 import io.evenkeel.cli.orders.OrdersCommand;
 import io.evenkeel.cli.orders.ReleaseCommand;
 import io.evenkeel.cli.orders.ReplaceCommand;
@@ -36,7 +34,7 @@ import java.util.List;
 enum CommandGroup {
     LOOK("Look", "status", "alerts", "why", "can-failover", "what-if", "orders"),
     DECIDE("Decide", "switch", "replace", "approve", "resume", "arm", "disarm", "target", "restore"),
-    STOP("Stop", "hold", "maintenance", "brake", "release"),
+    STOP("Stop", "hold", "release"),
     RUN("Run", "run", "agent", "node-health", "writer", "serve", "config", "doctor", "kafka"),
     TRY("Try out", "watch", "drill", "replay");
 
@@ -78,8 +76,7 @@ enum CommandGroup {
             case "arm" -> ArmCommand.class;
             case "disarm" -> DisarmCommand.class;
             case "hold" -> HoldCommand.class;
-            case "maintenance" -> MaintenanceCommand.class;
-            case "brake" -> BrakeCommand.class;
+
             case "release" -> ReleaseCommand.class;
             case "run" -> RunCommand.class;
             case "agent" -> AgentCommand.class;

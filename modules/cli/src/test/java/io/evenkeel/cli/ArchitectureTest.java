@@ -116,7 +116,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .belongToAnyOf(OperatorLog.class, KafkaOperatorLog.class, OneTimeOrder.class, Subjects.class)
             .orShould()
-            .callConstructorWhere(target(owner(type(StandingOrder.class))))
+            .callConstructorWhere(target(owner(type(StandingOrder.Terms.class))))
             .because("commands and the API must accept the same orders: use Orders");
 
     @ArchTest

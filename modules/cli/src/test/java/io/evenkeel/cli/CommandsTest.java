@@ -148,17 +148,18 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"maintenance primary/d1 --reason r", "alerts silence primary/d1 --reason r --for 8h",
+    @ValueSource(strings = {"hold primary/d1 --silence --reason r", "alerts silence primary/d1 --reason r --for 8h",
             "alerts --output json", "orders --output json", "arm * --reason r",
-            "arm primary replace --reason r --by ann", "disarm primary failover", "brake --reason r",
-            "release --brake --by ann --reason r", "release cluster=quiet --silence"})
+            "arm primary replace --reason r --by ann", "disarm primary failover", "hold * --for forever --reason r",
+            "replace primary/d1 --force hold --reason r", "release * --by ann --reason r",
+            "release cluster=quiet --silence"})
     void otherCallsAreUnderstood(String line) {
         assertThat(Evenkeel.commandLine().parseArgs(line.split(" ", -1)).subcommand()).isNotNull();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"approve primary/d1@1", "alerts acknowledge primary/d1@1", "arm primary", "hold primary",
-            "maintenance primary", "alerts silence primary", "brake"})
+            "alerts silence primary", "hold *"})
     void anOrderNeedsAReason(String line) {
         assertThatThrownBy(() -> Evenkeel.commandLine().parseArgs(line.split(" ", -1)))
                 .isInstanceOf(CommandLine.MissingParameterException.class)
@@ -166,12 +167,11 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"release --brake --reason r", "release --brake --by ann", "release primary --brake", "release"})
-    void aReleaseThatIsIncompleteChangesNothing(String line) {
+    @CsvSource({"release, SUBJECT", "hold * --for ever --reason r, --for"})
+    void anOrderThatIsIncompleteChangesNothing(String line, String error) {
         var answer = call(line);
         assertThat(answer.code()).isEqualTo(2);
-        assertThat(answer.errors()).containsAnyOf("--brake needs --by NAME and --reason TEXT", "SUBJECT is missing");
+        assertThat(answer.errors()).contains(error);
     }
 
     @ParameterizedTest
@@ -183,11 +183,6 @@ class CommandsTest {
         var answer = call("node-health " + options);
         assertThat(answer.code()).isEqualTo(2);
         assertThat(answer.errors()).contains(error).doesNotContain("hidden");
-    }
-
-    @Test
-    void theBrakeIsNotReleasedForOneClusterAlone() {
-        assertThat(call("release primary --brake --by ann --reason r").errors()).contains("'primary' alone");
     }
 
     @ParameterizedTest

@@ -125,10 +125,11 @@ class PrintedCommandsTest {
                 case "hold", "replace" -> subjects.checkWithNodes(subject);
                 case "arm", "can-failover", "switch" -> subjects.check(subject);
                 case "silence" -> Silences.check(subject, clusters, nodes::values);
-                case "resume" -> assertThat(subject).matches("c\\d+|zone:zone-[abc]");
-                case "release" -> assertThat(parsed.hasMatchedOption("--id")
-                        || (parsed.hasMatchedOption("--brake") && parsed.hasMatchedOption("--by"))
-                        || subject.matches("c\\d+")).isTrue();
+                case "resume" -> assertThat(subject).matches("c\\d+|zone:zone-[abc]|\\*");
+                case "release" -> assertThat(
+                        parsed.hasMatchedOption("--id") && (!subject.equals("*") || parsed.hasMatchedOption("--by")
+                                || parsed.hasMatchedOption("--disarm") || parsed.hasMatchedOption("--silence")))
+                        .isTrue();
                 case "alerts", "doctor" -> assertThat(subject).isEmpty();
                 default -> throw new AssertionError("unexpected command");
             }
@@ -162,8 +163,7 @@ class PrintedCommandsTest {
                 new Remedy.CheckFailover(service), new Remedy.TestChannel("pager"), new Remedy.Diagnose(),
                 new Remedy.ListAlerts(), new Remedy.ListOrders(), new Remedy.ListTopics()));
         EnumSet.complementOf(EnumSet.of(StandingOrder.Kind.ARM))
-                .forEach(kind -> remedies
-                        .add(new Remedy.Release(kind, subject, kind == StandingOrder.Kind.BRAKE ? null : "3f9a1c2b")));
+                .forEach(kind -> remedies.add(new Remedy.Release(kind, subject, "3f9a1c2b")));
 
         assertThat(remedies.stream().<Class<?>>map(Remedy::getClass))
                 .containsAll(Stream.of(Remedy.class.getDeclaredClasses()).filter(Class::isRecord).toList());

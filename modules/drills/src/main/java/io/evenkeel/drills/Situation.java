@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param clusters both of the service
  * @param alerts the pages and warnings about the service or about everything. Of those that are suppressed, only
  *     failures
- * @param stops the holds, maintenances and brakes that may cover the service
+ * @param stops the holds that may cover the service
  */
 record Situation(DataAge age, Optional<ClusterId> active, List<ClusterRow> clusters, List<Alert> alerts,
         List<StandingOrder> stops) {
@@ -50,9 +50,8 @@ record Situation(DataAge age, Optional<ClusterId> active, List<ClusterRow> clust
                         .allMatch(name -> name.isEmpty() || names.contains(name)))
                 .toList();
         var stops = fleet.orders()
-                .all()
+                .of(StandingOrder.Kind.HOLD)
                 .stream()
-                .filter(order -> order.kind().stops())
                 .filter(order -> order.subject().equals(StandingOrder.EVERYTHING)
                         || names.contains(order.subject().split("/", 2)[0]))
                 .toList();

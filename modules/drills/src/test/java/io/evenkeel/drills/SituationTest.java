@@ -10,6 +10,7 @@ import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.testing.SampleAlerts;
 import io.evenkeel.events.Topics;
@@ -41,7 +42,7 @@ class SituationTest {
     @Test
     void anotherDeadNodeAbortsEvenIfItIsSilenced() {
         runsOn(PRIMARY);
-        log.set(new StandingOrder(StandingOrder.Kind.SILENCE, "primary", "ann", "drill", NOW, Instant.MAX));
+        log.set(new StandingOrder.Silence(new StandingOrder.Terms("1", "primary", "ann", "drill", NOW, Expiry.NEVER)));
         log.publish(TOPICS.alerts(), SampleAlerts.of(AlertName.NODE_DOWN));
 
         assertThat(realFailure("data-2")).isEmpty();

@@ -23,7 +23,7 @@ import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.StandingOrderRecord;
 import io.evenkeel.core.probe.ProbeResult;
 
 /** Writes record keys, and reads them where the value of a record is missing or must not be decoded. */
@@ -58,7 +58,7 @@ public final class Keys {
             case DrillRun run -> run.id();
             case Notification notification -> notification.incident();
             case Delivery delivery -> delivery.incident();
-            case StandingOrder order -> order.key();
+            case StandingOrderRecord record -> record.key();
             case OneTimeOrder order -> order.id();
             case TrafficCheck check -> check.service().value();
             case QueueReading reading -> reading.service().value();

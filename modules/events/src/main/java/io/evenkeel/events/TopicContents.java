@@ -17,7 +17,7 @@ import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.StandingOrderRecord;
 import io.evenkeel.core.probe.ProbeResult;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class TopicContents {
         put(topics.vantageTransitions(), VantageTransition.class);
         put(topics.healthProgress(), HealthProgress.class);
         put(topics.actionOutcomes(), ActionOutcome.class);
-        put(topics.standingOrders(), StandingOrder.class);
+        put(topics.standingOrders(), StandingOrderRecord.class);
         put(topics.oneTimeOrders(), OneTimeOrder.class);
         put(topics.decisions(), Decision.class);
         put(topics.serviceStates(), ServiceStatus.class);

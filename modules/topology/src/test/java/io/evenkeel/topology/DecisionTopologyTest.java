@@ -17,6 +17,7 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.ActionVerdict;
+import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.Verdict;
@@ -31,6 +32,8 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.order.Expiry;
+import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Partitioning;
@@ -100,8 +103,8 @@ class DecisionTopologyTest {
     @Test
     void aReleasedHoldIsATombstoneThatReachesTheRules() throws Exception {
         try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, SOURCE).get())) {
-            var hold = new StandingOrder(StandingOrder.Kind.HOLD, CLUSTER.value(), "alex", "deploy", T0,
-                    T0.plusSeconds(3_600));
+            var hold = new StandingOrder.Hold(new StandingOrder.Terms("1", CLUSTER.value(), "alex", "deploy", T0,
+                    new Expiry.At(T0.plusSeconds(3_600))), false);
             driver.write(TOPICS.standingOrders(), hold, T0);
             twoDataNodesOneDown(driver);
             driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(60));
@@ -143,7 +146,7 @@ class DecisionTopologyTest {
     }
 
     @Test
-    void aBrakeThatTripsItselfIsPublishedAsAnOrder() throws Exception {
+    void aBrakeThatTripsItselfIsPublishedAndAPersonResumesIt() throws Exception {
         try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, SOURCE).get())) {
             twoDataNodesOneDown(driver);
             driver.write(TOPICS.clusterTransitions(), standbyIs(ClusterState.HEALTHY), T0);
@@ -153,9 +156,10 @@ class DecisionTopologyTest {
             }
             driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(5));
             assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).hasSize(1);
-            assertThat(driver.read(TOPICS.standingOrders(), StandingOrder.class)).singleElement()
-                    .satisfies(brake -> assertThat(brake.key()).isEqualTo("brake/*"));
-            driver.write(TOPICS.standingOrders(), StandingOrder.brakeRelease("ann", "looked", T0), T0.plusSeconds(7));
+            assertThat(driver.read(TOPICS.decisions(), Decision.class))
+                    .anyMatch(decision -> decision.subject().equals("*/brake"));
+            driver.write(TOPICS.oneTimeOrders(), OneTimeOrder.resumption("1", "*", "ann", "looked", T0),
+                    T0.plusSeconds(7));
             driver.write(TOPICS.healthProgress(),
                     new HealthProgress(Partitioning.SPREAD.forCluster(STANDBY), T0.plusSeconds(12)),
                     T0.plusSeconds(12));

@@ -8,6 +8,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.VantageTransition;
+import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.ClusterView;
@@ -24,7 +25,6 @@ import io.evenkeel.topology.decision.DecisionTopology;
 import io.evenkeel.topology.health.HealthTopology;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.streams.Topology;
@@ -57,7 +57,7 @@ class ForeignRecordsTest {
     /** Orders have no schema, so they are not among the samples. */
     private static List<Object> events() {
         var events = new ArrayList<>(SampleEvents.events());
-        events.add(new StandingOrder(StandingOrder.Kind.ARM, "*", "stranger", "", Samples.T0, Instant.MAX));
+        events.add(new StandingOrder.Arm(new StandingOrder.Terms("1", "*", "stranger", "", Samples.T0, Expiry.NEVER)));
         events.add(OneTimeOrder.resumption("id", "primary", "stranger", "", Samples.T0));
         return events;
     }

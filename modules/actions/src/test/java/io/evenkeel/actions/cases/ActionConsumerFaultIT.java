@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.evenkeel.actions.InstanceHealth.PreState;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
+import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.kafka.DeadLetters;
@@ -103,8 +104,8 @@ final class ActionConsumerFaultIT {
 
     @Test
     void aHoldOrABrakeFileRefuses() throws Exception {
-        parts.send(world.topics.standingOrders(), new StandingOrder(StandingOrder.Kind.HOLD, "primary", "ann", "test",
-                Instant.now(), Instant.now().plusSeconds(600)));
+        parts.send(world.topics.standingOrders(), new StandingOrder.Hold(new StandingOrder.Terms("1", "primary", "ann",
+                "test", Instant.now(), new Expiry.At(Instant.now().plusSeconds(600))), false));
         try (var consumer = world.consumer()) {
             consumer.start();
             world.request("r1", "group-1", "i-1");

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,8 +96,9 @@ final class SharedRequests implements AutoCloseable {
     Instant holdAll() throws Exception {
         var now = Instant.now();
         world.parts()
-                .send(topics.topics.standingOrders(), new StandingOrder(StandingOrder.Kind.HOLD,
-                        ActionProcess.PRIMARY.value(), "test", "stop", now, now.plusSeconds(600)));
+                .send(topics.topics.standingOrders(),
+                        new StandingOrder.Hold(new StandingOrder.Terms("1", ActionProcess.PRIMARY.value(), "test",
+                                "stop", now, new Expiry.At(now.plusSeconds(600))), false));
         return Instant.now();
     }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastAction the newest that took effect; null if there is none
  */
 public record FleetStatus(DataAge age, String policy, List<AlertRow> alerts, List<ServiceRow> services,
-        List<QueueRow> queues, List<ActionRow> inProgress, List<StandingOrder> orders, List<ClusterRow> clusters,
+        List<QueueRow> queues, List<ActionRow> inProgress, List<OrderRow> orders, List<ClusterRow> clusters,
         @Nullable ActionRow lastAction) {
 
     /** @throws io.evenkeel.admin.log.ReadFailedException if any part cannot be read */
@@ -40,8 +40,8 @@ public record FleetStatus(DataAge age, String policy, List<AlertRow> alerts, Lis
         var alerts = fleet.rankedAlerts().stream().map(firing -> AlertRow.of(firing, acknowledgements)).toList();
         var clusters = ClusterRow.list(fleet);
         return new FleetStatus(age, policy.revision(), alerts, services, QueueRow.list(decision),
-                ActionRow.inProgress(decision.state()), fleet.orders().all(), clusters,
-                fleet.lastAction().map(ActionRow::ended).orElse(null));
+                ActionRow.inProgress(decision.state()), fleet.orders().all().stream().map(OrderRow::of).toList(),
+                clusters, fleet.lastAction().map(ActionRow::ended).orElse(null));
     }
 
     @JsonProperty
@@ -71,7 +71,7 @@ public record FleetStatus(DataAge age, String policy, List<AlertRow> alerts, Lis
                 lastAction != null && lastAction.subjects().contains(cluster) ? lastAction : null));
     }
 
-    private static boolean mayCover(StandingOrder order, Set<String> names) {
+    private static boolean mayCover(OrderRow order, Set<String> names) {
         return Matcher.isList(order.subject()) || names.contains(order.subject().split("/", 2)[0]);
     }
 

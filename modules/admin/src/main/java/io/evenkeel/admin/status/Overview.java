@@ -10,8 +10,6 @@ import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.order.OrdersInForce;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param changes of the last hour, newest first
  */
 public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedAction> blocked, List<Service> services,
-        List<ActionRow> inProgress, List<Order> orders, List<Cluster> clusters, List<Change> changes) {
+        List<ActionRow> inProgress, List<OrderRow> orders, List<Cluster> clusters, List<Change> changes) {
 
     /** @param asOf up to when the pipeline has processed its input; null if unknown */
     public record Summary(Headline headline, @Nullable Instant asOf, String policy) {}
@@ -59,16 +57,6 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
                     isArmed(decision, Action.FAIL_OVER, List.of(row.name(), row.active()),
                             List.of(row.name(), row.active(), row.other())),
                     data.detail(), queues.stream().filter(queue -> queue.service().equals(row.name())).toList());
-        }
-    }
-
-    /** @param until null if only a person can end it */
-    public record Order(String id, StandingOrder.Kind kind, String subject, String by, String reason, Instant setAt,
-            @Nullable Instant until, String releaseCommand) {
-
-        public static Order of(StandingOrder order) {
-            return new Order(order.id(), order.kind(), order.subject(), order.by(), order.reason(), order.setAt(),
-                    order.expiresAt().equals(Instant.MAX) ? null : order.expiresAt(), CommandLine.of(order.remedy()));
         }
     }
 
@@ -114,7 +102,7 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
                 .toList();
         return new Overview(new Summary(status.headline(), status.age().asOf(), status.policy()), status.alerts(),
                 blocked, status.services().stream().map(row -> Service.of(row, decision, status.queues())).toList(),
-                status.inProgress(), status.orders().stream().map(Order::of).toList(),
+                status.inProgress(), status.orders(),
                 status.clusters().stream().map(row -> Cluster.of(row, decision)).toList(), changes);
     }
 
@@ -122,6 +110,6 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
             List<String> subjects) {
         var orders = new OrdersInForce(decision.state().standingOrders().values(), decision.asOf());
         return (decision.policies().decision().armed() || orders.arming(action, armingNames).isPresent())
-                && orders.stopping(StandingOrder.Kind.DISARM, action, subjects).isEmpty();
+                && orders.disarming(action, subjects).isEmpty();
     }
 }

@@ -8,8 +8,10 @@ import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.notification.NotificationPolicy;
+import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.StandingOrderRecord;
 import io.evenkeel.events.Keys;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Tick;
@@ -74,7 +76,7 @@ public final class InMemoryLog implements EventLog, OperatorLog {
     }
 
     private Object decode(Object event) {
-        if (registryUp || event instanceof StandingOrder || event instanceof OneTimeOrder) {
+        if (registryUp || event instanceof StandingOrderRecord || event instanceof OneTimeOrder) {
             return event;
         }
         throw new RegistryUnavailableException("no registry");
@@ -103,6 +105,11 @@ public final class InMemoryLog implements EventLog, OperatorLog {
     @Override
     public void release(String key) {
         append(topics.standingOrders(), new LogRecord(key, clock.instant(), null, bytes -> bytes));
+    }
+
+    @Override
+    public void release(HoldRelease release) {
+        publish(topics.standingOrders(), release);
     }
 
     @Override

@@ -1,21 +1,68 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.admin.Orders;
+import io.evenkeel.core.order.DurationLimits;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.server.process.AdminSessions;
+import java.time.Duration;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-@Command(name = "hold", header = "Stop all actions on a cluster, a service or a node", description = """
-        Probes and alerts continue. The hold ends when it expires, or with 'evenkeel release'.""", footer = """
+@Command(name = "hold", header = "Stop all actions on a cluster, a service, a node or everything", description = """
+        Probes and alerts continue. The hold ends when it expires, or with 'evenkeel release'. A hold of '*' lasts \
+        until it is released, unless you add --for, and no --force passes it.""", footer = """
         evenkeel hold primary --reason "rolling upgrade" --for 2h
-        evenkeel hold '*' --reason "stop all automation\"""")
+        evenkeel hold '*' --reason "terminates healthy nodes"
+        evenkeel hold primary/data-1 --reason "new disk" --silence""")
 public final class HoldCommand implements Callable<Integer> {
 
+    private static final Duration USUAL = Duration.ofHours(4);
+
     @Mixin
-    private StopOrder order = new StopOrder();
+    private OrderOptions options = new OrderOptions();
+
+    @Mixin
+    private ReasonOption reason = new ReasonOption();
+
+    @Parameters(paramLabel = "SUBJECT", description = "cluster id, service name, CLUSTER/NODE, or * for everything")
+    private String subject = "";
+
+    @Option(names = "--for", paramLabel = "DURATION", converter = Lasting.class,
+            description = "when it expires, 1s to 30d, or forever; default: 4h, and forever for *")
+    private @Nullable Duration lasting;
+
+    @Option(names = "--silence",
+            description = "for planned work: do not send the alerts about failing nodes that it causes")
+    private boolean silence;
 
     @Override
     public Integer call() throws InterruptedException {
-        return order.give(Orders::hold, "on hold");
+        var duration = options.has("--for") || isEverything() ? lasting : USUAL;
+        var read = options.read();
+        try (var session = AdminSessions.open(read)) {
+            var hold = session.orders().hold(subject, duration, silence, options.author(reason.text()));
+            options.print((isEverything() ? "everything" : hold.subject()) + " is on hold until "
+                    + hold.expiresAt().map(Object::toString).orElse("a person releases it") + "."
+                    + (silence ? " Alerts about failing nodes are not sent." : ""));
+            options.printScope(read, hold);
+        }
+        return 0;
+    }
+
+    private boolean isEverything() {
+        return subject.equals(StandingOrder.EVERYTHING);
+    }
+
+    /** Returns null for ever. */
+    static final class Lasting implements ITypeConverter<@Nullable Duration> {
+
+        @Override
+        public @Nullable Duration convert(String text) {
+            return text.equals(DurationLimits.FOREVER) ? null : new OrderDuration().convert(text);
+        }
     }
 }

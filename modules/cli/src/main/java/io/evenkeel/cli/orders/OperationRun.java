@@ -119,7 +119,9 @@ final class OperationRun {
 
     private static String explain(GateAnswer gate, OrderDraft draft) {
         return ": " + gate.detail() + "."
-                + (draft.canForce(gate.gate()) ? " To override this gate once, add: --force " + gate.gate() : "");
+                + (draft.plan().canForce(gate.gate())
+                        ? " To override this gate once, add: --force " + gate.gate()
+                        : "");
     }
 
     private List<Decision> follow(History history, String incident) throws InterruptedException {

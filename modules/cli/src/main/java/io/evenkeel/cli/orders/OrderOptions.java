@@ -29,8 +29,8 @@ final class OrderOptions {
         return by;
     }
 
-    boolean isNamed() {
-        return spec.commandLine().getParseResult().hasMatchedOption("--by");
+    boolean has(String option) {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
     }
 
     EvenkeelConfig read() {

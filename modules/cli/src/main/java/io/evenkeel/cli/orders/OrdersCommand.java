@@ -2,15 +2,14 @@ package io.evenkeel.cli.orders;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.admin.ActiveOrders;
+import io.evenkeel.admin.status.OrderRow;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.TextTable;
-import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.text.ReportTimes;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,24 +36,25 @@ public final class OrdersCommand implements Callable<Integer> {
         try (var session = config.openSession(config.read())) {
             orders = session.fleet().orders();
         }
+        var rows = orders.all().stream().map(OrderRow::of).toList();
         var out = spec.commandLine().getOut();
         if (output.isJson()) {
-            output.printJson(orders.all());
+            output.printJson(rows);
         } else {
-            print(out, orders.all(), orders.now());
+            print(out, rows, orders.now());
         }
         return 0;
     }
 
-    private static void print(PrintWriter out, List<StandingOrder> active, Instant now) {
+    private static void print(PrintWriter out, List<OrderRow> active, Instant now) {
         if (active.isEmpty()) {
-            out.println("no orders in force: no hold, maintenance, silence, arm, disarm or brake");
+            out.println("no orders in force: no hold, silence, arm or disarm");
             return;
         }
         var table = new TextTable("ORDER", "SUBJECT", "EXPIRES", "GIVEN", "BY", "ID", "REASON");
-        active.forEach(order -> table.row(order.kind().name().toLowerCase(Locale.ROOT), order.subject(),
-                ReportTimes.relative(order.expiresAt(), now), ReportTimes.relative(order.setAt(), now), order.by(),
-                order.id(), order.reason()));
+        active.forEach(order -> table.row(order.label(), order.subject(),
+                order.until() == null ? "never" : ReportTimes.relative(order.until(), now),
+                ReportTimes.relative(order.setAt(), now), order.by(), order.id(), order.reason()));
         table.print(out);
     }
 }

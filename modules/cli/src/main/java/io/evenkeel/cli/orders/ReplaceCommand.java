@@ -2,6 +2,8 @@ package io.evenkeel.cli.orders;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,6 +29,10 @@ public final class ReplaceCommand implements Callable<Integer> {
     @Parameters(paramLabel = "CLUSTER/NODE", description = "the node, by its name or its instance id")
     private String node = "";
 
+    @Option(names = "--force", paramLabel = "GATE", split = ",",
+            description = "override this gate once: only hold, and never a hold of *")
+    private List<String> forced = new ArrayList<>();
+
     @Option(names = "--within", paramLabel = "DURATION", defaultValue = "4h", converter = OrderDuration.class,
             description = "how long the shards may take to move; default: ${DEFAULT-VALUE}")
     private Duration within = Duration.ZERO;
@@ -35,7 +41,7 @@ public final class ReplaceCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, JsonProcessingException {
         var author = options.author(reason.text());
         try (var session = options.openSession(options.read())) {
-            return operation.run(session, session.orders().draftReplacement(node, within, author));
+            return operation.run(session, session.orders().draftReplacement(node, forced, within, author));
         }
     }
 }

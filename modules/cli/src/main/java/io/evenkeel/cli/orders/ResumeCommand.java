@@ -1,15 +1,23 @@
 package io.evenkeel.cli.orders;
 
+import io.evenkeel.admin.ActiveOrders;
+import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "resume", header = "Resume replacements after a storm", description = """
-        Evenkeel replaces the failing nodes of the cluster one after the other, if all other gates pass. The next \
-        replacement need not wait for the block period. For an impaired zone, use zone:NAME.""", footer = """
-        evenkeel resume primary --reason "power is back"
-        evenkeel resume zone:us-east-1a --reason "the network is back\"""")
+@Command(name = "resume", header = "End what Evenkeel has stopped by itself", description = """
+        For a cluster, it ends a storm, a rule error, an overdue replacement and the block period. Evenkeel then \
+        replaces the failing nodes one after the other, if all other gates pass. For an impaired zone, use zone:NAME. \
+        For the brake, which trips after too many incidents, use '*'. To end a hold, use 'evenkeel release'.""",
+        footer = """
+                evenkeel resume '*' --reason "the image is fixed"
+                evenkeel resume primary --reason "power is back"
+                evenkeel resume zone:us-east-1a --reason "the network is back\"""")
 public final class ResumeCommand implements Callable<Integer> {
 
     private static final String ZONE = "zone:";
@@ -18,16 +26,20 @@ public final class ResumeCommand implements Callable<Integer> {
     private OrderOptions options = new OrderOptions();
     @Mixin
     private ReasonOption reason = new ReasonOption();
-    @Parameters(paramLabel = "SUBJECT", description = "cluster id, or zone:NAME")
+    @Parameters(paramLabel = "SUBJECT", description = "cluster id, zone:NAME, or * for the brake")
     private String subject = "";
 
     @Override
     public Integer call() throws InterruptedException {
         try (var session = options.openSession(options.read())) {
-            session.orders().resume(subject, options.author(reason.text()));
-            options.print("Evenkeel may replace the failing nodes of " + subject
-                    + " one after the other. To stop that: evenkeel hold "
-                    + (subject.startsWith(ZONE) ? "'*'" : subject) + " --reason TEXT");
+            var holds = session.orders().resume(subject, options.author(reason.text()));
+            options.print("Evenkeel may replace the failing nodes of "
+                    + (subject.equals(StandingOrder.EVERYTHING) ? "all clusters" : subject)
+                    + " one after the other. To stop that: " + CommandLine.of(
+                            new Remedy.Hold(subject.startsWith(ZONE) ? Subject.EVERYTHING : Subject.parse(subject))));
+            if (!holds.isEmpty()) {
+                options.print("These holds still stop it. To end them:" + ActiveOrders.releaseCommands(holds));
+            }
         }
         return 0;
     }

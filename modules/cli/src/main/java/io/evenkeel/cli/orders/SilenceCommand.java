@@ -34,7 +34,8 @@ public final class SilenceCommand implements Callable<Integer> {
         var read = options.read();
         try (var session = options.openSession(read)) {
             var order = session.orders().silence(subject, lasting, options.author(reason.text()));
-            options.print("alerts about " + order.subject() + " are silenced until " + order.expiresAt() + ".");
+            options.print(
+                    "alerts about " + order.subject() + " are silenced until " + order.expiresAt().orElseThrow() + ".");
             options.printScope(read, order);
         }
         return 0;

@@ -46,7 +46,7 @@ public final class SwitchCommand implements Callable<Integer> {
     private boolean unblock;
 
     @Option(names = "--force", paramLabel = "GATE", split = ",",
-            description = "override this gate once; never the brake")
+            description = "override this gate once; never a hold of *")
     private List<String> forced = new ArrayList<>();
 
     @Option(names = "--within", paramLabel = "DURATION", converter = OrderDuration.class,

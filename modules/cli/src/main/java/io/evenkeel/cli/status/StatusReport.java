@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -158,10 +157,10 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
     private void printOrders() {
         var table = new TextTable("STANDING ORDERS", "ENDS", "BY", "REASON");
         for (var order : status.orders()) {
-            boolean normal = order.kind() == StandingOrder.Kind.ARM && order.expiresAt().equals(Instant.MAX);
+            boolean normal = order.kind() == StandingOrder.Kind.ARM && order.until() == null;
             if (!normal || detail != Detail.PROBLEMS) {
-                table.row(order.kind().name().toLowerCase(Locale.ROOT) + " " + order.subject(),
-                        relative(order.expiresAt()), order.by(), order.reason());
+                table.row(order.label() + " " + order.subject(),
+                        order.until() == null ? "never" : relative(order.until()), order.by(), order.reason());
             }
         }
         printTable(table);

@@ -4,21 +4,13 @@ import static io.evenkeel.cli.pipeline.PipelineBench.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.alert.AlertName;
-import io.evenkeel.core.alert.Labels;
 import io.evenkeel.events.Topics;
-import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.testkit.kafka.SharedKafka;
 import io.evenkeel.testkit.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -145,19 +137,21 @@ final class AlertsIT {
         assertThat(call(0, "hold", "loud/n1", "--reason", "r", "--config", config))
                 .contains("Stopped: loud/n1 is not replaced", "other nodes of loud may still be replaced");
         assertThat(call(2, "hold", "loud/n9", "--reason", "r", "--config", config)).contains("there is no node 'n9'");
-        call(0, "maintenance", "loud", "--reason", "r", "--config", config);
+        call(0, "hold", "loud", "--silence", "--reason", "r", "--config", config);
         call(0, "arm", "loud", "replace", "--reason", "r", "--config", config);
-        call(0, "brake", "--reason", "r", "--config", config);
-        assertThat(call(2, "release", "loud", "--config", config))
-                .contains("there is no hold of loud", "evenkeel release loud/n1 --id ",
-                        "evenkeel release loud --maintenance --id ",
-                        "evenkeel release --brake --by NAME --reason TEXT ")
+        assertThat(call(0, "hold", "*", "--by", "ann", "--reason", "r", "--config", config))
+                .contains("everything is on hold until a person releases it");
+        assertThat(call(0, "orders", "--config", config)).containsPattern("hold +\\* +never")
+                .containsPattern("hold --silence +loud +in [34] h");
+        assertThat(call(2, "release", "loud", "--silence", "--config", config))
+                .contains("there is no silence of loud", "evenkeel release loud/n1 --id ",
+                        "evenkeel release loud --id ", "evenkeel release '*' --by NAME --reason TEXT ")
                 .doesNotContain("disarm");
         call(0, "release", "loud/n1", "--config", config);
-        call(0, "release", "loud", "--maintenance", "--config", config);
+        call(0, "release", "loud", "--config", config);
         call(0, "disarm", "loud", "replace", "--config", config);
-        call(0, "release", "--brake", "--by", "ann", "--reason", "r", "--config", config);
-        assertThat(call(0, "orders", "--config", config)).contains("disarm").doesNotContain("hold", "brake  ");
+        call(0, "release", "*", "--by", "ann", "--reason", "r", "--config", config);
+        assertThat(call(0, "orders", "--config", config)).contains("disarm").doesNotContain("hold");
         call(0, "release", "loud/replace", "--disarm", "--config", config);
         assertThat(call(0, "orders", "--config", config)).doesNotContain("loud");
     }
@@ -173,20 +167,4 @@ final class AlertsIT {
         assertThat(call(0, "orders", "--config", config)).doesNotContain("upgrade");
     }
 
-    /** The only way to resume evaluation after a rule error. */
-    @Test
-    void aClusterWithARuleErrorIsReleasedWithoutAHold() throws Exception {
-        assertThat(call(2, "release", "broken", "--config", config)).contains("there is no hold of broken");
-        var now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        var labels = new TreeMap<>(Map.of(Labels.NAME, AlertName.RULE_ERROR.label(), Labels.CLUSTER, "broken"));
-        try (var publisher = new EventPublisher(bench.kafka(), "test", bench.serdes().serializer())) {
-            publisher
-                    .send(TOPICS.alerts(),
-                            new Alert("broken@1", 1, Alert.Status.FIRING, Alert.Severity.PAGE, "broken", labels,
-                                    "a rule failed", List.of(), "", now, now))
-                    .toCompletableFuture()
-                    .get();
-        }
-        assertThat(call(0, "release", "broken", "--config", config)).contains("hold of broken is released");
-    }
 }

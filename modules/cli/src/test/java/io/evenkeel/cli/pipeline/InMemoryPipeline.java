@@ -27,8 +27,10 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.StandingOrderRecord;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Keys;
 import io.evenkeel.events.Tick;
@@ -174,6 +176,11 @@ final class InMemoryPipeline implements AutoCloseable {
         catchUp();
     }
 
+    void publishTombstone(String orderKey) {
+        streams.append(TOPICS.standingOrders(), orderKey, null);
+        catchUp();
+    }
+
     /** Publishes the policy of a file, and lets a tick put it in force. */
     void putInForce(Path other) {
         policies.publish(ConfigFile.read(other).policies());
@@ -230,7 +237,7 @@ final class InMemoryPipeline implements AutoCloseable {
 
     private void act(TopicSpec topic, LogRecord record) {
         if (topic.equals(TOPICS.standingOrders())) {
-            record.event(StandingOrder.class).ifPresentOrElse(signals::put, () -> signals.release(record.key()));
+            record.event(StandingOrderRecord.class).ifPresentOrElse(signals::put, () -> signals.release(record.key()));
         } else if (topic.equals(TOPICS.actionRequests())) {
             actions.carryOut(record.event(ActionRequest.class).orElseThrow(), now)
                     .forEach(outcome -> streams.append(TOPICS.actionOutcomes(), Keys.of(outcome), outcome));
@@ -329,8 +336,12 @@ final class InMemoryPipeline implements AutoCloseable {
 
         @Override
         public void release(String key) {
-            streams.append(TOPICS.standingOrders(), key, null);
-            catchUp();
+            publishTombstone(key);
+        }
+
+        @Override
+        public void release(HoldRelease release) {
+            publish(TOPICS.standingOrders(), release);
         }
 
         @Override

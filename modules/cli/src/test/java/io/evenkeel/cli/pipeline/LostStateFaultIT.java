@@ -15,6 +15,7 @@ import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeSource;
@@ -148,11 +149,16 @@ final class LostStateFaultIT {
     @Test
     @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+")
     void nothingIsDoneAfterOrdersOrPoliciesWereLostUntilAPersonArms() throws Exception {
-        call(0, "brake", "--reason", "upgrade", "--config", config);
-        until(fleet -> fleet.decision().state().standingOrders().contains("brake/*"));
+        call(0, "hold", "*", "--by", "ann", "--reason", "upgrade", "--config", config);
+        until(fleet -> fleet.decision()
+                .state()
+                .standingOrders()
+                .values()
+                .stream()
+                .anyMatch(StandingOrder.Hold.class::isInstance));
         lose(List.of(topics.standingOrders()));
         assertThat(call(0, "orders", "--config", config)).contains("has lost records", "upgrade");
-        call(0, "release", "--brake", "--by", "ann", "--reason", "done", "--config", config);
+        call(0, "release", "*", "--by", "ann", "--reason", "done", "--config", config);
         PipelineBench.arm(config);
 
         lose(List.of(topics.policies()));

@@ -76,14 +76,14 @@ final class OrdersIT {
         bench.registry().stop();
         try (var log = new KafkaEventLog(bench.kafka(), "test", bench.serdes().deserializer(), LIMIT)) {
             call(0, "hold", "shop", "--by", "ann", "--reason", "upgrade", "--config", config);
-            call(0, "brake", "--by", "ann", "--reason", "bad image", "--config", config);
+            call(0, "hold", "*", "--by", "ann", "--reason", "bad image", "--config", config);
             assertThat(call(0, "orders", "--config", config)).contains("upgrade", "bad image");
             var changelog = TopicTable.whole(log, Changelogs.decision(TOPICS), InstantSource.system());
             await().atMost(LIMIT)
                     .untilAsserted(() -> assertThat(changelog.bytes().keySet()).as("what DECISION has read")
                             .anyMatch(key -> key.contains("hold/shop#"))
-                            .anyMatch(key -> key.contains("brake/*")));
-            call(0, "release", "--brake", "--by", "ann", "--reason", "fixed", "--config", config);
+                            .anyMatch(key -> key.contains("hold/*#")));
+            call(0, "release", "*", "--by", "ann", "--reason", "fixed", "--config", config);
             call(0, "release", "shop", "--by", "ann", "--config", config);
             assertThat(call(0, "orders", "--config", config)).doesNotContain("upgrade", "bad image");
         } finally {
@@ -102,16 +102,15 @@ final class OrdersIT {
     @Test
     void whatAnAnswerPrintsToBeTypedWorks() {
         String shared = " --by ann --reason r";
-        for (String order : List.of("hold shop", "hold '*'", "maintenance shop", "alerts silence shop",
-                "alerts silence 'name=NodeDown'", "disarm shop replace", "disarm '*'", "arm shop replace --for 1h",
-                "brake")) {
+        for (String order : List.of("hold shop", "hold '*'", "hold shop --silence", "alerts silence shop",
+                "alerts silence 'name=NodeDown'", "disarm shop replace", "disarm '*'", "arm shop replace --for 1h")) {
             String answer = paste(0, order + shared);
             assertThat(PrintedCommands.in(answer)).as(answer).isNotEmpty().allSatisfy(command -> paste(0, command));
         }
         paste(0, "hold shop" + shared);
         paste(0, "alerts silence shop" + shared);
         assertThat(PrintedCommands.in(paste(2, "release shop --by bob"))).filteredOn(OrdersIT::namesAnOrder).hasSize(1);
-        assertThat(PrintedCommands.in(paste(2, "release shop --maintenance"))).filteredOn(OrdersIT::namesAnOrder)
+        assertThat(PrintedCommands.in(paste(2, "release shop/n1"))).filteredOn(OrdersIT::namesAnOrder)
                 .as("hold, silence, and the disarming that ended the arming")
                 .hasSize(3)
                 .allSatisfy(command -> paste(0, command));

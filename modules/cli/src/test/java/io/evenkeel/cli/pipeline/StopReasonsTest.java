@@ -47,10 +47,11 @@ final class StopReasonsTest {
     /** The switch does not compile until a new kind of order is listed. */
     private Stream<Reason> reasons(StandingOrder.Kind kind, String subject, String action) {
         return switch (kind) {
-            case HOLD -> Stream.of(order("hold " + subject));
-            case MAINTENANCE -> Stream.of(order("maintenance " + subject));
+            case HOLD ->
+                Stream.of(order("hold " + subject), order("hold " + subject + " --silence"), order("hold '*'"));
+
             case DISARM -> Stream.of(order("disarm " + subject + " " + action));
-            case BRAKE -> Stream.of(order("brake"));
+
             case SILENCE, ARM -> Stream.empty();
         };
     }
@@ -172,7 +173,7 @@ final class StopReasonsTest {
 
     /** Its reason fits into a title and occurs nowhere else. Its answer has the command that ends it. */
     private Reason order(String command) {
-        String reason = "x-" + command.substring(0, 3);
+        String reason = "x-" + command.substring(0, 3) + command.length();
         return new Reason(reason, () -> {
             String answer = pipeline.call(0, command + " --by ann --reason " + reason);
             assertThat(pipeline.fleet().decision().state().standingOrders().values().toString()).contains(reason);

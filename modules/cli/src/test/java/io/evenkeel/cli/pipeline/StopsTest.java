@@ -9,9 +9,14 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.health.event.ClusterCause;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.Voters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
@@ -43,10 +48,9 @@ final class StopsTest {
         HOLD("hold", "hold shop"),
         HOLD_OF_A_NODE("hold", "hold shop/d0"),
         HOLD_OF_EVERYTHING("hold", "hold '*'"),
-        MAINTENANCE("maintenance", "maintenance shop"),
+        HOLD_THAT_SILENCES("hold", "hold shop --silence"),
         DISARM("disarm", "disarm shop replace"),
-        DISARM_OF_EVERYTHING("disarm", "disarm '*'"),
-        BRAKE("brake", "brake");
+        DISARM_OF_EVERYTHING("disarm", "disarm '*'");
 
         private final String gate;
         private final String command;
@@ -175,6 +179,58 @@ final class StopsTest {
         assertThat(calls("shop", "d0") + calls("shop", "d1")).isZero();
         pipeline.call(0, "resume shop --reason r");
         pipeline.passUntil(() -> assertThat(calls("shop", "d0") + calls("shop", "d1")).isOne());
+    }
+
+    @Test
+    void releaseAndResumeNameEachOther() {
+        assertThat(pipeline.call(2, "release shop")).contains("there is no hold of shop").doesNotContain("resume");
+        var now = pipeline.now();
+        pipeline.publish(TOPICS.clusterTransitions(),
+                new ClusterTransition(new ClusterId("shop"), ClusterState.HEALTHY, ClusterState.UNKNOWN,
+                        ClusterCause.NONE, now, 1_000, 999, now, "a rule threw", Voters.of(0, 0), List.of(), List.of(),
+                        "r1", "NullPointerException"));
+        assertThat(pipeline.call(2, "release shop")).contains("a rule error", "evenkeel resume shop --reason TEXT");
+
+        pipeline.call(0, "hold shop --reason r");
+        assertThat(pipeline.call(0, "resume shop --reason r")).contains("These holds still stop it");
+        assertThat(pipeline.call(2, "resume shop --reason r")).contains("nothing to resume",
+                "evenkeel release shop --id ");
+    }
+
+    @Test
+    void aPersonResumesABrakeThatHasTripped() throws IOException {
+        pipeline.putInForce(pipeline.fileWith(BRAKE, "brake: {incidents: 1}, "));
+        dies("shop", "d0");
+        blocked("shop/d0", "brake");
+        assertThat(pipeline.call(2, "release '*'")).contains("too many incidents", "evenkeel resume '*' --reason TEXT");
+
+        pipeline.call(0, "resume '*' --reason r");
+        assertIsReplaced("shop", "d0");
+    }
+
+    @Test
+    void aHoldOfEverythingOutlastsATombstoneAShortHoldAndForce() {
+        assertThat(pipeline.call(0, "hold '*' --by ann --reason r")).contains("until a person releases it");
+        pipeline.call(0, "hold '*' --for 5s --by ann --reason r");
+        pipeline.pass(Duration.ofSeconds(10));
+        assertThat(pipeline.call(0, "orders")).containsPattern("hold +\\* +never");
+        assertThat(pipeline.call(2, "release '*' --reason r")).contains("give your name and a reason");
+        assertThat(pipeline.call(1, "switch search --to standby --force hold --reason r"))
+                .contains("ann holds everything")
+                .doesNotContain("add: --force");
+
+        pipeline.publishTombstone(pipeline.fleet().orders().all().getFirst().key());
+        dies("shop", "d0");
+        blocked("shop/d0", "hold");
+    }
+
+    @Test
+    void aHoldOfOneSubjectLastsFourHoursOrForever() {
+        pipeline.call(0, "hold shop --silence --reason r");
+        pipeline.call(0, "hold search --for forever --reason r");
+        assertThat(pipeline.call(0, "orders")).containsPattern("hold --silence +shop +in 4 h")
+                .containsPattern("hold +search +never");
+        assertThat(pipeline.call(2, "hold '*' --silence --reason r")).contains("nothing is held");
     }
 
     /** One after the other, each stop is the only reason why traffic does not move. */

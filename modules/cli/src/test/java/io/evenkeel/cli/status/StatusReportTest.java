@@ -8,6 +8,7 @@ import io.evenkeel.admin.status.AlertRow;
 import io.evenkeel.admin.status.ClusterRow;
 import io.evenkeel.admin.status.FleetStatus;
 import io.evenkeel.admin.status.Headline;
+import io.evenkeel.admin.status.OrderRow;
 import io.evenkeel.admin.status.QueueRow;
 import io.evenkeel.admin.status.ServiceRow;
 import io.evenkeel.admin.status.ServiceRow.Failover;
@@ -16,6 +17,7 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +36,7 @@ class StatusReportTest {
     private Instant asOf = NOW.minusMillis(800);
     private final List<AlertRow> alerts = new ArrayList<>();
     private final List<ActionRow> inProgress = new ArrayList<>();
-    private final List<StandingOrder> orders = new ArrayList<>();
+    private final List<OrderRow> orders = new ArrayList<>();
     private final List<ServiceRow> services = new ArrayList<>(
             List.of(new ServiceRow("logs", "logs-a", "logs-b", true, ClusterState.HEALTHY, READY, null)));
     private final List<ClusterRow> clusters =
@@ -104,7 +106,9 @@ class StatusReportTest {
         failSearch("");
         alerts.add(new AlertRow("search-a/n1@1", Alert.Severity.WARN, "", "search-a", FAILED_AT, "", "explained", ""));
         inProgress.add(new ActionRow("", "replace logs-a/n2", List.of("logs-a"), NOW.minusSeconds(14), "requested"));
-        orders.add(new StandingOrder(StandingOrder.Kind.HOLD, "logs-b", "ann", "upgrade", NOW, NOW.plusSeconds(600)));
+        orders.add(OrderRow.of(new StandingOrder.Hold(
+                new StandingOrder.Terms("1", "logs-b", "ann", "upgrade", NOW, new Expiry.At(NOW.plusSeconds(600))),
+                false)));
 
         assertThat(text()).isEqualTo("""
                 search is served by search-a, which is FAILED. 1 incident needs attention.

@@ -91,9 +91,9 @@ final class WatchFaultIT {
                 var answer = Json.tree(http.send(status, HttpResponse.BodyHandlers.ofString()).body());
                 assertThat(answer.at("/summary/headline/text").asText()).as("%s", answer).startsWith("OK: 1 service");
             });
-            var brake = request(link.group(1) + "/api/v1/brake", link.group(2))
+            var hold = request(link.group(1) + "/api/v1/holds", link.group(2))
                     .POST(HttpRequest.BodyPublishers.ofString("{\"reason\": \"test\"}"));
-            assertThat(http.send(brake.build(), HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(403);
+            assertThat(http.send(hold.build(), HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(403);
         }
         assertThat(Indices.call(primary, "GET", "/_cat/indices?s=index&h=index,docs.count", "")).isEqualTo(before);
 

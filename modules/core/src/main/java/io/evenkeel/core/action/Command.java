@@ -31,7 +31,7 @@ public sealed interface Command {
         return this;
     }
 
-    /** Whether it only removes what Evenkeel has set itself. No order stops that, not even the brake. */
+    /** Whether it only removes what Evenkeel has set itself. No order stops that, not even a hold of everything. */
     default boolean cleansUp() {
         return false;
     }

@@ -9,7 +9,7 @@ public enum GateName {
     RULE_ERROR,
     BRAKE,
     HOLD,
-    MAINTENANCE,
+
     EVIDENCE,
     FAILURE_CLASS,
     VOTES,

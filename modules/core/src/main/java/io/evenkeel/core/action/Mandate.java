@@ -16,12 +16,9 @@ public record Mandate(String by, Instant givenAt, List<GateName> waived) {
         waived = List.copyOf(waived);
     }
 
-    /** Maintenance does not stop a person. A hold can only be forced if it was there for the person to see. */
+    /** A hold can only be forced if it was there for the person to see, and a hold of everything never. */
     public boolean overrides(StandingOrder order) {
-        return switch (order.kind()) {
-            case MAINTENANCE -> true;
-            case HOLD -> waived.contains(GateName.HOLD) && !order.setAt().isAfter(givenAt);
-            case BRAKE, DISARM, ARM, SILENCE -> false;
-        };
+        return order instanceof StandingOrder.Hold hold && !hold.coversEverything() && waived.contains(GateName.HOLD)
+                && !hold.setAt().isAfter(givenAt);
     }
 }

@@ -9,7 +9,7 @@ import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.health.IncidentId;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.OrderKeys;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -111,7 +111,7 @@ public final class AlertRules {
                         .forEach(order -> onProblem(RunProblems.ordersLost(order.reason())));
             }
             case DecisionInput.StandingOrderSet(var order) -> {
-                if (order.key().equals(StandingOrder.AFTER_LOSS) && order.by().equals(StandingOrder.ITSELF)) {
+                if (order.key().equals(OrderKeys.AFTER_LOSS)) {
                     step.state().lostOrders().put(order.key(), order);
                 }
             }

@@ -11,7 +11,6 @@ import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Times;
@@ -136,7 +135,7 @@ final class AlertTexts {
     static AlertText braked(String incident, StopCause stop) {
         return AlertText.of("Evenkeel has stopped all replacements: " + stop.finding(),
                 new Remedy.ExplainIncident(incident), "Services still fail over. No node is replaced until you run: "
-                        + CommandLine.of(new Remedy.Release(StandingOrder.Kind.BRAKE, Subject.EVERYTHING, null)));
+                        + CommandLine.of(new Remedy.Resume(Subject.EVERYTHING)));
     }
 
     static AlertText factsMissing(String cluster, String problem) {
@@ -146,7 +145,7 @@ final class AlertTexts {
     }
 
     static AlertText ruleError(String cluster, String error) {
-        var retry = new Remedy.Release(StandingOrder.Kind.HOLD, new Subject.Named(cluster), null);
+        var retry = new Remedy.Resume(new Subject.Named(cluster));
         return AlertText.of("Evenkeel has an internal error and takes no action for " + cluster, retry,
                 "Check the cluster yourself. Then let Evenkeel try again: " + CommandLine.of(retry),
                 "This is a bug. The record that caused it is on the topic dead-letters", error);

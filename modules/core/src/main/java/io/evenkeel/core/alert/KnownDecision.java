@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> blocks, String attempt) {
 
     /** Their time is up to a person. */
-    private static final Set<GateName> ORDERS = Set.of(GateName.BRAKE, GateName.HOLD, GateName.MAINTENANCE);
+    private static final Set<GateName> ORDERS = Set.of(GateName.BRAKE, GateName.HOLD);
 
     /** They usually pass within a minute. If HEALTH stays behind, that has a page of its own. */
     private static final Set<GateName> BRIEF = Set.of(GateName.INPUT_LAG, GateName.ALLOCATION);

@@ -67,7 +67,7 @@ public final class RunProblems {
     public static ProblemReported ordersLost(String evidence) {
         return ProblemReported.firing(AlertName.ORDERS_LOST, "orders", Severity.PAGE,
                 "Evenkeel is in dry run until you arm it, because orders may have been lost",
-                List.of("First set the brake, holds and disarms again that you still need", "Reason: " + evidence),
+                List.of("First set the holds and disarms again that you still need", "Reason: " + evidence),
                 new Remedy.Arm(Subject.EVERYTHING, null));
     }
 }

@@ -28,7 +28,7 @@ public sealed interface DecisionInput {
 
     record StandingOrderSet(StandingOrder order) implements DecisionInput {}
 
-    /** @param key the order's record key, {@code kind/subject} */
+    /** @param key of {@link StandingOrder#key()} */
     record StandingOrderReleased(String key) implements DecisionInput {}
 
     /** @param receivedAt append time of the agent's record, not of its copy in {@code decision-inputs} */

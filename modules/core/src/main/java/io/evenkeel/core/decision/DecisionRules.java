@@ -27,11 +27,11 @@ import java.util.List;
  * states of a service.
  *
  * <pre>
- * cluster: isolated                     a rule threw for it, here or in HEALTH; until a person releases it
+ * cluster: isolated                     a rule threw for it, here or in HEALTH; until a person resumes it
  * storm:   begun -> calm -> over        too many nodes fail; few enough do; coolDown later
  *          begun -> resumed -> over  a person resumed it: it blocks nothing, nor do its nodes block one another
  * zone:    the same, for one zone over all clusters
- * brake:   released -> tripped          more incidents with a replacement than its window allows; a person releases it
+ * brake:   tripped -> over              more incidents with a replacement than its window allows; a person resumes
  * </pre>
  */
 public final class DecisionRules {
@@ -80,7 +80,7 @@ public final class DecisionRules {
                 advanceWatermark(state, transition.cluster(), transition.at());
             }
             case DecisionInput.OutcomeReported(var outcome) -> new Operations(step).onOutcome(outcome);
-            case DecisionInput.StandingOrderSet(var order) -> new OperatorInputs(step).onStandingOrder(order);
+            case DecisionInput.StandingOrderSet(var order) -> state.put(order);
             case DecisionInput.StandingOrderReleased(var key) -> new OperatorInputs(step).onReleased(key);
             case DecisionInput.OneTimeOrderGiven(var order) -> new OperatorInputs(step).onOneTimeOrder(order);
             case DecisionInput.FactsRead(var facts, var receivedAt) -> {

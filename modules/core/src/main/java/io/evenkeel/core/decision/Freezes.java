@@ -4,13 +4,18 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.Stop;
+import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.state.ClusterSituation;
+import io.evenkeel.core.decision.state.EndedStop;
+import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.decision.state.Freeze.Kind;
 import io.evenkeel.core.decision.state.NodeCount;
 import io.evenkeel.core.decision.state.NodeSituation;
+import io.evenkeel.core.decision.state.RecentAction;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
@@ -18,8 +23,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Detects storms and impaired zones, and ends them. */
+/** Detects storms, impaired zones and too many incidents, and ends them. */
 final class Freezes {
 
     /** A zone with fewer nodes, over all clusters, is never impaired. */
@@ -99,6 +105,36 @@ final class Freezes {
      */
     private record Signs(boolean begin, boolean last, Predicate<Freeze> worse) {}
 
+    /**
+     * Trips the brake if this replacement would be one too many. The incident that exceeds the limit gets no action.
+     */
+    boolean tripsTheBrake(Fault fault) {
+        var brake = step.policy().safety().brake();
+        var since = step.now().minus(brake.window());
+        var from = step.state()
+                .resumption(StandingOrder.EVERYTHING)
+                .map(OneTimeOrder::givenAt)
+                .filter(since::isBefore)
+                .orElse(since);
+        var recent = step.state()
+                .recentActions()
+                .values()
+                .stream()
+                .filter(action -> action.action() == fault.action() && !action.at().isBefore(from))
+                .map(RecentAction::incident);
+        long incidents = Stream.concat(Stream.of(fault.incident()), recent).distinct().count();
+        if (incidents <= brake.incidents()) {
+            return false;
+        }
+        var freeze = Freeze.brake(step.now());
+        var cause = StopCause.brake(incidents + " incidents needed a replacement within " + brake.window().toSeconds()
+                + " s in all clusters, at most " + brake.incidents() + " are allowed");
+        step.state().put(freeze);
+        step.publish(freeze.incident(), cause, Stop.Status.IMPOSED, "brake tripped: " + cause.finding()
+                + "; Evenkeel replaces no node until: " + CommandLine.of(new Remedy.Resume(freeze.orderSubject())));
+        return true;
+    }
+
     private void check(Kind kind, String subject, NodeCount count, Signs signs) {
         var known = step.state().freeze(kind, subject);
         boolean resumedLess = known.filter(freeze -> freeze.resumed() && signs.worse().test(freeze)).isPresent();
@@ -112,13 +148,14 @@ final class Freezes {
 
     private void begin(Freeze freeze) {
         step.state().put(freeze);
-        switch (freeze.kind()) {
-            case STORM -> publish(freeze, Stop.Status.IMPOSED,
+        if (freeze.kind() == Kind.STORM) {
+            publish(freeze, Stop.Status.IMPOSED,
                     "storm: " + freeze.cause().finding() + "; no node of " + freeze.subject() + " is replaced until "
                             + words(step.policy().safety().storm().coolDown())
                             + " after fewer fail. To replace them now, one by one: "
                             + CommandLine.of(new Remedy.Resume(freeze.orderSubject())));
-            case ZONE -> publish(freeze, Stop.Status.IMPOSED, "zone impaired: " + freeze.cause().finding()
+        } else {
+            publish(freeze, Stop.Status.IMPOSED, "zone impaired: " + freeze.cause().finding()
                     + "; no node there is replaced. " + "Move traffic out of the zone by hand (zonal shift)");
         }
     }
@@ -136,24 +173,32 @@ final class Freezes {
     }
 
     /** Ends the block. The failing nodes of a storm no longer block one another's replacement. */
-    void resume(OneTimeOrder order) {
+    void resume(String subject, String reason) {
         step.state()
                 .freezes()
                 .values()
                 .stream()
-                .filter(freeze -> freeze.orderSubject().equals(Subject.parse(order.subject())) && !freeze.resumed())
+                .filter(freeze -> freeze.orderSubject().equals(Subject.parse(subject)) && !freeze.resumed())
                 .forEach(freeze -> {
-                    var resumed = freeze.withResumed(switch (freeze.kind()) {
-                        case STORM -> failing(step.state().cluster(new ClusterId(freeze.subject())));
-                        case ZONE -> new TreeSet<>();
-                    });
-                    if (resumed.isOver(Duration.ZERO, step.now())) {
-                        step.state().freezes().remove(freeze.key());
-                    } else {
-                        step.state().put(resumed);
+                    switch (freeze.kind()) {
+                        case STORM -> resume(freeze, failing(step.state().cluster(new ClusterId(freeze.subject()))));
+                        case ZONE -> resume(freeze, new TreeSet<>());
+                        case BRAKE -> {
+                            step.state().freezes().remove(freeze.key());
+                            step.state().endedStops().put(subject, new EndedStop(subject, step.now()));
+                        }
                     }
-                    publish(freeze, Stop.Status.ENDED, "resumed by " + order.by() + ": " + order.reason());
+                    publish(freeze, Stop.Status.ENDED, reason);
                 });
+    }
+
+    private void resume(Freeze freeze, SortedSet<String> failing) {
+        var resumed = freeze.withResumed(failing);
+        if (resumed.isOver(Duration.ZERO, step.now())) {
+            step.state().freezes().remove(freeze.key());
+        } else {
+            step.state().put(resumed);
+        }
     }
 
     void expire() {

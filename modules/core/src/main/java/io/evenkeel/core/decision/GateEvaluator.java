@@ -4,8 +4,6 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.ActionVerdict.FactAge;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.Stop;
-import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
@@ -15,18 +13,13 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.decision.state.RecentAction;
 import io.evenkeel.core.facts.FactGroup;
-import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.Voters;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.remedy.CommandLine;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the gates about open faults, publishes each new verdict, and requests the actions that every gate allows. */
@@ -82,7 +75,7 @@ final class GateEvaluator {
         var deciding = Gates.deciding(context);
         if (deciding.isPresent()) {
             refuse(context, deciding.get());
-        } else if (context instanceof GateContext.Replacement && tripsTheBrake(context.fault())) {
+        } else if (context instanceof GateContext.Replacement && new Freezes(step).tripsTheBrake(context.fault())) {
             evaluate(context);
         } else {
             request(context, Gates.answers(context));
@@ -122,40 +115,6 @@ final class GateEvaluator {
                 .toList();
     }
 
-    /** The incident that exceeds the limit gets no action either. */
-    private boolean tripsTheBrake(Fault fault) {
-        var brake = step.policy().safety().brake();
-        var since = step.now().minus(brake.window());
-        var released = step.state()
-                .standingOrders()
-                .get(StandingOrder.key(StandingOrder.Kind.BRAKE, StandingOrder.EVERYTHING));
-        var from = released != null && released.setAt().isAfter(since) ? released.setAt() : since;
-        long incidents = Stream.concat(Stream.of(fault.incident()),
-                step.state()
-                        .recentActions()
-                        .values()
-                        .stream()
-                        .filter(action -> action.action() == fault.action() && !action.at().isBefore(from))
-                        .map(RecentAction::incident))
-                .distinct()
-                .count();
-        if (incidents <= brake.incidents()) {
-            return false;
-        }
-        var tripped = StandingOrder.trippedBrake(incidents + " incidents needed a replacement within "
-                + brake.window().toSeconds() + " s in all clusters, at most " + brake.incidents() + " are allowed",
-                step.now());
-        step.state().put(tripped);
-        step.publish(new DecisionOutput.StandingOrderRaised(tripped));
-        step.publish(brakeIncident(tripped), StopCause.brake(tripped.reason()), Stop.Status.IMPOSED, "brake tripped: "
-                + tripped.reason() + "; Evenkeel replaces no node until: " + CommandLine.of(tripped.remedy()));
-        return true;
-    }
-
-    static String brakeIncident(StandingOrder brake) {
-        return new IncidentId("brake", brake.setAt()).toString();
-    }
-
     private void request(GateContext.Automatic context, List<GateAnswer> answers) {
         var fault = context.fault();
         // An incident that closes and opens again keeps its id and restarts its count, so the id needs the version too.
@@ -168,7 +127,7 @@ final class GateEvaluator {
         state.operations().removeIf(earlier -> earlier.answers(fault.key()));
         state.recentActions().removeIf(earlier -> earlier.incident().equals(fault.incident()));
         state.put(new RecentAction(id, fault.incident(), fault.action(), fault.cluster(), step.now()));
-        state.order(OneTimeOrder.Kind.APPROVE, fault.incident(), fault.subject()).ifPresent(state::finish);
+        state.approval(fault.incident(), fault.subject()).ifPresent(state::finish);
         Operation operation = switch (context) {
             case GateContext.Replacement node -> new ReplacementRules(step).start(id, cause, node);
             case GateContext.Failover failover ->

@@ -8,14 +8,14 @@ import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OperationOptions;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,48 +28,73 @@ import org.jspecify.annotations.Nullable;
  * @param steps at least one
  * @param warnings what the person should know first, one sentence each
  */
-public record OperationPlan(GateContext.@Nullable Ordered context, OperationOptions options, List<GateAnswer> gates,
+public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.Start start, List<GateAnswer> gates,
         List<OperationStep> steps, List<String> warnings) {
 
     /** Changes nothing. */
-    public static OperationPlan of(DecisionState state, DecisionPolicy policy, OneTimeOrder order, Instant now) {
-        var options = Objects.requireNonNullElse(order.options(), OperationOptions.NONE);
-        if (order.kind() == OneTimeOrder.Kind.REPLACE) {
-            return state.clusters()
-                    .values()
-                    .stream()
-                    .flatMap(cluster -> cluster.nodes().values().stream())
-                    .filter(node -> node.expected() && node.target().node().toString().equals(order.subject()))
-                    .filter(node -> node.target().incarnation().equals(options.target()))
-                    .findFirst()
-                    .map(node -> ofReplacement(new GateContext.OrderedReplacement(state, policy, node, order.id(), now),
-                            options))
-                    .orElseGet(() -> refused(GateName.INSTANCE,
-                            order.subject() + " is not expected to run on " + options.target(),
-                            OperationStep.MARKING_UNHEALTHY));
-        }
-        var service = policy.service(order.subject()).orElse(null);
-        var known = state.services().get(order.subject());
+    public static OperationPlan of(DecisionState state, DecisionPolicy policy, OneTimeOrder order,
+            Instruction.Start start, Instant now) {
+        var plan = start instanceof Instruction.Replace replace
+                ? ofNode(state, policy, order.id(), replace, now)
+                : ofService(state, policy, start, now);
+        var gates = plan.gates()
+                .stream()
+                .map(gate -> !gate.isYes() && start.forced().contains(gate.gate()) && plan.canForce(gate.gate())
+                        ? force(gate, order)
+                        : gate)
+                .toList();
+        return new OperationPlan(plan.context(), start, gates, plan.steps(), plan.warnings());
+    }
+
+    private static OperationPlan ofNode(DecisionState state, DecisionPolicy policy, String orderId,
+            Instruction.Replace start, Instant now) {
+        return state.clusters()
+                .values()
+                .stream()
+                .flatMap(cluster -> cluster.nodes().values().stream())
+                .filter(node -> node.expected() && node.target().node().toString().equals(start.subject()))
+                .filter(node -> node.target().incarnation().equals(start.instance()))
+                .findFirst()
+                .map(node -> ofReplacement(new GateContext.OrderedReplacement(state, policy, node, orderId, now),
+                        start))
+                .orElseGet(() -> refused(start, GateName.INSTANCE,
+                        start.subject() + " is not expected to run on " + start.instance(),
+                        OperationStep.MARKING_UNHEALTHY));
+    }
+
+    private static OperationPlan ofService(DecisionState state, DecisionPolicy policy, Instruction.Start start,
+            Instant now) {
+        var service = policy.service(start.subject()).orElse(null);
+        var known = state.services().get(start.subject());
         if (service != null && known == null) {
-            return refused(GateName.SERVICE, Gates.whySideIsUnknown(state, service.id()), OperationStep.MOVING_TRAFFIC);
-        }
-        if (service == null || known == null) {
-            return refused(GateName.SERVICE, "the policy in force has no service " + order.subject(),
+            return refused(start, GateName.SERVICE, Gates.whySideIsUnknown(state, service.id()),
                     OperationStep.MOVING_TRAFFIC);
         }
-        if (order.kind() == OneTimeOrder.Kind.UNBLOCK) {
-            return ofUnblock(new GateContext.OrderedSwitch(state, policy, service, known.status().active(), now),
+        if (service == null || known == null) {
+            return refused(start, GateName.SERVICE, "the policy in force has no service " + start.subject(),
+                    OperationStep.MOVING_TRAFFIC);
+        }
+        if (!(start instanceof Instruction.Switch move)) {
+            return ofUnblock(new GateContext.OrderedSwitch(state, policy, service, known.status().active(), now), start,
                     known.status());
         }
         return Stream.of(service.primary(), service.standby())
-                .filter(to -> to.value().equals(options.target()))
+                .filter(to -> to.value().equals(move.to()))
                 .findFirst()
                 .map(to -> ofSwitch(new GateContext.OrderedSwitch(state, policy, service, service.other(to), now),
-                        order, options))
-                .orElseGet(() -> refused(
-                        GateName.SERVICE, service.id() + " has the clusters " + service.primary() + " and "
-                                + service.standby() + ", not '" + options.target() + "'",
-                        OperationStep.MOVING_TRAFFIC));
+                        move))
+                .orElseGet(
+                        () -> refused(
+                                start, GateName.SERVICE, service.id() + " has the clusters " + service.primary()
+                                        + " and " + service.standby() + ", not '" + move.to() + "'",
+                                OperationStep.MOVING_TRAFFIC));
+    }
+
+    /** Nobody can force a hold of everything. */
+    public boolean canForce(GateName gate) {
+        boolean isAllHeld = context != null
+                && context.orders().holding(context.subjects()).stream().anyMatch(StandingOrder.Hold::coversEverything);
+        return start.forceable().contains(gate) && !(gate == GateName.HOLD && isAllHeld);
     }
 
     /** The first gate that does not pass. */
@@ -80,47 +105,43 @@ public record OperationPlan(GateContext.@Nullable Ordered context, OperationOpti
     /** The gates that the pre-flight check leaves out. */
     List<GateName> waived() {
         if (context instanceof GateContext.OrderedReplacement node) {
-            return node.isDead()
-                    ? List.of(GateName.VOTING_CONFIGURATION, GateName.ALLOCATION)
-                    : List.of(GateName.EVIDENCE, GateName.MEMBERSHIP, GateName.DISK_HEADROOM);
+            var unproven = node.isDead()
+                    ? Stream.of(GateName.VOTING_CONFIGURATION, GateName.ALLOCATION)
+                    : Stream.of(GateName.EVIDENCE, GateName.MEMBERSHIP, GateName.DISK_HEADROOM);
+            return Stream.concat(unproven, start.forced().stream()).toList();
         }
         // If writes are not blocked only because the old side is dead, it must still be dead at the call.
         if (context instanceof GateContext.OrderedSwitch move && move.service().checksData()
-                && !steps.contains(OperationStep.CATCHING_UP) && !options.forced().contains(GateName.CATCH_UP)) {
-            return options.forced();
+                && !steps.contains(OperationStep.CATCHING_UP) && !start.forced().contains(GateName.CATCH_UP)) {
+            return start.forced();
         }
-        return Stream.concat(Stream.of(GateName.EVIDENCE), options.forced().stream()).toList();
+        return Stream.concat(Stream.of(GateName.EVIDENCE), start.forced().stream()).toList();
     }
 
-    private static OperationPlan refused(GateName gate, String why, OperationStep step) {
-        return new OperationPlan(null, OperationOptions.NONE, List.of(GateAnswer.no(gate, why)), List.of(step),
-                List.of());
+    private static OperationPlan refused(Instruction.Start start, GateName gate, String why, OperationStep step) {
+        return new OperationPlan(null, start, List.of(GateAnswer.no(gate, why)), List.of(step), List.of());
     }
 
-    private static OperationPlan ofReplacement(GateContext.OrderedReplacement node, OperationOptions options) {
+    private static OperationPlan ofReplacement(GateContext.OrderedReplacement node, Instruction.Start start) {
         var steps = new ArrayList<>(List.of(OperationStep.MARKING_UNHEALTHY, OperationStep.TERMINATING,
                 OperationStep.LAUNCHING, OperationStep.JOINING));
         if (node.drains()) {
             steps.addAll(0, List.of(OperationStep.EXCLUDING, OperationStep.DRAINING));
             steps.add(OperationStep.REMOVING_EXCLUSION);
         }
-        return new OperationPlan(node, options, Gates.answers(node), steps, List.of());
+        return new OperationPlan(node, start, Gates.answers(node), steps, List.of());
     }
 
-    private static OperationPlan ofUnblock(GateContext.OrderedSwitch move, ServiceStatus status) {
+    private static OperationPlan ofUnblock(GateContext.OrderedSwitch move, Instruction.Start start,
+            ServiceStatus status) {
         var gate = new GateAnswer(GateName.LATCH, status.isSwitching() ? GateAnswer.Answer.WAIT : GateAnswer.Answer.YES,
                 status.describe());
-        return new OperationPlan(move, OperationOptions.NONE, List.of(gate), List.of(OperationStep.UNBLOCKING),
+        return new OperationPlan(move, start, List.of(gate), List.of(OperationStep.UNBLOCKING),
                 List.of("Clients with old connections can write to " + move.to() + " again."));
     }
 
-    private static OperationPlan ofSwitch(GateContext.OrderedSwitch move, OneTimeOrder order,
-            OperationOptions options) {
-        var gates = Gates.answers(move)
-                .stream()
-                .map(gate -> !gate.isYes() && options.forced().contains(gate.gate()) ? force(gate, order) : gate)
-                .toList();
-        var unblocked = whyNotBlocked(move, options);
+    private static OperationPlan ofSwitch(GateContext.OrderedSwitch move, Instruction.Switch start) {
+        var unblocked = whyNotBlocked(move, start);
         var steps = SwitchRules.steps(move, unblocked.isEmpty());
         String unblock = CommandLine.of(new Remedy.Unblock(move.service().id()));
         var warnings = new ArrayList<String>();
@@ -133,14 +154,14 @@ public record OperationPlan(GateContext.@Nullable Ordered context, OperationOpti
             warnings.add(move.to()
                     + " has a write block of an earlier switch, so it cannot catch up. To remove it first: " + unblock);
         }
-        return new OperationPlan(move, options, gates, steps, warnings);
+        return new OperationPlan(move, start, Gates.answers(move), steps, warnings);
     }
 
     private static GateAnswer force(GateAnswer gate, OneTimeOrder order) {
         return GateAnswer.yes(gate.gate(), "forced by " + order.by() + " (" + order.reason() + "): " + gate.detail());
     }
 
-    private static Optional<String> whyNotBlocked(GateContext.OrderedSwitch move, OperationOptions options) {
+    private static Optional<String> whyNotBlocked(GateContext.OrderedSwitch move, Instruction.Start start) {
         var from = move.state().cluster(move.from());
         if (!move.service().checksData()) {
             return Optional.of(move.service().id() + " has no catchUp");
@@ -148,7 +169,7 @@ public record OperationPlan(GateContext.@Nullable Ordered context, OperationOpti
         if (from.acceptsNoWrites()) {
             return Optional.of(from.cluster() + " is " + from.state());
         }
-        return options.forced().contains(GateName.CATCH_UP)
+        return start.forced().contains(GateName.CATCH_UP)
                 ? Optional.of("you force the gate catch-up")
                 : Optional.empty();
     }

@@ -18,6 +18,7 @@ import io.evenkeel.core.decision.operation.Operation.Replacement;
 import io.evenkeel.core.decision.operation.Operation.Switch;
 import io.evenkeel.core.decision.operation.OperationCause;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import java.time.Duration;
 import java.util.List;
@@ -36,30 +37,32 @@ final class Operations {
     }
 
     /** An order is decided once, at once. It never waits for a gate. */
-    void start(OneTimeOrder order) {
-        var plan = OperationPlan.of(step.state(), step.policy(), order, step.now());
+    void start(OneTimeOrder order, Instruction.Start start) {
+        var plan = OperationPlan.of(step.state(), step.policy(), order, start, step.now());
         var context = plan.context();
         if (context == null || plan.blocking().isPresent()) {
             refuse(order, plan);
             return;
         }
-        var options = plan.options();
-        String forced = options.forced().isEmpty() ? "" : ", who forces " + options.forced();
+
+        String forced = start.forced().isEmpty() ? "" : ", who forces " + start.forced();
         String reason = "ordered by " + order.by() + forced + ": " + order.reason();
-        var cause = new OperationCause.ByOrder(order.incident(), reason,
+        var cause = new OperationCause.ByOrder(start.incident(), reason,
                 new Mandate(order.by(), order.givenAt(), plan.waived()));
         Operation operation = switch (context) {
-            case GateContext.OrderedSwitch move when order.kind() == OneTimeOrder.Kind.UNBLOCK ->
+            case GateContext.OrderedSwitch move when start instanceof Instruction.Switch ordered ->
+                new SwitchRules(step).start(order.id(), cause, move, plan.steps().contains(OperationStep.CATCHING_UP),
+                        ordered.within());
+            case GateContext.OrderedSwitch move ->
                 new CleanupRules(step).unblock(cause, move.service().id(), move.to());
-            case GateContext.OrderedSwitch move -> new SwitchRules(step).start(order.id(), cause, move,
-                    plan.steps().contains(OperationStep.CATCHING_UP), options.within());
-            case GateContext.OrderedReplacement node when node.drains() ->
-                new ReplacementRules(step).startDraining(order.id(), cause, node, options.within());
+            case GateContext.OrderedReplacement node when node.drains()
+                    && start instanceof Instruction.Replace ordered ->
+                new ReplacementRules(step).startDraining(order.id(), cause, node, ordered.within());
             case GateContext.OrderedReplacement node -> new ReplacementRules(step).start(order.id(), cause, node);
         };
         // The state may have changed since the person saw the plan.
         String risk = operation instanceof Switch move && !move.catchesUp() ? ". Writes may be lost" : "";
-        publish(order, Verdict.ACT, reason + risk, plan, operation.id());
+        publish(Verdict.ACT, reason + risk, plan, operation.id());
         step.report(operation, OperationProgress.Status.IN_PROGRESS, operation.step().text());
     }
 
@@ -67,14 +70,13 @@ final class Operations {
         var gate = plan.blocking().orElseThrow();
 
         String reason = "the order of " + order.by() + " is refused. " + gate.gate() + ": " + gate.detail();
-        publish(order, Verdict.REFUSE, reason, plan, null);
+        publish(Verdict.REFUSE, reason, plan, null);
     }
 
-    private void publish(OneTimeOrder order, Verdict verdict, String reason, OperationPlan plan,
-            @Nullable String requestId) {
-        var action = order.kind() == OneTimeOrder.Kind.REPLACE ? Action.REPLACE_INSTANCE : Action.FAIL_OVER;
-        step.publish(new ActionVerdict(order.incident(), order.subject(), action, verdict, reason, plan.gates(),
-                requestId, step.now(), null, null, step.policy().revision(), List.of()));
+    private void publish(Verdict verdict, String reason, OperationPlan plan, @Nullable String requestId) {
+        var action = plan.start() instanceof Instruction.Replace ? Action.REPLACE_INSTANCE : Action.FAIL_OVER;
+        step.publish(new ActionVerdict(plan.start().incident(), plan.start().subject(), action, verdict, reason,
+                plan.gates(), requestId, step.now(), null, null, step.policy().revision(), List.of()));
     }
 
     void onOutcome(ActionOutcome outcome) {

@@ -1,10 +1,9 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.decision.event.Stop;
-import io.evenkeel.core.decision.event.StopCause;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrder.Kind;
 import java.time.Duration;
 
 /** Standing and one-time orders: set, released and expired. */
@@ -22,103 +21,65 @@ final class OperatorInputs {
         this.step = step;
     }
 
-    void onStandingOrder(StandingOrder order) {
-        if (order.kind() == Kind.BRAKE && !order.activeAt(step.now())) {
-            releaseBrake(order);
-        } else if (order.kind() != Kind.BRAKE || !isHeld(order)) {
-            step.state().put(order);
-        }
-    }
-
-    /**
-     * The first brake stays, unless a person's brake stops more. One that DECISION has set itself also comes back as an
-     * input, with another time.
-     */
-    private boolean isHeld(StandingOrder brake) {
-        var held = step.state().standingOrders().get(brake.key());
-        return held != null && held.activeAt(step.now()) && (brake.isTripped() || !held.isTripped());
-    }
-
-    /** Keeps the release with its time: the brake counts only later actions. */
-    private void releaseBrake(StandingOrder order) {
-        if (order.by().isBlank() || order.by().equals(StandingOrder.ITSELF)) {
-            return;
-        }
-        var held = step.state().standingOrders().get(order.key());
-        step.state().put(order.releasedAt(step.now()));
-        if (held != null && held.activeAt(step.now())) {
-            step.state().end(held, step.now());
-            step.publish(GateEvaluator.brakeIncident(held), StopCause.brake(held.reason()), Stop.Status.ENDED,
-                    "brake released by " + order.by() + ": " + order.reason());
-        }
-    }
-
     void onReleased(String key) {
-        if (!StandingOrder.endsByTombstone(key)) {
-            return;
-        }
         var order = step.state().standingOrders().get(key);
         if (order != null) {
-            step.state().standingOrders().remove(key);
-            step.state().end(order, order.activeAt(step.now()) ? step.now() : order.expiresAt());
-            if (order.kind() == Kind.HOLD) {
-                new ReplacementRules(step).release(order);
-            }
-        }
-        if (key.startsWith(StandingOrder.key(Kind.HOLD, ""))) {
-            endIsolation(StandingOrder.subjectOf(key));
+            end(order);
         }
     }
 
-    private void endIsolation(String subject) {
-        step.state()
-                .isolations()
-                .values()
-                .stream()
-                .filter(isolation -> subject.equals(StandingOrder.EVERYTHING)
-                        || subject.equals(isolation.cluster().value()))
-                .forEach(isolation -> {
-                    step.state().isolations().remove(isolation.cluster().value());
-                    step.publish(isolation.incident(), isolation.cause(), Stop.Status.ENDED, "released by a person");
-                });
+    private void end(StandingOrder order) {
+        step.state().standingOrders().remove(order.key());
+        step.state().end(order, order.expiresAt().filter(step.now()::isAfter).orElse(step.now()));
     }
 
     void onOneTimeOrder(OneTimeOrder order) {
         if (!order.activeAt(step.now()) || step.state().isDone(order)) {
             return;
         }
-        switch (order.kind()) {
-            case APPROVE -> step.state()
-                    .faults()
-                    .values()
-                    .stream()
-                    .filter(fault -> fault.incident().equals(order.incident())
-                            && fault.subject().equals(order.subject()))
-                    .forEach(fault -> step.state().put(fault.approved(step.now())));
-            case RESUME -> new Freezes(step).resume(order);
-            case SWITCH, UNBLOCK, REPLACE -> {
+        switch (order.instruction()) {
+            case Instruction.Approve approval -> approve(order, approval);
+            case Instruction.Resume resume -> resume(order, resume);
+            case Instruction.Start start -> {
                 step.state().finish(order);
-                new Operations(step).start(order);
-                return;
+                new Operations(step).start(order, start);
             }
-            case ACKNOWLEDGE -> {
+            case Instruction.Acknowledge _ -> {
                 // It only concerns notifications.
-                return;
             }
         }
-        step.state().put(order);
+    }
+
+    private void approve(OneTimeOrder order, Instruction.Approve approval) {
+        step.state()
+                .faults()
+                .values()
+                .stream()
+                .filter(fault -> fault.incident().equals(approval.incident())
+                        && fault.subject().equals(approval.subject()))
+                .forEach(fault -> step.state().put(fault.approved(step.now())));
+        step.state().put(order, approval);
+    }
+
+    private void resume(OneTimeOrder order, Instruction.Resume resume) {
+        String subject = resume.subject();
+        if (subject.equals(StandingOrder.EVERYTHING) && step.state().brake().isEmpty()) {
+            // A stored resumption would restart the count of the brake.
+            return;
+        }
+        String reason = "resumed by " + order.by() + ": " + order.reason();
+        new Freezes(step).resume(subject, reason);
+        new ReplacementRules(step).resume(subject, reason);
+        var isolation = step.state().isolations().get(subject);
+        if (isolation != null) {
+            step.state().isolations().remove(subject);
+            step.publish(isolation.incident(), isolation.cause(), Stop.Status.ENDED, reason);
+        }
+        step.state().put(order, resume);
     }
 
     void expire() {
-        step.state()
-                .standingOrders()
-                .values()
-                .stream()
-                .filter(order -> !order.activeAt(step.now()) && order.kind() != Kind.BRAKE)
-                .forEach(order -> {
-                    step.state().standingOrders().remove(order.key());
-                    step.state().end(order, order.expiresAt());
-                });
+        step.state().standingOrders().values().stream().filter(order -> !order.activeAt(step.now())).forEach(this::end);
         step.state().endedStops().removeIf(ended -> ended.at().plus(ENDED_STOPS_KEPT).isBefore(step.now()));
         step.state().oneTimeOrders().removeIf(this::isOver);
         var kept = step.now().minus(longestMemory());
@@ -126,10 +87,9 @@ final class OperatorInputs {
     }
 
     private boolean isOver(OneTimeOrder order) {
-        return switch (order.kind()) {
-            case APPROVE, ACKNOWLEDGE, SWITCH, UNBLOCK, REPLACE -> !order.activeAt(step.now());
-            case RESUME -> order.givenAt().plus(RESUMED_FOR).isBefore(step.now());
-        };
+        return order.instruction() instanceof Instruction.Resume
+                ? order.givenAt().plus(RESUMED_FOR).isBefore(step.now())
+                : !order.activeAt(step.now());
     }
 
     /** Recent actions are kept for the longest period that any gate counts them over. */

@@ -30,7 +30,7 @@ public record OrderScope(List<String> stopped, List<String> possible) {
     private record Line(boolean stopped, String text) {}
 
     public static OrderScope of(StandingOrder order, Collection<ClusterId> clusters, Collection<Service> services) {
-        String subject = order.armedName();
+        String subject = order instanceof StandingOrder.Mode mode ? mode.name() : order.subject();
         // Conditions on labels, as silences have, can match anything.
         boolean isEverything = subject.equals(StandingOrder.EVERYTHING) || subject.contains("=");
         var lines = new ArrayList<>(isEverything ? everything(order) : lines(order, subject, clusters, services));
@@ -93,8 +93,8 @@ public record OrderScope(List<String> stopped, List<String> possible) {
     }
 
     private static boolean stops(StandingOrder order, Action action, List<String> subjects) {
-        return order.kind() != Kind.SILENCE
-                && !new OrdersInForce(List.of(order), order.setAt()).stopping(order.kind(), action, subjects).isEmpty();
+        var alone = new OrdersInForce(List.of(order), order.setAt());
+        return !alone.holding(subjects).isEmpty() || !alone.disarming(action, subjects).isEmpty();
     }
 
     /** The clusters that the subject has to do with, and those on the other side of their services. */

@@ -2,6 +2,7 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.gate.GateContext;
@@ -12,7 +13,6 @@ import io.evenkeel.core.decision.operation.Progress;
 import io.evenkeel.core.decision.state.ClusterCapacity;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
-import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -29,7 +29,8 @@ import java.util.Optional;
  * JOINING            the cluster has its data nodes again -> end
  * </pre>
  *
- * After {@code replaceWithin} it is overdue. It then blocks other replacements until it ends or a person releases it.
+ * After {@code replaceWithin} it is overdue. It then blocks other replacements until it ends or a person resumes the
+ * cluster.
  */
 final class ReplacementRules {
 
@@ -99,9 +100,10 @@ final class ReplacementRules {
         }
         var context =
                 new GateContext.OrderedReplacement(step.state(), step.policy(), node, replacement.id(), step.now());
+        // A hold that the person has not forced ends the replacement as soon as it arrives.
         return Gates.answers(context)
                 .stream()
-                .filter(answer -> !answer.isYes())
+                .filter(answer -> !answer.isYes() && answer.gate() != GateName.HOLD)
                 .findFirst()
                 .map(answer -> answer.gate() + ": " + answer.detail());
     }
@@ -139,13 +141,13 @@ final class ReplacementRules {
                 .map(node -> node + " is DOWN");
     }
 
-    /** A person has checked the subject: overdue replacements stop blocking, and the gates decide again. */
-    void release(StandingOrder hold) {
+    /** A person has checked the cluster: overdue replacements stop blocking, and the gates decide again. */
+    void resume(String cluster, String reason) {
         for (var replacement : step.state().operations(Replacement.class)) {
-            boolean covered =
-                    hold.covers(replacement.cluster().value()) || hold.covers(replacement.command().serialKey());
-            if (covered && !mustStayExcluded(replacement) && replacement.progress().isPastDeadline(step.now())) {
-                end(replacement, "released by a person");
+
+            if (replacement.cluster().value().equals(cluster) && !mustStayExcluded(replacement)
+                    && replacement.progress().isPastDeadline(step.now())) {
+                end(replacement, reason);
                 new Faults(step).retry(replacement);
             }
         }

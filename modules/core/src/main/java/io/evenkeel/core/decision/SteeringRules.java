@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * MOVING   a switch is at its moving step
  * DRY_RUN  failovers of the service are not armed
  * ACTIVE   it runs on its standby, or has no fallback
- * PINNED   a hold, a maintenance, a person's brake or a pending approval stops its failover
+ * PINNED   a hold or a pending approval stops its failover
  * BLIND    Evenkeel cannot judge the primary, or cannot fail over although nothing speaks against it
  * ACTIVE   otherwise, also while another gate blocks
  * </pre>

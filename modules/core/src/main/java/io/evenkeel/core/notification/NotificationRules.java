@@ -10,6 +10,7 @@ import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.notification.Notification.Kind;
 import io.evenkeel.core.notification.NotificationState.SentHeartbeat;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
@@ -92,15 +93,15 @@ public final class NotificationRules {
     }
 
     private void onStandingOrder(StandingOrder order) {
-        if (order.kind() == StandingOrder.Kind.SILENCE || order.kind() == StandingOrder.Kind.MAINTENANCE) {
+        if (order instanceof StandingOrder.Silence || (order instanceof StandingOrder.Hold hold && hold.silencing())) {
             state.silences().put(order.key(), order);
         }
     }
 
     private void end(StandingOrder silence) {
         state.silences().remove(silence.key());
-        if (silence.kind() == StandingOrder.Kind.MAINTENANCE) {
-            waitAgain(alert -> Suppression.isExplained(alert, silence));
+        if (silence instanceof StandingOrder.Hold hold) {
+            waitAgain(alert -> Suppression.isExplained(alert, hold));
         }
     }
 
@@ -120,12 +121,12 @@ public final class NotificationRules {
     }
 
     private void onOneTimeOrder(OneTimeOrder order) {
-        if (order.kind() != OneTimeOrder.Kind.ACKNOWLEDGE || !order.activeAt(now)) {
+        if (!(order.instruction() instanceof Instruction.Acknowledge(var incident)) || !order.activeAt(now)) {
             return;
         }
         var suppression = suppression();
         for (var group : state.groups().values()) {
-            if ((group.incident().equals(order.incident()) || group.has(order.incident())) && !group.isAcknowledged()) {
+            if ((group.incident().equals(incident) || group.has(incident)) && !group.isAcknowledged()) {
                 var acknowledged = group.acknowledged(order.by());
                 state.put(acknowledged);
                 if (group.isNotified()) {

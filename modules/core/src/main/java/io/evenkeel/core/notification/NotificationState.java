@@ -33,7 +33,7 @@ public final class NotificationState {
         return alerts;
     }
 
-    /** By key of an alert: until when a maintenance or a greater failure explained it. */
+    /** By key of an alert: until when a hold or a greater failure explained it. */
     Table<Instant> explained() {
         return explained;
     }

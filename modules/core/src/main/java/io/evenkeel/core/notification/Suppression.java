@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 
 /**
  * Which alerts are not sent now: those that a person has silenced, and those that a bigger failure explains. A silence
- * names a subject, or conditions as in {@link Matcher}, separated by commas, which must all match. A maintenance
- * explains that nodes are away, but not that a cluster serves nobody.
+ * names a subject, or conditions as in {@link Matcher}, separated by commas, which must all match. A hold for planned
+ * work explains that nodes are away, but not that a cluster serves nobody.
  */
 public final class Suppression {
 
-    private static final Set<String> MAINTAINED = Stream
+    private static final Set<String> PLANNED = Stream
             .of(AlertName.NODE_DOWN, AlertName.NODE_UNREACHABLE, AlertName.NODE_FLAPPING, AlertName.NODE_UNKNOWN,
                     AlertName.STORM, AlertName.ZONE_IMPAIRED, AlertName.CLUSTER_DEGRADED)
             .map(AlertName::label)
@@ -35,7 +35,7 @@ public final class Suppression {
 
     /**
      * @param alerts resolved ones are ignored
-     * @param standingOrders all but active silences and maintenances are ignored
+     * @param standingOrders all but active silences and silencing holds are ignored
      */
     public Suppression(Collection<Alert> alerts, Collection<StandingOrder> standingOrders, Instant now) {
         this.silences = standingOrders.stream().filter(order -> order.activeAt(now)).toList();
@@ -62,26 +62,26 @@ public final class Suppression {
     /** Why an alert is suppressed, in one line; empty if it is not. */
     public Optional<String> reason(Alert alert) {
         return silence(alert)
-                .map(silence -> (silence.kind() == StandingOrder.Kind.SILENCE ? "silenced by " : "maintenance by ")
-                        + silence.by() + ": " + silence.reason())
+                .map(silence -> (silence instanceof StandingOrder.Hold ? "held by " : "silenced by ") + silence.by()
+                        + ": " + silence.reason())
                 .or(() -> source(alert).map(source -> "explained by " + source.title()));
     }
 
     private Optional<StandingOrder> silence(Alert alert) {
-        return silences.stream().filter(silence -> switch (silence.kind()) {
-            case SILENCE -> matches(silence, alert);
-            case MAINTENANCE -> isExplained(alert, silence);
-            case HOLD, ARM, DISARM, BRAKE -> false;
+        return silences.stream().filter(order -> switch (order) {
+            case StandingOrder.Silence silence -> matches(silence, alert);
+            case StandingOrder.Hold hold -> hold.silencing() && isExplained(alert, hold);
+            case StandingOrder.Mode _ -> false;
         }).findFirst();
     }
 
-    /** Whether the maintenance of a cluster or node explains the alert. That of a service covers no nodes. */
-    static boolean isExplained(Alert alert, StandingOrder maintenance) {
-        return MAINTAINED.contains(alert.label(Labels.NAME))
-                && (maintenance.covers(alert.subject()) || maintenance.covers(alert.label(Labels.CLUSTER)));
+    /** Whether planned work on a cluster or node explains the alert. The hold of a service covers no nodes. */
+    static boolean isExplained(Alert alert, StandingOrder.Hold hold) {
+        return PLANNED.contains(alert.label(Labels.NAME))
+                && (hold.covers(alert.subject()) || hold.covers(alert.label(Labels.CLUSTER)));
     }
 
-    private static boolean matches(StandingOrder silence, Alert alert) {
+    private static boolean matches(StandingOrder.Silence silence, Alert alert) {
         return Matcher.isList(silence.subject())
                 ? Matcher.list(silence.subject()).stream().allMatch(matcher -> matcher.matches(alert))
                 : silence.silences(alert.subject());

@@ -6,6 +6,9 @@ import java.time.Duration;
 /** Limits on how long a hold, a silence or another order may last. */
 public final class DurationLimits {
 
+    /** Instead of a duration, for a hold that only a person ends. */
+    public static final String FOREVER = "forever";
+
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofDays(30);
 

@@ -1,7 +1,9 @@
 package io.evenkeel.core.order;
 
 import io.evenkeel.core.action.Action;
-import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.core.order.StandingOrder.Arm;
+import io.evenkeel.core.order.StandingOrder.Disarm;
+import io.evenkeel.core.order.StandingOrder.Hold;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,34 +17,43 @@ import java.util.stream.Stream;
  */
 public record OrdersInForce(Collection<StandingOrder> orders, Instant now) {
 
+    private static final Comparator<StandingOrder> LONGEST_FIRST =
+            Comparator.comparing((StandingOrder order) -> order.expiresAt().orElse(null),
+                    Comparator.nullsFirst(Comparator.<Instant>reverseOrder()));
+
     /**
-     * The orders of a kind that stop an action, the longest one first. Each of them is enough.
+     * The holds that stop an action, the longest one first. Each of them is enough.
      *
      * @param subjects cluster, node or service that the action affects
      */
-    public List<StandingOrder> stopping(Kind kind, Action action, Collection<String> subjects) {
-        return active(kind).filter(order -> action != Action.FAIL_OVER || !order.isTripped())
-                .filter(order -> subjects.stream()
-                        .anyMatch(subject -> kind == Kind.DISARM
-                                ? order.arms(subject, action) && !isArmedAgain(order, action)
-                                : order.covers(subject)))
-                .sorted(Comparator.comparing(StandingOrder::expiresAt).reversed())
+    public List<Hold> holding(Collection<String> subjects) {
+        return active(Hold.class).filter(hold -> subjects.stream().anyMatch(hold::covers)).toList();
+    }
+
+    /** The orders that keep an action in dry run. Each of them is enough. */
+    public List<Disarm> disarming(Action action, Collection<String> subjects) {
+        return active(Disarm.class)
+                .filter(disarm -> subjects.stream().anyMatch(subject -> disarm.appliesTo(subject, action)))
+                .filter(disarm -> !isArmedAgain(disarm, action))
                 .toList();
     }
 
-    /** The order that arms an action for one of these names. It counts only if no order disarms the action. */
-    public Optional<StandingOrder> arming(Action action, Collection<String> names) {
-        return active(Kind.ARM).filter(order -> names.stream().anyMatch(name -> order.arms(name, action)))
-                .max(Comparator.comparing(StandingOrder::expiresAt));
+    /** The longest order that arms an action for one of these names. It counts only if no order disarms the action. */
+    public Optional<Arm> arming(Action action, Collection<String> names) {
+        return active(Arm.class).filter(arm -> names.stream().anyMatch(name -> arm.appliesTo(name, action)))
+                .findFirst();
     }
 
     /** A person has armed exactly this subject later. */
-    private boolean isArmedAgain(StandingOrder disarm, Action action) {
-        return active(Kind.ARM).anyMatch(arm -> arm.armedName().equals(disarm.armedName())
-                && arm.arms(disarm.armedName(), action) && arm.setAt().isAfter(disarm.setAt()));
+    private boolean isArmedAgain(Disarm disarm, Action action) {
+        return active(Arm.class).anyMatch(arm -> arm.name().equals(disarm.name())
+                && arm.appliesTo(disarm.name(), action) && arm.setAt().isAfter(disarm.setAt()));
     }
 
-    private Stream<StandingOrder> active(Kind kind) {
-        return orders.stream().filter(order -> order.kind() == kind && order.activeAt(now));
+    private <T extends StandingOrder> Stream<T> active(Class<T> type) {
+        return orders.stream()
+                .filter(order -> type.isInstance(order) && order.activeAt(now))
+                .sorted(LONGEST_FIRST)
+                .map(type::cast);
     }
 }

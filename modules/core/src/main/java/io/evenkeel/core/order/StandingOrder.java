@@ -10,47 +10,87 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * An order that lasts until it expires or is released, such as a hold. Several may be in force for one subject;
- * {@link OrdersInForce} decides which one wins. A tombstone releases it. Only a brake is released by an expired record
- * with the same key, because a tombstone can't name the person.
- *
- * @param id distinguishes orders of the same kind on the same subject; empty for the brake, of which there is one
- * @param subject cluster id, service id or {@code cluster/node}; {@code *} for everything. Of ARM and DISARM also
- *     {@code name/action} for one action only, of SILENCE any alert's subject, or conditions on labels
- * @param by name of the person
- * @param setAt append time of its record; before that, the sender's clock
- * @param expiresAt {@link Instant#MAX} if only a person can end it
+ * An order that lasts until it expires or is released. Several may be in force for one subject, and
+ * {@link OrdersInForce} decides which one wins.
  */
-public record StandingOrder(String id, Kind kind, String subject, String by, String reason, Instant setAt,
-        Instant expiresAt) {
+public sealed interface StandingOrder extends StandingOrderRecord {
 
-    public enum Kind {
-        HOLD, MAINTENANCE, SILENCE, ARM, DISARM, BRAKE;
+    /** The subject that covers all clusters, nodes and services. */
+    String EVERYTHING = "*";
 
-        /**
-         * Whether it stops actions for a while. Disarming is a mode and not a stop: decisions continue as a dry run.
-         */
-        public boolean stops() {
-            return switch (this) {
-                case HOLD, MAINTENANCE, BRAKE -> true;
-                case SILENCE, ARM, DISARM -> false;
-            };
+    /**
+     * Stops the actions on a cluster, a service, a node or everything.
+     *
+     * @param silencing whether it also suppresses the alerts that planned work causes
+     */
+    record Hold(Terms terms, boolean silencing) implements StandingOrder {
+
+        /** Nobody can force such a hold, and only a {@link HoldRelease} ends it early. */
+        public boolean coversEverything() {
+            return subject().equals(EVERYTHING);
         }
     }
 
-    /** {@code by} of a brake that tripped itself. */
-    public static final String ITSELF = "evenkeel";
+    /** Suppresses alerts. Its subject is that of an alert, or conditions on labels. */
+    record Silence(Terms terms) implements StandingOrder {
 
-    /** The subject that covers all clusters, nodes and services. */
-    public static final String EVERYTHING = "*";
+        /** A silence on a cluster covers all alerts about the cluster's nodes too. */
+        public boolean silences(String alertSubject) {
+            return covers(alertSubject) || alertSubject.startsWith(subject() + "/");
+        }
+    }
 
-    /** The key of {@link #afterLoss}. Orders of people have an id. */
-    public static final String AFTER_LOSS = key(Kind.DISARM, EVERYTHING);
-    private static final char ID = '#';
+    /** Begins or ends a dry run. Its subject is a name, or {@code name/action} for one action only. */
+    sealed interface Mode extends StandingOrder {
 
-    /** The only order of its kind on its subject. */
-    public StandingOrder(Kind kind, String subject, String by, String reason, Instant setAt, Instant expiresAt) {
-        this("", kind, subject, by, reason, setAt, expiresAt);
+        /** The subject without the action. */
+        default String name() {
+            return Arrays.stream(Action.values())
+                    .map(action -> "/" + action.label())
+                    .filter(subject()::endsWith)
+                    .map(end -> subject().substring(0, subject().length() - end.length()))
+                    .findFirst()
+                    .orElse(subject());
+        }
+
+        /** Whether it is about this action of the name, or about all of its actions. */
+        default boolean appliesTo(String name, Action action) {
+            String named = name();
+            return (named.equals(EVERYTHING) || named.equals(name))
+                    && (named.equals(subject()) || subject().equals(named + "/" + action.label()));
+        }
+    }
+
+    record Arm(Terms terms) implements Mode {}
+
+    record Disarm(Terms terms) implements Mode {}
+
+    /**
+     * What every standing order has.
+     *
+     * @param id distinguishes orders of the same kind on the same subject
+     * @param by name of the person
+     * @param setAt append time of its record; before that, the sender's clock
+     */
+    record Terms(String id, String subject, String by, String reason, Instant setAt, Expiry expiry) {}
+
+    /** The name of a case in keys, in JSON and on the command line. */
+    enum Kind {
+        HOLD, SILENCE, ARM, DISARM;
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        /** A hold that is made here suppresses no alert. */
+        public StandingOrder with(Terms terms) {
+            return switch (this) {
+                case HOLD -> new Hold(terms, false);
+                case SILENCE -> new Silence(terms);
+                case ARM -> new Arm(terms);
+                case DISARM -> new Disarm(terms);
+            };
+        }
     }
 
     /**
@@ -58,109 +98,88 @@ public record StandingOrder(String id, Kind kind, String subject, String by, Str
      *
      * @return empty if the kind is unknown too, and for ARM: what can't be read must allow nothing
      */
-    public static Optional<StandingOrder> unreadable(String key, Instant appendedAt) {
-        int end = key.lastIndexOf(ID);
-        return Arrays.stream(Kind.values())
-                .filter(kind -> kind != Kind.ARM && key.startsWith(key(kind, "")))
-                .findFirst()
-                .map(kind -> new StandingOrder(end < 0 ? "" : key.substring(end + 1), kind, subjectOf(key), "unknown",
-                        "the record of this order can't be decoded", appendedAt, Instant.MAX));
+    static Optional<StandingOrder> unreadable(String key, Instant appendedAt) {
+        return OrderKeys.kind(key)
+                .filter(kind -> kind != Kind.ARM)
+                .map(kind -> kind.with(new Terms(OrderKeys.id(key), OrderKeys.subject(key), "unknown",
+                        "the record of this order can't be decoded", appendedAt, Expiry.NEVER)));
     }
 
     /** Keeps everything in dry run until a person has checked the orders. */
-    public static StandingOrder afterLoss(String evidence, Instant now) {
-        return new StandingOrder(Kind.DISARM, EVERYTHING, ITSELF, evidence, now, Instant.MAX);
+    static StandingOrder afterLoss(String evidence, Instant now) {
+        return new Disarm(new Terms(OrderKeys.AFTER_LOSS_ID, EVERYTHING, "evenkeel", evidence, now, Expiry.NEVER));
     }
 
-    public static StandingOrder trippedBrake(String reason, Instant now) {
-        return new StandingOrder(Kind.BRAKE, EVERYTHING, ITSELF, reason, now, Instant.MAX);
+    Terms terms();
+
+    default Kind kind() {
+        return switch (this) {
+            case Hold _ -> Kind.HOLD;
+            case Silence _ -> Kind.SILENCE;
+            case Arm _ -> Kind.ARM;
+            case Disarm _ -> Kind.DISARM;
+        };
     }
 
-    /** Such a brake stops only replacements: the loss of a Region needs many failovers at once. */
-    public boolean isTripped() {
-        return kind == Kind.BRAKE && by.equals(ITSELF);
+    default String id() {
+        return terms().id();
     }
 
-    /** @param by name of the person; not blank */
-    public static StandingOrder brakeRelease(String by, String reason, Instant now) {
-        if (by.isBlank() || by.equals(ITSELF)) {
-            throw new IllegalArgumentException("to release a brake, name the person who does it; was '" + by + "'");
-        }
-        return new StandingOrder(Kind.BRAKE, EVERYTHING, by, reason, now, Instant.EPOCH);
+    default String subject() {
+        return terms().subject();
     }
 
-    /** What DECISION keeps of a brake's release: from then on the brake counts again. */
-    public StandingOrder releasedAt(Instant time) {
-        return new StandingOrder(id, kind, subject, by, reason, time, Instant.EPOCH);
+    default String by() {
+        return terms().by();
+    }
+
+    default String reason() {
+        return terms().reason();
+    }
+
+    default Instant setAt() {
+        return terms().setAt();
+    }
+
+    /** Empty if only a person can end it. */
+    default Optional<Instant> expiresAt() {
+        return terms().expiry().end();
+    }
+
+    /** Empty if only a person can end it. */
+    default Optional<Duration> lasting() {
+        return expiresAt().map(end -> Duration.between(setAt(), end));
+    }
+
+    @Override
+    default String key() {
+        return OrderKeys.of(kind(), subject(), id());
+    }
+
+    default boolean activeAt(Instant now) {
+        return expiresAt().map(now::isBefore).orElse(true);
+    }
+
+    default boolean covers(String name) {
+        return subject().equals(EVERYTHING) || subject().equals(name);
     }
 
     /** The same order, which lasts as long from the time at which Kafka has it. The sender's clock may be wrong. */
-    public StandingOrder appendedAt(Instant time) {
-        boolean fixed = expiresAt.equals(Instant.MAX) || expiresAt.equals(Instant.EPOCH);
-        return new StandingOrder(id, kind, subject, by, reason, time,
-                fixed ? expiresAt : time.plus(Duration.between(setAt, expiresAt)));
+    default StandingOrder appendedAt(Instant time) {
+        return withTimes(time, Expiry.after(time, lasting()));
     }
 
-    /** Record key on the {@code standing-orders} topic: {@code kind/subject#id}, with the kind in lower case. */
-    public String key() {
-        return key(kind, subject) + (id.isEmpty() ? "" : ID + id);
-    }
-
-    /** The key of an order without an id. */
-    public static String key(Kind kind, String subject) {
-        return kind.name().toLowerCase(Locale.ROOT) + "/" + subject;
-    }
-
-    /** The subject in a record key. */
-    public static String subjectOf(String key) {
-        int end = key.lastIndexOf(ID);
-        return key.substring(key.indexOf('/') + 1, end < 0 ? key.length() : end);
-    }
-
-    /** False for brakes: their release must name a person. */
-    public static boolean endsByTombstone(String key) {
-        return !key.startsWith(key(Kind.BRAKE, ""));
-    }
-
-    public boolean activeAt(Instant now) {
-        return now.isBefore(expiresAt);
-    }
-
-    public boolean covers(String name) {
-        return subject.equals(EVERYTHING) || subject.equals(name);
-    }
-
-    /** A silence on a cluster covers all alerts about the cluster's nodes too. */
-    public boolean silences(String alertSubject) {
-        return kind == Kind.SILENCE && (covers(alertSubject) || alertSubject.startsWith(subject + "/"));
-    }
-
-    /** The subject, of ARM and DISARM without the action. */
-    public String armedName() {
-        if (kind != Kind.ARM && kind != Kind.DISARM) {
-            return subject;
-        }
-        return Arrays.stream(Action.values())
-                .map(action -> "/" + action.label())
-                .filter(subject::endsWith)
-                .map(end -> subject.substring(0, subject.length() - end.length()))
-                .findFirst()
-                .orElse(subject);
-    }
-
-    /** Of ARM and DISARM: whether it is about this action of the name, or about all of its actions. */
-    boolean arms(String name, Action action) {
-        String named = armedName();
-        return (named.equals(EVERYTHING) || named.equals(name))
-                && (named.equals(subject) || subject.equals(named + "/" + action.label()));
+    default StandingOrder withTimes(Instant setAt, Expiry expiry) {
+        var next = new Terms(id(), subject(), by(), reason(), setAt, expiry);
+        return this instanceof Hold hold ? new Hold(next, hold.silencing()) : kind().with(next);
     }
 
     /** How any operator can end it. */
-    public Remedy.Order remedy() {
-        if (kind != Kind.ARM) {
-            return new Remedy.Release(kind, Subject.parse(subject), id.isEmpty() ? null : id);
+    default Remedy.Order remedy() {
+        if (!(this instanceof Arm arm)) {
+            return new Remedy.Release(kind(), Subject.parse(subject()), id().isEmpty() ? null : id());
         }
-        var action = Arrays.stream(Action.values()).filter(each -> subject.endsWith("/" + each.label())).findFirst();
-        return new Remedy.Disarm(Subject.parse(armedName()), action.orElse(null));
+        var action = Arrays.stream(Action.values()).filter(each -> subject().endsWith("/" + each.label())).findFirst();
+        return new Remedy.Disarm(Subject.parse(arm.name()), action.orElse(null));
     }
 }

@@ -3,7 +3,6 @@ package io.evenkeel.core.remedy;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.StandingOrder;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,9 +69,8 @@ public final class CommandLine {
 
     private static String release(StandingOrder.Kind kind, Subject subject) {
         return switch (kind) {
-            case HOLD -> words("release", subject);
-            case MAINTENANCE, SILENCE, DISARM -> words("release", subject, "--" + kind.name().toLowerCase(Locale.ROOT));
-            case BRAKE -> "release --brake --by NAME" + REASON;
+            case HOLD -> words("release", subject) + (subject.equals(Subject.EVERYTHING) ? " --by NAME" + REASON : "");
+            case SILENCE, DISARM -> words("release", subject, "--" + kind.label());
             case ARM -> throw new IllegalArgumentException("only disarming ends the arming of " + subject);
         };
     }

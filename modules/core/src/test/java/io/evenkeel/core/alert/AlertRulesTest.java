@@ -35,6 +35,7 @@ import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
@@ -107,7 +108,7 @@ class AlertRulesTest {
         assertThat(alerts).extracting(Alert::severity).containsExactly(Severity.WARN, Severity.PAGE);
         assertThat(alerts.getLast().title())
                 .isEqualTo("Evenkeel has an internal error and takes no action for primary");
-        assertThat(alerts.getLast().lines()).anyMatch(line -> line.contains("evenkeel release primary"));
+        assertThat(alerts.getLast().lines()).anyMatch(line -> line.contains("evenkeel resume primary"));
     }
 
     @Test
@@ -497,7 +498,7 @@ class AlertRulesTest {
         apply(new AlertInput.Shared(new DecisionInput.StandingOrderSet(StandingOrder.afterLoss("new topics", T0))));
         now = T0.plusSeconds(91);
         apply(new AlertInput.Shared(new DecisionInput.Ticked()));
-        apply(new AlertInput.Shared(new DecisionInput.StandingOrderReleased(StandingOrder.AFTER_LOSS)));
+        apply(new AlertInput.Shared(new DecisionInput.StandingOrderReleased(OrderKeys.AFTER_LOSS)));
 
         assertThat(alerts).extracting(alert -> alert.label(Labels.NAME) + " " + alert.severity() + " " + alert.status())
                 .containsExactly("OrdersLost PAGE FIRING", "OrdersLost PAGE RESOLVED");

@@ -12,7 +12,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
-import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
 import java.time.Instant;
@@ -29,7 +29,7 @@ class ApprovalTest {
         asked.cluster(PRIMARY, ClusterState.FAILED).later(600);
         assertThat(asked.requests).isEmpty();
         assertThat(asked.last().decidedBy()).contains(GateName.APPROVAL);
-        asked.order(OneTimeOrder.Kind.APPROVE, asked.last().incident());
+        asked.approve(asked.last().incident());
         assertThat(asked.requests).hasSize(1);
     }
 
@@ -39,7 +39,7 @@ class ApprovalTest {
         asked.node("d1", NodeState.DOWN).later(600);
         assertThat(asked.requests).isEmpty();
         assertThat(asked.last().decidedBy()).contains(GateName.APPROVAL);
-        asked.order(OneTimeOrder.Kind.APPROVE, asked.last().incident());
+        asked.approve(asked.last().incident());
         assertThat(asked.requests).hasSize(1);
         asked.outcome(asked.requests.getFirst(), Status.FAILED).later(60);
         assertThat(asked.requests).as("one approval, one request").hasSize(1);
@@ -51,17 +51,17 @@ class ApprovalTest {
         var asked = needing(Action.REPLACE_INSTANCE);
         asked.node("d1", NodeState.DOWN).later(600);
         String incident = asked.last().incident();
-        var replaced = new DecisionInput.OneTimeOrderGiven(asked.someOrder(OneTimeOrder.Kind.APPROVE, incident));
-        var used = new DecisionInput.OneTimeOrderGiven(asked.someOrder(OneTimeOrder.Kind.APPROVE, incident));
+        var replaced = new DecisionInput.OneTimeOrderGiven(asked.approval(incident));
+        var used = new DecisionInput.OneTimeOrderGiven(asked.approval(incident));
         asked.apply(new DecisionInput.StandingOrderSet(hold(asked.now)))
                 .apply(replaced)
                 .apply(used)
-                .apply(new DecisionInput.StandingOrderReleased("hold/primary"))
+                .apply(new DecisionInput.StandingOrderReleased("hold/primary#1"))
                 .later(60);
         assertThat(asked.requests).hasSize(1);
         asked.outcome(asked.requests.getFirst(), Status.FAILED).later(60).apply(replaced).apply(used).later(60);
         assertThat(asked.requests).hasSize(1);
-        asked.order(OneTimeOrder.Kind.APPROVE, incident);
+        asked.approve(incident);
         assertThat(asked.requests).hasSize(2);
     }
 
@@ -69,10 +69,7 @@ class ApprovalTest {
     void anApprovalExpires() {
         var asked = needing(Action.REPLACE_INSTANCE);
         asked.node("d1", NodeState.DOWN);
-        asked.order(OneTimeOrder.Kind.APPROVE, asked.last().incident())
-                .node("d2", NodeState.SUSPECT)
-                .later(1_801)
-                .node("d2", NodeState.UP);
+        asked.approve(asked.last().incident()).node("d2", NodeState.SUSPECT).later(1_801).node("d2", NodeState.UP);
         assertThat(asked.requests).isEmpty();
         assertThat(asked.last().decidedBy()).contains(GateName.APPROVAL);
     }
@@ -93,13 +90,14 @@ class ApprovalTest {
                         .singleElement()
                         .satisfies(gate -> assertThat(CommandLine.of(gate.remedies()))
                                 .isEqualTo("evenkeel approve " + waits.incident() + " search --reason TEXT")));
-        asked.order(OneTimeOrder.Kind.APPROVE, asked.last().incident()).later(600);
+        asked.approve(asked.last().incident()).later(600);
         assertThat(asked.requests).singleElement()
                 .satisfies(request -> assertThat(request.serialKey()).isEqualTo("search"));
     }
 
     private static StandingOrder hold(Instant now) {
-        return new StandingOrder(StandingOrder.Kind.HOLD, "primary", "alex", "looking", now, Instant.MAX);
+        return new StandingOrder.Hold(new StandingOrder.Terms("1", "primary", "alex", "looking", now, Expiry.NEVER),
+                false);
     }
 
     private static DecisionWorld needing(Action action) {

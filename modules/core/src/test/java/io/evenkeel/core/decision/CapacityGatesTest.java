@@ -26,7 +26,6 @@ import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.facts.ScalingInstance.Machine;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
-import io.evenkeel.core.order.OneTimeOrder;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -89,7 +88,7 @@ class CapacityGatesTest {
         var decision = dead("d1");
         assertThat(decision.decidedBy()).contains(GateName.CAPACITY);
         assertThat(decision.reason()).contains("3 of 4 in service", "no capacity in us-east-1a");
-        world.order(OneTimeOrder.Kind.APPROVE, decision.incident());
+        world.approve(decision.incident());
         assertThat(world.requests).hasSize(1);
         assertThat(world.requests.getFirst().command()).hasFieldOrPropertyWithValue("overridden", GateName.CAPACITY);
     }
@@ -98,7 +97,7 @@ class CapacityGatesTest {
     void anApprovalFromBeforeTheGroupFailedToLaunchOverridesNothing() {
         world.node("d1", NodeState.DOWN);
         seen(world);
-        world.order(OneTimeOrder.Kind.APPROVE, world.last().incident());
+        world.approve(world.last().incident());
         group = group.with("i-d3", ScalingInstance.inService("z1"), 4);
         assertThat(after(ACT_AFTER).decidedBy()).contains(GateName.CAPACITY);
         assertThat(world.requests).isEmpty();

@@ -22,7 +22,7 @@ import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
-import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
 import java.util.List;
@@ -158,13 +158,14 @@ class DecisionRulesTest {
     }
 
     @Test
-    void anOverdueReplacementBlocksUntilAPersonHoldsAndReleasesTheCluster() {
+    void anOverdueReplacementBlocksUntilAPersonResumesTheCluster() {
         world.node("d1", NodeState.DOWN).later(60);
         world.outcome(world.requests.getFirst(), Status.SUCCEEDED).node("d1", NodeState.RETIRED).later(15 * 60);
         world.node("d2", NodeState.DOWN).node("d3", NodeState.UP).later(60);
         assertThat(world.requests).hasSize(1);
         assertThat(world.last().reason()).contains("in-flight", "overdue");
-        world.hold("primary").release("primary").later(60);
+        assertThat(world.hold("primary").release("primary").later(60).requests).hasSize(1);
+        world.resume("primary").later(60);
         assertThat(world.requests).hasSize(2);
     }
 
@@ -173,7 +174,7 @@ class DecisionRulesTest {
         world.node("d1", NodeState.DOWN).later(60);
         world.outcome(world.requests.getFirst(), Status.SUCCEEDED).node("d1", NodeState.RETIRED).later(15 * 60);
         world.node("d2", NodeState.DOWN).node("d3", NodeState.UP).set(StandingOrder.Kind.SILENCE, "primary").later(60);
-        world.apply(new DecisionInput.StandingOrderReleased(StandingOrder.key(StandingOrder.Kind.SILENCE, "primary")))
+        world.apply(new DecisionInput.StandingOrderReleased(OrderKeys.of(StandingOrder.Kind.SILENCE, "primary", "1")))
                 .later(60);
         assertThat(world.requests).hasSize(1);
     }
@@ -418,7 +419,7 @@ class DecisionRulesTest {
         assertThat(world.requests).hasSize(requests);
         assertThat(world.last().verdict()).isEqualTo(Verdict.REFUSE);
         assertThat(world.last().reason()).contains("60 min", "POSTPONED");
-        world.order(OneTimeOrder.Kind.APPROVE, world.last().incident());
+        world.approve(world.last().incident());
         assertThat(world.requests).hasSize(requests + 1);
         postponeFor(1_800);
         world.later(60);

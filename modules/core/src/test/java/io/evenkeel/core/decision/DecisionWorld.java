@@ -21,6 +21,7 @@ import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.Cause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
@@ -30,8 +31,10 @@ import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.order.Expiry;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OperationOptions;
+import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.FailureReason;
 import java.time.Duration;
@@ -40,6 +43,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Two clusters and a service. Applies inputs to the rules and keeps the outputs. */
 public final class DecisionWorld {
@@ -53,7 +57,7 @@ public final class DecisionWorld {
     final List<Decision> decisions = new ArrayList<>();
     final List<ActionRequest> requests = new ArrayList<>();
     final List<FailoverTransition> moves = new ArrayList<>();
-    final List<StandingOrder> raised = new ArrayList<>();
+
     private final Map<String, NodeState> states = new HashMap<>();
     private final Map<ClusterId, ClusterState> clusterStates = new HashMap<>();
     private long version = 1;
@@ -110,7 +114,7 @@ public final class DecisionWorld {
                 case DecisionOutput.Decided(var decision) -> decisions.add(decision);
                 case DecisionOutput.Requested(var request) -> requests.add(request);
                 case DecisionOutput.ServiceChanged(var move) -> moves.add(move);
-                case DecisionOutput.StandingOrderRaised(var order) -> raised.add(order);
+
             }
         }
         return this;
@@ -158,19 +162,30 @@ public final class DecisionWorld {
     }
 
     DecisionWorld set(StandingOrder.Kind kind, String subject) {
-        return apply(new DecisionInput.StandingOrderSet(
-                new StandingOrder(kind, subject, "alex", "deploy", now, now.plus(Duration.ofHours(1)))));
+        return apply(new DecisionInput.StandingOrderSet(kind.with(new StandingOrder.Terms("1", subject, "alex",
+                "deploy", now, new Expiry.At(now.plus(Duration.ofHours(1)))))));
     }
 
-    DecisionWorld order(OneTimeOrder.Kind kind, String incident) {
-        return apply(new DecisionInput.OneTimeOrderGiven(someOrder(kind, incident)));
+    DecisionWorld holdAndSilence(String subject) {
+        return apply(new DecisionInput.StandingOrderSet(new StandingOrder.Hold(new StandingOrder.Terms("1", subject,
+                "alex", "deploy", now, new Expiry.At(now.plus(Duration.ofHours(1)))), true)));
+    }
+
+    DecisionWorld approve(String incident) {
+        return apply(new DecisionInput.OneTimeOrderGiven(approval(incident)));
+    }
+
+    DecisionWorld acknowledge(String incident) {
+        return apply(new DecisionInput.OneTimeOrderGiven(
+                OneTimeOrder.acknowledgement("order-" + version++, incident, "alex", "looked", now)));
     }
 
     /** With a new id each time. */
-    OneTimeOrder someOrder(OneTimeOrder.Kind kind, String incident) {
+    OneTimeOrder approval(String incident) {
         String of = incident.substring(0, incident.indexOf('@'));
-        return new OneTimeOrder("order-" + version++, kind, incident, of.contains("/") ? of : SERVICE.value(), "alex",
-                "looked", now, now.plusSeconds(1_800), 0);
+        return new OneTimeOrder("order-" + version++,
+                new Instruction.Approve(incident, of.contains("/") ? of : SERVICE.value(), null), "alex", "looked", now,
+                now.plusSeconds(1_800));
     }
 
     DecisionWorld resume(String subject) {
@@ -212,12 +227,11 @@ public final class DecisionWorld {
     }
 
     DecisionWorld hold(String subject) {
-        return apply(new DecisionInput.StandingOrderSet(new StandingOrder(StandingOrder.Kind.HOLD, subject, "alex",
-                "deploy", now, now.plus(Duration.ofHours(1)))));
+        return set(StandingOrder.Kind.HOLD, subject);
     }
 
     DecisionWorld release(String subject) {
-        return apply(new DecisionInput.StandingOrderReleased(StandingOrder.key(StandingOrder.Kind.HOLD, subject)));
+        return apply(new DecisionInput.StandingOrderReleased(OrderKeys.of(StandingOrder.Kind.HOLD, subject, "1")));
     }
 
     /** The newest decision, which must be a verdict. */
@@ -243,11 +257,24 @@ public final class DecisionWorld {
         return decisions.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    /** Orders an operation that may take two minutes to prepare. */
-    OneTimeOrder operate(OneTimeOrder.Kind kind, String subject, String target, GateName... forced) {
+    OneTimeOrder switchTo(String service, String to, GateName... forced) {
+        return operate(service,
+                incident -> new Instruction.Switch(incident, service, to, List.of(forced), Duration.ofMinutes(2)));
+    }
+
+    OneTimeOrder unblock(String service) {
+        return operate(service, incident -> new Instruction.Unblock(incident, service));
+    }
+
+    OneTimeOrder replace(String node, String instance, GateName... forced) {
+        return operate(node,
+                incident -> new Instruction.Replace(incident, node, instance, List.of(forced), Duration.ofMinutes(2)));
+    }
+
+    private OneTimeOrder operate(String subject, Function<String, Instruction.Start> inIncident) {
         later(1);
-        var options = new OperationOptions(target, List.of(forced), Duration.ofMinutes(2));
-        var order = OneTimeOrder.operation("order-" + version++, kind, subject, options, "alex", "planned", now);
+        var order = OneTimeOrder.operation("order-" + version++,
+                inIncident.apply(new IncidentId(subject, now).toString()), "alex", "planned", now);
         apply(new DecisionInput.OneTimeOrderGiven(order));
         return order;
     }

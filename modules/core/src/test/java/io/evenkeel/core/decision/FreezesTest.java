@@ -4,11 +4,11 @@ import static io.evenkeel.core.decision.DecisionWorld.POLICY;
 import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.event.Verdict;
@@ -18,7 +18,6 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.Voters;
-import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -116,6 +115,10 @@ class FreezesTest {
     }
 
     private DecisionWorld braked() {
+        return withBrake().node("d1", NodeState.DOWN).later(60).node(STANDBY, "z9", "e1", NodeState.DOWN).later(60);
+    }
+
+    private DecisionWorld withBrake() {
         var braked = new DecisionWorld(POLICY.withArmed(true)
                 .with(POLICY.safety()
                         .with(new SafetyPolicy.Limits(100, 100, 100))
@@ -123,41 +126,46 @@ class FreezesTest {
         for (String name : List.of("e1", "e2", "e3", "e4", "e5")) {
             braked.node(STANDBY, "z9", name, NodeState.UP);
         }
-        return braked.node("d1", NodeState.DOWN).later(60).node(STANDBY, "z9", "e1", NodeState.DOWN).later(60);
+        return braked;
+    }
+
+    private static List<Decision> trips(DecisionWorld world) {
+        return world.decisions.stream().filter(decision -> decision.reason().startsWith("brake tripped")).toList();
     }
 
     @Test
-    void theBrakeStopsReplacementsUntilANamedPersonReleasesIt() {
+    void theBrakeStopsReplacementsUntilAPersonResumes() {
         var braked = braked();
         assertThat(braked.requests).hasSize(1);
-        assertThat(braked.raised).singleElement().satisfies(brake -> {
-            assertThat(brake.key()).isEqualTo("brake/*");
-            assertThat(brake.by()).isEqualTo(StandingOrder.ITSELF);
-            assertThat(brake.activeAt(Instant.MAX.minusSeconds(1))).isTrue();
-        });
-        braked.later(100_000);
-        braked.apply(new DecisionInput.StandingOrderReleased("brake/*")).later(1);
-        assertThat(braked.requests).as("a tombstone does not name a person").hasSize(1);
+        assertThat(trips(braked)).singleElement()
+                .extracting(Decision::reason)
+                .asString()
+                .endsWith("evenkeel resume '*' --reason TEXT");
+        braked.later(100_000).hold("*").release("*").resume("standby").later(600);
+        assertThat(braked.requests).as("neither time, a release nor the resumption of one cluster ends it").hasSize(1);
         assertThat(braked.last().decidedBy()).contains(GateName.BRAKE);
-        braked.apply(new DecisionInput.StandingOrderSet(StandingOrder.brakeRelease("ann", "looked", braked.now)))
-                .later(60);
-        assertThat(braked.requests).hasSize(2);
+        assertThat(braked.resume("*").later(59).requests).hasSize(1);
+        assertThat(braked.later(1).requests).hasSize(2);
         assertThat(braked.published(Stop.class)).anyMatch(
-                stop -> stop.status() == Stop.Status.ENDED && stop.reason().equals("brake released by ann: looked"));
+                stop -> stop.status() == Stop.Status.ENDED && stop.reason().equals("resumed by alex: looked"));
     }
 
     @Test
-    void theBrakeRestartsItsCountAfterARelease() {
-        var braked = braked();
-        braked.apply(new DecisionInput.StandingOrderSet(StandingOrder.brakeRelease("ann", "looked", braked.now)))
-                .later(60);
+    void resumingABrakeThatHasNotTrippedLeavesItsCount() {
+        var braked = withBrake().node("d1", NodeState.DOWN).later(60).later(1).resume("*");
+        assertThat(trips(braked.node(STANDBY, "z9", "e1", NodeState.DOWN).later(60))).hasSize(1);
+    }
+
+    @Test
+    void theBrakeRestartsItsCountWhenAPersonResumes() {
+        var braked = braked().resume("*").later(60);
         assertThat(braked.requests).hasSize(2);
         var third = new ClusterId("third");
         braked.cluster(third, ClusterState.HEALTHY);
         List.of("m1", "m2", "m3", "f1", "f2", "f3", "f4", "f5")
                 .forEach(name -> braked.node(third, "z8", name, NodeState.UP));
         braked.node(third, "z8", "f1", NodeState.DOWN).later(60);
-        assertThat(braked.raised).as("the second since its release").hasSize(2);
+        assertThat(trips(braked)).as("the second since the resumption").hasSize(2);
     }
 
     @Test
@@ -167,19 +175,10 @@ class FreezesTest {
     }
 
     @Test
-    void aPersonsBrakeStopsFailoversAlsoAfterTheBrakeHasTripped() {
-        var braked = braked().set(StandingOrder.Kind.BRAKE, StandingOrder.EVERYTHING);
-        braked.apply(new DecisionInput.StandingOrderSet(braked.raised.getFirst()));
+    void aHoldOfEverythingStopsFailoversAlsoAfterTheBrakeHasTripped() {
+        var braked = braked().hold("*");
         assertThat(braked.cluster(PRIMARY, ClusterState.FAILED).later(1).requests).hasSize(1);
-        assertThat(braked.last().decidedBy()).contains(GateName.BRAKE);
-    }
-
-    @Test
-    void aReleaseOfTheBrakeMustNameAPerson() {
-        assertThatThrownBy(() -> StandingOrder.brakeRelease(" ", "", world.now))
-                .hasMessageContaining("name the person");
-        assertThatThrownBy(() -> StandingOrder.brakeRelease(StandingOrder.ITSELF, "", world.now))
-                .hasMessageContaining("name the person");
+        assertThat(braked.last().decidedBy()).contains(GateName.HOLD);
     }
 
     @Test
@@ -191,7 +190,7 @@ class FreezesTest {
             retried.outcome(retried.requests.getLast(), io.evenkeel.core.action.ActionOutcome.Status.FAILED).later(30);
         }
         assertThat(retried.requests).hasSize(3);
-        assertThat(retried.raised).isEmpty();
+        assertThat(trips(retried)).isEmpty();
     }
 
     @Test
@@ -211,7 +210,9 @@ class FreezesTest {
         assertThat(world.requests).as("of the other cluster").hasSize(1);
         world.node("d1", NodeState.UP).node("d2", NodeState.DOWN).later(60);
         assertThat(world.requests).as("isolated").hasSize(1);
-        world.release("primary").later(60);
+        assertThat(world.hold("primary").release("primary").later(60).requests).as("a release ends only holds")
+                .hasSize(1);
+        world.resume("primary").later(60);
         assertThat(world.requests).hasSize(2);
         assertThat(world.published(Stop.class).getLast().status()).isEqualTo(Stop.Status.ENDED);
     }
@@ -226,7 +227,7 @@ class FreezesTest {
     }
 
     @Test
-    void aRuleErrorOfHealthIsolatesTheClusterUntilItsRelease() {
+    void aRuleErrorOfHealthIsolatesTheClusterUntilAPersonResumes() {
         var thrown = ruleError(8);
         world.node("d1", NodeState.DOWN).apply(thrown).later(60);
         assertThat(world.published(Stop.class)).singleElement().satisfies(isolated -> {
@@ -235,9 +236,9 @@ class FreezesTest {
                     .contains("NullPointerException");
         });
         world.cluster(PRIMARY, ClusterState.HEALTHY).later(60);
-        assertThat(world.requests).as("healthy again, but not released").isEmpty();
+        assertThat(world.requests).as("healthy again, but not resumed").isEmpty();
         assertThat(world.last().decidedBy()).contains(GateName.RULE_ERROR);
-        world.release("primary").apply(thrown).later(1);
+        world.resume("primary").apply(thrown).later(1);
         assertThat(world.requests).as("a repeated transition isolates nothing").hasSize(1);
     }
 

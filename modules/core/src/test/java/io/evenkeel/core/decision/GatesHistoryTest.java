@@ -20,8 +20,6 @@ import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,7 +61,7 @@ class GatesHistoryTest {
     private final Set<ClusterId> isolated = new HashSet<>();
     private final List<ActionRequest> refused = new ArrayList<>();
     private final StormBook storms = new StormBook(world);
-    private Instant brakeReleasedAt = Instant.EPOCH;
+    private Instant brakeResumedAt = Instant.EPOCH;
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 5, 8, 13, 21, 34})
@@ -135,7 +133,9 @@ class GatesHistoryTest {
             storms.node(cluster, zone(i), "n" + i, falls ? NodeState.DOWN : NodeState.UP);
         }
         if (random.nextInt(4) != 0) {
-            storms.resume(cluster);
+            if (storms.resume(cluster)) {
+                isolated.remove(cluster);
+            }
         }
         world.later(61);
     }
@@ -181,7 +181,7 @@ class GatesHistoryTest {
         if (!waiting.isEmpty()) {
             var incident = waiting.get(random.nextInt(waiting.size())).incident();
             approvals.put(incident, world.now.plusSeconds(1_800));
-            world.order(OneTimeOrder.Kind.APPROVE, incident);
+            world.approve(incident);
         }
     }
 
@@ -207,21 +207,29 @@ class GatesHistoryTest {
         switch (random.nextInt(10)) {
             case 0 -> world.hold(cluster.value());
             case 1, 2 -> {
-                isolated.remove(cluster);
                 world.release(cluster.value());
+                if (isolated.remove(cluster) && !storms.resume(cluster)) {
+                    world.resume(cluster.value());
+                }
             }
             case 3 -> {
                 isolated.add(cluster);
                 world.apply(new DecisionInput.RuleFailed(cluster, "boom"));
             }
             case 4, 5 -> {
-                brakeReleasedAt = world.now;
-                world.apply(new DecisionInput.StandingOrderSet(StandingOrder.brakeRelease("ann", "looked", world.now)));
+                if (isBraked()) {
+                    brakeResumedAt = world.now;
+                }
+                world.resume("*");
             }
-            case 6 -> world.apply(new DecisionInput.StandingOrderReleased("brake/*"));
+            case 6 -> world.release("*");
             case 7 -> world.cluster(cluster, random.nextBoolean() ? ClusterState.UNKNOWN : ClusterState.DEGRADED);
             default -> world.cluster(cluster, ClusterState.HEALTHY);
         }
+    }
+
+    private boolean isBraked() {
+        return world.decisions.stream().filter(decision -> decision.subject().equals("*/brake")).count() % 2 == 1;
     }
 
     private void isAllowed(ActionRequest request) {
@@ -236,9 +244,8 @@ class GatesHistoryTest {
         limits(request, replace);
         storms.isAllowed(replace.node());
         facts(replace);
-        var since = brakeReleasedAt.isAfter(world.now.minusSeconds(1_800))
-                ? brakeReleasedAt
-                : world.now.minusSeconds(1_800);
+        var since =
+                brakeResumedAt.isAfter(world.now.minusSeconds(1_800)) ? brakeResumedAt : world.now.minusSeconds(1_800);
         assertThat(counted().stream()
                 .filter(other -> other.issuedAt().isAfter(since))
                 .map(ActionRequest::incident)

@@ -28,7 +28,6 @@ import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.policy.Consequence;
-import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.FailureReason;
 import java.time.Duration;
@@ -63,11 +62,11 @@ class GatesTest {
     void aReplacementAsksAllGatesInTheirOrder() {
         world.node("d1", NodeState.DOWN).later(60);
         assertThat(world.last().gates()).extracting(answer -> answer.gate().label())
-                .containsExactly("rule-error", "brake", "hold", "maintenance", "evidence", "failure-class", "votes",
-                        "input-lag", "role", "group", "master-quorum", "zone", "storm", "cluster-state",
-                        "other-data-nodes", "in-flight", "at-once", "per-zone", "per-hour", "foreign-operation",
-                        "membership", "voting-configuration", "instance", "capacity", "last-copy", "allocation",
-                        "disk-headroom", "attempts", "act-after", "block-period", "approval", "disarm", "armed");
+                .containsExactly("rule-error", "brake", "hold", "evidence", "failure-class", "votes", "input-lag",
+                        "role", "group", "master-quorum", "zone", "storm", "cluster-state", "other-data-nodes",
+                        "in-flight", "at-once", "per-zone", "per-hour", "foreign-operation", "membership",
+                        "voting-configuration", "instance", "capacity", "last-copy", "allocation", "disk-headroom",
+                        "attempts", "act-after", "block-period", "approval", "disarm", "armed");
         assertThat(world.last().gates()).allMatch(GateAnswer::isYes);
     }
 
@@ -75,9 +74,9 @@ class GatesTest {
     void aFailoverAsksAllGatesInTheirOrder() {
         world.cluster(PRIMARY, ClusterState.FAILED);
         assertThat(world.last().gates()).extracting(answer -> answer.gate().label())
-                .containsExactly("rule-error", "brake", "hold", "maintenance", "evidence", "votes", "witness",
-                        "input-lag", "latch", "standby", "catch-up", "follower", "attempts", "fail-over-after",
-                        "cool-down", "approval", "disarm", "armed");
+                .containsExactly("rule-error", "hold", "evidence", "votes", "witness", "input-lag", "latch", "standby",
+                        "catch-up", "follower", "attempts", "fail-over-after", "cool-down", "approval", "disarm",
+                        "armed");
     }
 
     @Test
@@ -167,10 +166,10 @@ class GatesTest {
     }
 
     @Test
-    void maintenanceOfAServiceStopsItsFailover() {
-        world.set(StandingOrder.Kind.MAINTENANCE, "search").cluster(PRIMARY, ClusterState.FAILED).later(600);
+    void aSilencingHoldOfAServiceStopsItsFailover() {
+        world.holdAndSilence("search").cluster(PRIMARY, ClusterState.FAILED).later(600);
         assertThat(world.requests).isEmpty();
-        assertThat(world.last().decidedBy()).contains(GateName.MAINTENANCE);
+        assertThat(world.last().decidedBy()).contains(GateName.HOLD);
     }
 
     @Test
@@ -292,10 +291,10 @@ class GatesTest {
     }
 
     @Test
-    void maintenanceOfTheNodeAloneStopsItsReplacement() {
-        world.set(StandingOrder.Kind.MAINTENANCE, "primary/d1").node("d1", NodeState.DOWN).later(600);
+    void aSilencingHoldOfTheNodeAloneStopsItsReplacement() {
+        world.holdAndSilence("primary/d1").node("d1", NodeState.DOWN).later(600);
         assertThat(world.requests).isEmpty();
-        assertThat(world.last().decidedBy()).contains(GateName.MAINTENANCE);
+        assertThat(world.last().decidedBy()).contains(GateName.HOLD);
     }
 
     @Test
@@ -317,9 +316,7 @@ class GatesTest {
 
         var resumed = with(safety().withBlockPeriod(Duration.ofMinutes(10)));
         replaceOne(resumed);
-        resumed.order(OneTimeOrder.Kind.ACKNOWLEDGE, resumed.requests.getFirst().incident())
-                .node("d2", NodeState.DOWN)
-                .later(60);
+        resumed.acknowledge(resumed.requests.getFirst().incident()).node("d2", NodeState.DOWN).later(60);
         assertThat(resumed.requests).as("an acknowledgement starts nothing").hasSize(1);
         assertThat(resumed.resume("primary").requests).hasSize(2);
     }

@@ -8,15 +8,17 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.Member;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.decision.event.ActionVerdict;
+import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.Verdict;
+import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
-import io.evenkeel.core.order.OneTimeOrder;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -72,7 +74,7 @@ class OrderedReplacementTest {
 
     private ActionVerdict replace(String node) {
         readFacts();
-        world.operate(OneTimeOrder.Kind.REPLACE, "primary/" + node, "i-" + node);
+        world.replace("primary/" + node, "i-" + node);
         return world.verdicts().getLast();
     }
 
@@ -148,7 +150,7 @@ class OrderedReplacementTest {
 
     @Test
     void factsAreRequiredAlthoughThePolicyMakesThemOptional() {
-        world.operate(OneTimeOrder.Kind.REPLACE, "primary/d1", "i-d1");
+        world.replace("primary/d1", "i-d1");
         assertThat(world.last().reason()).contains("no data");
         assertThat(world.requests).isEmpty();
     }
@@ -156,7 +158,7 @@ class OrderedReplacementTest {
     @Test
     void anOrderForAnEarlierInstanceOfTheNodeIsRefused() {
         readFacts();
-        world.operate(OneTimeOrder.Kind.REPLACE, "primary/d1", "i-earlier");
+        world.replace("primary/d1", "i-earlier");
         assertThat(world.last().decidedBy()).contains(GateName.INSTANCE);
     }
 
@@ -172,14 +174,32 @@ class OrderedReplacementTest {
         world.proceedTo(OperationStep.TERMINATING).later(900);
         lifecycleOfD1 = "Terminating:Wait";
         readFacts();
-        assertThat(world.hold("primary").release("primary").requested()).doesNotContain(REMOVAL);
+        assertThat(world.resume("primary").requested()).doesNotContain(REMOVAL);
     }
 
     @Test
-    void aCallWithoutAnOutcomeIsOverdueUntilAPersonReleasesIt() {
+    void aForcedHoldStopsNoStep() {
+        world.hold("primary");
+        replace("d1");
+        assertThat(world.last().verdict()).isEqualTo(Verdict.REFUSE);
+        world.replace("primary/d1", "i-d1", GateName.HOLD);
+        var call = world.proceedTo(OperationStep.MARKING_UNHEALTHY).requests.getLast();
+        assertThat(Gates.beforeTheCall(call, world.state.standingOrders().values(), world.now))
+                .allMatch(GateAnswer::isYes);
+    }
+
+    @Test
+    void nobodyForcesAHoldOfEverything() {
+        world.hold("*").replace("primary/d1", "i-d1", GateName.HOLD);
+        assertThat(world.last().decidedBy()).contains(GateName.HOLD);
+        assertThat(world.requests).isEmpty();
+    }
+
+    @Test
+    void aCallWithoutAnOutcomeIsOverdueUntilAPersonResumes() {
         replace("d1");
         assertThat(world.proceedTo(OperationStep.MARKING_UNHEALTHY).later(900).progress().status())
                 .isEqualTo(OperationProgress.Status.OVERDUE);
-        assertThat(world.hold("primary").release("primary").requested()).endsWith(REMOVAL);
+        assertThat(world.resume("primary").requested()).endsWith(REMOVAL);
     }
 }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationProgress;
@@ -54,7 +55,7 @@ class OrderedSwitchTest {
 
     private OneTimeOrder switchTo(ClusterId to, GateName... forced) {
         compare(5, 5);
-        return world.operate(OneTimeOrder.Kind.SWITCH, "search", to.value(), forced);
+        return world.switchTo("search", to.value(), forced);
     }
 
     private void clientsReach(ClusterId cluster) {
@@ -118,14 +119,13 @@ class OrderedSwitchTest {
     @Test
     void aPersonRemovesTheBlockOfTheOldSide() {
         moveToStandby();
-        world.operate(OneTimeOrder.Kind.UNBLOCK, "search", "");
+        world.unblock("search");
         assertThat(world.answer(Status.SUCCEEDED).requested()).endsWith(UNBLOCK_PRIMARY);
         assertThat(world.state.writeBlocks().values()).isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource({"BLOCKING_WRITES, HOLD", "BLOCKING_WRITES, BRAKE", "CATCHING_UP, HOLD", "CATCHING_UP, BRAKE",
-            "CATCHING_UP, DISARM"})
+    @CsvSource({"BLOCKING_WRITES, HOLD", "CATCHING_UP, HOLD", "CATCHING_UP, DISARM"})
     void anOrderEndsTheSwitchButNotItsCleanup(OperationStep step, StandingOrder.Kind kind) {
         switchTo(STANDBY);
         var overtaken = world.proceedTo(step).requests.getLast();
@@ -187,9 +187,9 @@ class OrderedSwitchTest {
     }
 
     @Test
-    void aDeadOldSideIsNeitherBlockedNorAwaitedAndMaintenanceDoesNotStopAPerson() {
-        world.set(StandingOrder.Kind.MAINTENANCE, "search").cluster(PRIMARY, ClusterState.FAILED);
-        switchTo(STANDBY);
+    void aDeadOldSideIsNeitherBlockedNorAwaited() {
+        world.holdAndSilence("search").cluster(PRIMARY, ClusterState.FAILED);
+        switchTo(STANDBY, GateName.HOLD);
         assertThat(world.requested()).containsExactly("fail search over from primary to standby");
         assertThat(world.decisions).anyMatch(decision -> decision.reason().contains("Writes may be lost"));
         assertThat(world.requests.getFirst().waives(GateName.EVIDENCE)).as("it must still be dead").isFalse();
@@ -219,7 +219,7 @@ class OrderedSwitchTest {
     @Test
     void aSideThatIsBehindIsRefusedWithItsNumbers() {
         compare(5, 3);
-        world.operate(OneTimeOrder.Kind.SWITCH, "search", "standby");
+        world.switchTo("search", "standby");
         assertThat(world.last().reason()).contains("catch-up", "3 of 5");
         assertThat(world.requests).isEmpty();
     }
@@ -227,7 +227,7 @@ class OrderedSwitchTest {
     @ParameterizedTest
     @CsvSource({"search, primary, LATCH", "search, other, SERVICE", "other, standby, SERVICE"})
     void anOrderWithAWrongTargetIsRefused(String service, String target, GateName gate) {
-        world.operate(OneTimeOrder.Kind.SWITCH, service, target);
+        world.switchTo(service, target);
         assertThat(world.last().decidedBy()).contains(gate);
         assertThat(world.requests).isEmpty();
     }
@@ -238,6 +238,18 @@ class OrderedSwitchTest {
         switchTo(STANDBY);
         assertThat(world.last().decidedBy()).contains(GateName.ARMED);
         assertThat(world.requests).isEmpty();
+    }
+
+    @Test
+    void nobodyForcesAHoldOfEverything() {
+        world.hold("*").hold("search");
+        switchTo(STANDBY, GateName.HOLD);
+        assertThat(world.last().decidedBy()).contains(GateName.HOLD);
+        assertThat(world.requests).isEmpty();
+        var mandate = new Mandate("alex", world.now, List.of(GateName.HOLD));
+        assertThat(world.state.standingOrders().values()).filteredOn(mandate::overrides)
+                .extracting(StandingOrder::subject)
+                .containsExactly("search");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.evenkeel.core.decision;
 import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static io.evenkeel.core.decision.DecisionWorld.T0;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.GateName;
@@ -10,6 +11,8 @@ import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.order.Expiry;
+import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import io.evenkeel.core.remedy.CommandLine;
@@ -28,21 +31,34 @@ class OrdersInForceTest {
     }
 
     private static StandingOrder order(String by, Kind kind, String subject, Instant now, Duration lasting) {
-        return new StandingOrder(by, kind, subject, by, "work", now,
-                lasting.isZero() ? Instant.MAX : now.plus(lasting));
+        return kind.with(new StandingOrder.Terms(by, subject, by, "work", now,
+                lasting.isZero() ? Expiry.NEVER : new Expiry.At(now.plus(lasting))));
     }
 
     private static DecisionWorld give(DecisionWorld world, String by, Kind kind, String subject) {
         return world.apply(new DecisionInput.StandingOrderSet(order(by, kind, subject, world.now, Duration.ZERO)));
     }
 
-    @ParameterizedTest
-    @CsvSource({"HOLD, HOLD", "MAINTENANCE, MAINTENANCE", "HOLD, MAINTENANCE"})
-    void aShortOrderOfSomebodyElseEndsNoLongOne(Kind anns, Kind bobs) {
-        var world = world(true);
-        world.apply(new DecisionInput.StandingOrderSet(order("ann", anns, "primary", world.now, Duration.ofHours(2))));
+    @Test
+    void aShortHoldOfEverythingEndsNoEndlessOne() {
+        var world = give(world(true), "ann", Kind.HOLD, "*");
         world.apply(
-                new DecisionInput.StandingOrderSet(order("bob", bobs, "primary", world.now, Duration.ofSeconds(25))));
+                new DecisionInput.StandingOrderSet(order("bob", Kind.HOLD, "*", world.now, Duration.ofSeconds(25))));
+        assertThat(world.node("d1", NodeState.DOWN).later(60).later(100_000).requests).isEmpty();
+    }
+
+    @Test
+    void theReleaseOfAHoldOfEverythingMustNameAPerson() {
+        assertThatThrownBy(() -> new HoldRelease("1", " ", "")).hasMessageContaining("name the person");
+    }
+
+    @Test
+    void aShortOrderOfSomebodyElseEndsNoLongOne() {
+        var world = world(true);
+        world.apply(
+                new DecisionInput.StandingOrderSet(order("ann", Kind.HOLD, "primary", world.now, Duration.ofHours(2))));
+        world.apply(new DecisionInput.StandingOrderSet(
+                order("bob", Kind.HOLD, "primary", world.now, Duration.ofSeconds(25))));
         world.node("d1", NodeState.DOWN).later(7_199);
         assertThat(world.requests).isEmpty();
         assertThat(world.last().reason()).contains("ann");
@@ -112,8 +128,8 @@ class OrdersInForceTest {
         world.cluster(PRIMARY, ClusterState.FAILED);
         assertThat(world.last().gates()).filteredOn(gate -> gate.gate() == GateName.HOLD)
                 .singleElement()
-                .satisfies(gate -> assertThat(CommandLine.of(gate.remedies()))
-                        .contains("evenkeel release search --id ann", "evenkeel release '*' --id bob"));
+                .satisfies(gate -> assertThat(CommandLine.of(gate.remedies())).contains(
+                        "evenkeel release search --id ann", "evenkeel release '*' --by NAME --reason TEXT --id bob"));
     }
 
     @Test
@@ -135,7 +151,7 @@ class OrdersInForceTest {
         assertThat(OrderScope.of(order("ann", Kind.HOLD, "search", T0, Duration.ZERO), clusters, services))
                 .isEqualTo(new OrderScope(List.of("search does not fail over"),
                         List.of("nodes of primary may still be replaced", "nodes of standby may still be replaced")));
-        assertThat(OrderScope.of(order("ann", Kind.MAINTENANCE, "primary/d1", T0, Duration.ZERO), clusters, services))
+        assertThat(OrderScope.of(order("ann", Kind.HOLD, "primary/d1", T0, Duration.ZERO), clusters, services))
                 .isEqualTo(new OrderScope(List.of("primary/d1 is not replaced"),
                         List.of("other nodes of primary may still be replaced", "search may still fail over")));
         assertThat(OrderScope.of(order("ann", Kind.DISARM, "primary/replace", T0, Duration.ZERO), clusters, services))

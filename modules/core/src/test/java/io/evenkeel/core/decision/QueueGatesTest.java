@@ -15,7 +15,6 @@ import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.QueueReading.Backlog;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.order.OneTimeOrder;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -138,16 +137,16 @@ class QueueGatesTest {
 
     @Test
     void deadLettersOfOneSideStopASwitchUnlessItIsForced() {
-        read(STANDBY, REJECTED).operate(OneTimeOrder.Kind.SWITCH, "search", "standby");
+        read(STANDBY, REJECTED).switchTo("search", "standby");
         assertThat(world.last().reason()).contains("is refused", "lacks 3 writes");
 
-        world.operate(OneTimeOrder.Kind.SWITCH, "search", "standby", GateName.CATCH_UP);
+        world.switchTo("search", "standby", GateName.CATCH_UP);
         assertThat(world.requested()).containsExactly("fail search over from primary to standby");
     }
 
     @Test
     void aPlannedSwitchWaitsForTheQueueAndBlocksNoWrite() {
-        read(STANDBY, behind(5)).operate(OneTimeOrder.Kind.SWITCH, "search", "standby");
+        read(STANDBY, behind(5)).switchTo("search", "standby");
 
         assertThat(world.proceedTo(OperationStep.AWAITING_CLIENTS).requested()).containsExactly(
                 "wait until standby has all writes of search", "fail search over from primary to standby");
@@ -156,7 +155,7 @@ class QueueGatesTest {
 
     @Test
     void aSwitchThatWaitsDoesNotKeepAFailoverWaiting() {
-        read(STANDBY, behind(5)).operate(OneTimeOrder.Kind.SWITCH, "search", "standby");
+        read(STANDBY, behind(5)).switchTo("search", "standby");
 
         world.cluster(PRIMARY, ClusterState.FAILED).later(1);
 

@@ -21,9 +21,9 @@ import io.evenkeel.core.decision.event.Steering;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
+import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -163,16 +163,15 @@ class RegionScenariosTest {
         assertMoved(world.minutes(15), 1);
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"HOLD", "MAINTENANCE", "BRAKE"})
-    void aStopKeepsTrafficOnADeadPrimary(Kind kind) {
-        assertMoved(new RegionWorld(TWO_REGIONS).order(kind, 60).begin(PRIMARY_DEAD).minutes(30), 0);
+    @Test
+    void aHoldKeepsTrafficOnADeadPrimary() {
+        assertMoved(new RegionWorld(TWO_REGIONS).order(Kind.HOLD, 60).begin(PRIMARY_DEAD).minutes(30), 0);
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"HOLD", "MAINTENANCE", "BRAKE", "DISARM"})
+    @EnumSource(names = {"HOLD", "DISARM"})
     void eachOrderThatStopsAFailoverSaysWhetherRoute53MayStillMoveTraffic(Kind kind) {
-        var order = new StandingOrder(kind, "*", "ann", "test", DecisionWorld.T0, Instant.MAX);
+        var order = kind.with(new StandingOrder.Terms("1", "*", "ann", "test", DecisionWorld.T0, Expiry.NEVER));
         for (boolean fallback : List.of(true, false)) {
             var service = new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY, null, Placement.UNKNOWN,
                     new MetricPolicy("us-west-2", MetricPolicy.PERIOD, fallback));

@@ -26,10 +26,12 @@ import io.evenkeel.core.health.ClusterHealth;
 import io.evenkeel.core.health.EvaluationTime;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.HealthOutput;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.order.Expiry;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OperationOptions;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ClusterView.Colour;
@@ -184,22 +186,25 @@ final class RegionWorld {
     }
 
     RegionWorld order(StandingOrder.Kind kind, int minutes) {
-        decide(new DecisionInput.StandingOrderSet(
-                new StandingOrder(kind, "*", "ann", "test", now, now.plus(Duration.ofMinutes(minutes)))));
+        decide(new DecisionInput.StandingOrderSet(kind.with(new StandingOrder.Terms("1", "*", "ann", "test", now,
+                new Expiry.At(now.plus(Duration.ofMinutes(minutes)))))));
         return this;
     }
 
     RegionWorld switchTo(ClusterId to) {
-        decide(new DecisionInput.OneTimeOrderGiven(
-                OneTimeOrder.operation("order-" + counter++, OneTimeOrder.Kind.SWITCH, search().service.id().value(),
-                        new OperationOptions(to.value(), List.of(), Duration.ofMinutes(2)), "ann", "test", now)));
+        String service = search().service.id().value();
+        decide(new DecisionInput.OneTimeOrderGiven(OneTimeOrder.operation("order-" + counter++,
+                new Instruction.Switch(new IncidentId(service, now).toString(), service, to.value(), List.of(),
+                        Duration.ofMinutes(2)),
+                "ann", "test", now)));
         return this;
     }
 
     RegionWorld approve() {
         var fault = state.failover(search().service.id(), search().service.primary()).orElseThrow();
-        decide(new DecisionInput.OneTimeOrderGiven(new OneTimeOrder("order-" + counter++, OneTimeOrder.Kind.APPROVE,
-                fault.incident(), fault.subject(), "ann", "test", now, now.plusSeconds(600), 0)));
+        decide(new DecisionInput.OneTimeOrderGiven(
+                new OneTimeOrder("order-" + counter++, new Instruction.Approve(fault.incident(), fault.subject(), null),
+                        "ann", "test", now, now.plusSeconds(600))));
         return this;
     }
 

@@ -8,7 +8,6 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.event.NodeState;
-import io.evenkeel.core.order.OneTimeOrder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +37,7 @@ class ResumedStormTest {
                 .map(Decision::incident)
                 .distinct()
                 .toList()
-                .forEach(incident -> world.order(OneTimeOrder.Kind.ACKNOWLEDGE, incident));
+                .forEach(incident -> world.acknowledge(incident));
         assertThat(world.later(3_600).requests).isEmpty();
         assertThat(world.decisions).hasSize(before);
     }

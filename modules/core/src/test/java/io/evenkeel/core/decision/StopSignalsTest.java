@@ -10,6 +10,8 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.gate.StopSignals;
+import io.evenkeel.core.order.Expiry;
+import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,9 +88,9 @@ class StopSignalsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"HOLD,primary,hold,hold", "MAINTENANCE,primary,maintenance,maintenance", "BRAKE,*,brake,brake",
-            "HOLD,search,,hold", "HOLD,standby,,hold", "SILENCE,primary,,", "ARM,*,,", "HOLD,other,,",
-            "HOLD,primary/data-1,hold,", "HOLD,primary/data-2,,", "HOLD,es-data,,"})
+    @CsvSource({"HOLD,primary,hold,hold", "HOLD,*,hold,hold", "HOLD,search,,hold", "HOLD,standby,,hold",
+            "SILENCE,primary,,", "ARM,*,,", "HOLD,other,,", "HOLD,primary/data-1,hold,", "HOLD,primary/data-2,,",
+            "HOLD,es-data,,"})
     void ordersStopWhatTheyCover(StandingOrder.Kind kind, String subject, String replaceGate, String failOverGate) {
         arrive(T0);
         signals.put(order(kind, subject, T0.plusSeconds(60)));
@@ -104,15 +106,15 @@ class StopSignalsTest {
     }
 
     @Test
-    void aTombstoneReleasesAHoldButNotABrake() {
+    void aTombstoneReleasesAHoldButNotOneOfEverything() {
         arrive(T0);
-        signals.put(order(StandingOrder.Kind.HOLD, "primary", Instant.MAX));
-        signals.release("hold/primary");
+        signals.put(order(StandingOrder.Kind.HOLD, "primary", T0.plusSeconds(60)));
+        signals.release("hold/primary#1");
         assertThat(signals.refusal(REPLACE, 0)).isEmpty();
-        signals.put(order(StandingOrder.Kind.BRAKE, StandingOrder.EVERYTHING, Instant.MAX));
-        signals.release("brake/*");
-        assertThat(gate(REPLACE)).hasValue("brake");
-        signals.put(StandingOrder.brakeRelease("ann", "test", T0));
+        signals.put(order(StandingOrder.Kind.HOLD, StandingOrder.EVERYTHING, T0.plusSeconds(60)));
+        signals.release("hold/*#1");
+        assertThat(gate(REPLACE)).hasValue("hold");
+        signals.put(new HoldRelease("1", "ann", "test"));
         assertThat(signals.refusal(REPLACE, 0)).isEmpty();
     }
 
@@ -152,12 +154,13 @@ class StopSignalsTest {
         unarmed.tick(T0);
         unarmed.ordersComplete(nanos);
         assertThat(unarmed.refusal(REPLACE, 0)).hasValueSatisfying(why -> assertThat(why).startsWith("armed: "));
-        unarmed.put(new StandingOrder(StandingOrder.Kind.ARM, "primary/replace", "ann", "test", T0, Instant.MAX));
+        unarmed.put(new StandingOrder.Arm(
+                new StandingOrder.Terms("1", "primary/replace", "ann", "test", T0, Expiry.NEVER)));
         assertThat(unarmed.refusal(REPLACE, 0)).isEmpty();
         assertThat(unarmed.refusal(failOver(7), 0)).isPresent();
     }
 
     private static StandingOrder order(StandingOrder.Kind kind, String subject, Instant until) {
-        return new StandingOrder(kind, subject, "ann", "test", T0, until);
+        return kind.with(new StandingOrder.Terms("1", subject, "ann", "test", T0, new Expiry.At(until)));
     }
 }

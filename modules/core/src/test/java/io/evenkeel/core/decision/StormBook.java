@@ -35,15 +35,17 @@ final class StormBook {
         world.node(cluster, zone, name, to);
     }
 
-    /** Resumes after the open storm, if there is one. */
-    void resume(ClusterId cluster) {
-        if (hasStorm(cluster)) {
+    /** Resumes after the open storm, and says whether there was one. */
+    boolean resume(ClusterId cluster) {
+        boolean hadStorm = hasStorm(cluster);
+        if (hadStorm) {
             var bad = new HashMap<>(states);
             bad.entrySet()
                     .removeIf(entry -> !entry.getKey().cluster().equals(cluster) || !BAD.contains(entry.getValue()));
             resumed.put(cluster, new HashSet<>(bad.keySet()));
             world.resume(cluster.value());
         }
+        return hadStorm;
     }
 
     private boolean hasStorm(ClusterId cluster) {

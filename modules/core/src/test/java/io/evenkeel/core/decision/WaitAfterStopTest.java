@@ -7,12 +7,11 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
-import io.evenkeel.core.order.StandingOrder.Kind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What happens during a hold or a maintenance does not count towards {@code actAfter}, which is a minute here. */
+/** What happens during a hold does not count towards {@code actAfter}, which is a minute here. */
 class WaitAfterStopTest {
 
     private final DecisionWorld world = new DecisionWorld(true);
@@ -23,13 +22,13 @@ class WaitAfterStopTest {
         world.hold(subject).node("d1", NodeState.DOWN).later(600).release(subject).later(59);
         assertThat(world.requests).isEmpty();
         assertThat(world.last().decidedBy()).contains(GateName.ACT_AFTER);
-        assertThat(world.last().reason()).contains("since the end of a hold, a maintenance or the brake");
+        assertThat(world.last().reason()).contains("since the end of a hold or of the brake");
         assertThat(world.later(1).requests).hasSize(1);
     }
 
     @Test
-    void aNodeThatBootsWhenAMaintenanceExpiresGetsItsTime() {
-        world.set(Kind.MAINTENANCE, "primary").node("d1", NodeState.DOWN).later(3_601).later(58);
+    void aNodeThatBootsWhenAHoldExpiresGetsItsTime() {
+        world.holdAndSilence("primary").node("d1", NodeState.DOWN).later(3_601).later(58);
         assertThat(world.requests).isEmpty();
         assertThat(world.later(1).requests).as("a minute after it expired").hasSize(1);
     }

@@ -35,6 +35,8 @@ import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.order.Expiry;
+import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.FailureReason;
 import java.time.Duration;
@@ -112,7 +114,7 @@ final class NightWorld {
                 }
                 case DecisionOutput.ServiceChanged(var move) ->
                     alert(new AlertInput.ServiceMoved(ServiceStatus.of(move)));
-                case DecisionOutput.StandingOrderRaised(var order) -> read(new DecisionInput.StandingOrderSet(order));
+
             }
         }
     }
@@ -181,14 +183,14 @@ final class NightWorld {
         return this;
     }
 
-    NightWorld order(StandingOrder.Kind kind, String subject, String until, String reason) {
-        read(new DecisionInput.StandingOrderSet(new StandingOrder(ORDER, kind, subject, "ann", reason, now,
-                MIDNIGHT.plusSeconds(LocalTime.parse(until).toSecondOfDay()))));
+    NightWorld hold(String subject, boolean silencing, String until, String reason) {
+        read(new DecisionInput.StandingOrderSet(new StandingOrder.Hold(new StandingOrder.Terms(ORDER, subject, "ann",
+                reason, now, new Expiry.At(MIDNIGHT.plusSeconds(LocalTime.parse(until).toSecondOfDay()))), silencing)));
         return this;
     }
 
-    NightWorld release(StandingOrder.Kind kind, String subject) {
-        read(new DecisionInput.StandingOrderReleased(StandingOrder.key(kind, subject) + "#" + ORDER));
+    NightWorld release(String subject) {
+        read(new DecisionInput.StandingOrderReleased(OrderKeys.of(StandingOrder.Kind.HOLD, subject, ORDER)));
         return this;
     }
 

@@ -8,7 +8,6 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.notification.Notification.Kind;
-import io.evenkeel.core.order.StandingOrder;
 import java.io.IOException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -87,7 +86,7 @@ class NightsTest {
 
     @Test
     void aHoldStopsTheFailover() throws IOException {
-        world.order(StandingOrder.Kind.HOLD, "search", "21:00", "index rebuild");
+        world.hold("search", false, "21:00", "index rebuild");
         dies(NightWorld.PRIMARY);
         world.at("21:02:00").succeeds().at("21:02:30").clientsReach(NightWorld.STANDBY).at("21:10:00");
         isAsWanted(1);
@@ -161,11 +160,11 @@ class NightsTest {
 
     @Test
     void aPlannedRestartIsQuiet() throws IOException {
-        world.order(StandingOrder.Kind.MAINTENANCE, "primary", "22:00", "new kernel");
+        world.hold("primary", true, "22:00", "new kernel");
         world.node("d1", NodeState.DOWN)
                 .node("m1", NodeState.DOWN)
                 .at("20:10:00")
-                .release(StandingOrder.Kind.MAINTENANCE, "primary")
+                .release("primary")
                 .at("20:10:30")
                 .node("d1", NodeState.RECOVERING)
                 .node("m1", NodeState.RECOVERING)
@@ -189,7 +188,7 @@ class NightsTest {
 
     @Test
     void aNodeThatRejoinsPagesNobody() throws IOException {
-        world.order(StandingOrder.Kind.HOLD, "primary/d1", "22:00", "new kernel");
+        world.hold("primary/d1", false, "22:00", "new kernel");
         restarts("d1", "20:00:00", "20:30:00", "20:30:20", "20:31:20");
         world.at("20:40:00");
         isAsWanted(11);

@@ -10,9 +10,9 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.notification.Notification.Kind;
+import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -346,8 +346,9 @@ class NotificationRulesTest {
     }
 
     @Test
-    void aMaintenanceOfAServiceExplainsNoDeadNode() {
-        var order = new StandingOrder(StandingOrder.Kind.MAINTENANCE, "search", "ann", "", world.now, Instant.MAX);
+    void aSilencingHoldOfAServiceExplainsNoDeadNode() {
+        var order = new StandingOrder.Hold(new StandingOrder.Terms("1", "search", "ann", "", world.now, Expiry.NEVER),
+                true);
         var alert = Alert.example(AlertName.NODE_DOWN, Severity.WARN, "primary").withLabel("service", "search");
 
         assertThat(Suppression.isExplained(alert, order)).isFalse();

@@ -9,7 +9,9 @@ import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
 import java.time.Instant;
@@ -114,17 +116,17 @@ final class NotificationWorld {
     }
 
     void silence(String subject, Duration lasting) {
-        apply(new DecisionInput.StandingOrderSet(
-                new StandingOrder(StandingOrder.Kind.SILENCE, subject, "ann", "new disks", now, now.plus(lasting))));
+        apply(new DecisionInput.StandingOrderSet(new StandingOrder.Silence(
+                new StandingOrder.Terms("1", subject, "ann", "new disks", now, new Expiry.At(now.plus(lasting))))));
     }
 
     void release(String subject) {
-        apply(new DecisionInput.StandingOrderReleased(StandingOrder.key(StandingOrder.Kind.SILENCE, subject)));
+        apply(new DecisionInput.StandingOrderReleased(OrderKeys.of(StandingOrder.Kind.SILENCE, subject, "1")));
     }
 
     void acknowledge(String incident) {
-        apply(new DecisionInput.OneTimeOrderGiven(new OneTimeOrder("o" + sent.size(), OneTimeOrder.Kind.ACKNOWLEDGE,
-                incident, "", "ann", "I look", now, now.plusSeconds(60), 0)));
+        apply(new DecisionInput.OneTimeOrderGiven(
+                OneTimeOrder.acknowledgement("o" + sent.size(), incident, "ann", "I look", now)));
     }
 
     void tick() {

@@ -29,6 +29,8 @@ import io.evenkeel.core.notification.NotificationInput;
 import io.evenkeel.core.notification.NotificationPolicy;
 import io.evenkeel.core.notification.NotificationRules;
 import io.evenkeel.core.notification.NotificationState;
+import io.evenkeel.core.order.Expiry;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.ClusterView;
@@ -220,9 +222,14 @@ class BrokenPartsTest {
 
     private static PartsUnderTest approvedForAnyVersion() {
         return decidesOn(real -> real instanceof DecisionInput.OneTimeOrderGiven(var order)
-                ? new DecisionInput.OneTimeOrderGiven(new OneTimeOrder(order.id(), order.kind(), order.incident(),
-                        order.subject(), order.by(), order.reason(), order.givenAt(), order.expiresAt(), 0))
-                : real);
+                && order.instruction() instanceof Instruction.Approve approval
+                        ? new DecisionInput.OneTimeOrderGiven(forAnyVersion(order, approval, order.expiresAt()))
+                        : real);
+    }
+
+    private static OneTimeOrder forAnyVersion(OneTimeOrder order, Instruction.Approve approval, Instant expiresAt) {
+        return new OneTimeOrder(order.id(), new Instruction.Approve(approval.incident(), approval.subject(), null),
+                order.by(), order.reason(), order.givenAt(), expiresAt);
     }
 
     private static final class ApprovedForever extends Decisions {
@@ -231,10 +238,9 @@ class BrokenPartsTest {
         @Override
         DecisionInput input(DecisionInput real) {
             if (real instanceof DecisionInput.OneTimeOrderGiven(var order)
-                    && order.kind() == OneTimeOrder.Kind.APPROVE) {
-                given.put("approve/" + order.incident() + "/" + order.subject(),
-                        new OneTimeOrder(order.id(), order.kind(), order.incident(), order.subject(), order.by(),
-                                order.reason(), order.givenAt(), Instant.MAX, 0));
+                    && order.instruction() instanceof Instruction.Approve approval) {
+                given.put("approve/" + approval.incident() + "/" + approval.subject(),
+                        forAnyVersion(order, approval, Instant.MAX));
             }
             return real;
         }
@@ -432,8 +438,7 @@ class BrokenPartsTest {
     }
 
     private static StandingOrder withoutExpiry(StandingOrder real) {
-        return new StandingOrder(real.id(), real.kind(), real.subject(), real.by(), real.reason(), real.setAt(),
-                Instant.MAX);
+        return real.withTimes(real.setAt(), Expiry.NEVER);
     }
 
     private static DecisionPolicy changed(DecisionPolicy real, boolean armed, Duration actAfter) {

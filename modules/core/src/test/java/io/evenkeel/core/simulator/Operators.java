@@ -9,9 +9,11 @@ import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.event.Verdict;
+import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.order.Expiry;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OperationOptions;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.simulator.WorldMode.Arming;
 import io.evenkeel.core.simulator.world.Chance;
@@ -22,15 +24,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
- * Operators: they set and release holds, maintenance, silences and brakes, arm and disarm, and approve or acknowledge
- * most actions that wait for them. The clocks of their hosts are up to five minutes wrong.
+ * Operators: they set and release holds and silences, arm and disarm, and approve or acknowledge most actions that wait
+ * for them. The clocks of their hosts are up to five minutes wrong.
  */
 final class Operators {
 
     private static final long MINUTE = 60_000;
     private static final long WRONG_CLOCK = 5 * MINUTE;
+    private static final Duration WITHIN = Duration.ofMinutes(2);
     private static final String NAME = "operator";
     private static final String REASON = "simulated";
     /** Subjects of decisions about zones begin with it. */
@@ -60,13 +64,13 @@ final class Operators {
         world.recurring(0.1 * subjects.size(),
                 () -> give(StandingOrder.Kind.HOLD, chance.oneOf(subjects), 60 * MINUTE));
         world.recurring(0.05 * subjects.size(),
-                () -> give(StandingOrder.Kind.MAINTENANCE, chance.oneOf(subjects), 60 * MINUTE));
+                () -> give(terms -> new StandingOrder.Hold(terms, true), chance.oneOf(subjects), 60 * MINUTE, true));
         world.recurring(0.05 * world.clusters().size(),
                 () -> give(StandingOrder.Kind.SILENCE, chance.oneOf(world.clusters()).id().value(), 60 * MINUTE));
         world.recurring(0.05 * world.clusters().size(), () -> give(StandingOrder.Kind.HOLD,
                 chance.oneOf(chance.oneOf(world.clusters()).nodes()).id().toString(), 60 * MINUTE));
         world.recurring(0.1, () -> give(StandingOrder.Kind.HOLD, StandingOrder.EVERYTHING, 60 * MINUTE));
-        world.recurring(0.1, () -> give(StandingOrder.Kind.BRAKE, StandingOrder.EVERYTHING, 60 * MINUTE));
+        world.recurring(0.1, () -> give(StandingOrder.Kind.HOLD::with, StandingOrder.EVERYTHING, 60 * MINUTE, false));
         if (mode.arming() == Arming.BY_OPERATORS) {
             var armed = new ArrayList<>(subjects);
             subjects.forEach(subject -> armed.addAll(List.of(subject + "/" + Action.REPLACE_INSTANCE.label(),
@@ -85,20 +89,25 @@ final class Operators {
         for (var service : world.services()) {
             String name = service.id().value();
             var sides = List.of(service.primary().id().value(), service.standby().id().value());
-            world.recurring(0.6, () -> operate(OneTimeOrder.Kind.SWITCH, name, chance.oneOf(sides)));
-            world.recurring(0.5, () -> operate(OneTimeOrder.Kind.UNBLOCK, name, ""));
+            world.recurring(0.6, () -> {
+                String to = chance.oneOf(sides);
+                operate(incident -> new Instruction.Switch(incident, name, to, List.of(), WITHIN), name);
+            });
+            world.recurring(0.5, () -> operate(incident -> new Instruction.Unblock(incident, name), name));
         }
         world.recurring(0.15 * world.clusters().size(), () -> {
             var node = chance.oneOf(chance.oneOf(world.clusters()).nodes());
-            operate(OneTimeOrder.Kind.REPLACE, node.id().toString(), node.instance());
+            String name = node.id().toString();
+            operate(incident -> new Instruction.Replace(incident, name, node.instance(), List.of(), WITHIN), name);
         });
     }
 
-    private void operate(OneTimeOrder.Kind kind, String subject, String target) {
-        var options = new OperationOptions(target, List.of(), Duration.ofMinutes(2));
-        var order = OneTimeOrder.operation("order-" + ++given, kind, subject, options, NAME, REASON, onAWrongClock())
+    private void operate(Function<String, Instruction.Start> inIncident, String subject) {
+        var sentAt = onAWrongClock();
+        var start = inIncident.apply(new IncidentId(subject, sentAt).toString());
+        var order = OneTimeOrder.operation("order-" + ++given, start, NAME, REASON, sentAt)
                 .appendedAt(world.timeline().instant());
-        world.timeline().note(NAME + " orders " + kind + " of " + subject + " " + target);
+        world.timeline().note(NAME + " orders " + start);
         orders.accept(order);
         if (chance.happens(0.2)) {
             world.timeline().in(chance.between(1_000, 2 * MINUTE), () -> orders.accept(order));
@@ -106,33 +115,23 @@ final class Operators {
     }
 
     private void give(StandingOrder.Kind kind, String subject, long longest) {
+        give(kind::with, subject, longest, true);
+    }
+
+    private void give(Function<StandingOrder.Terms, StandingOrder> kind, String subject, long longest,
+            boolean expires) {
         long lasts = chance.between(MINUTE, longest);
         var sentAt = onAWrongClock();
-        var order = kind == StandingOrder.Kind.BRAKE
-                ? new StandingOrder(kind, subject, NAME, REASON, sentAt, Instant.MAX)
-                : new StandingOrder("order-" + ++given, kind, subject, NAME, REASON, sentAt, sentAt.plusMillis(lasts));
+        var expiry = expires ? new Expiry.At(sentAt.plusMillis(lasts)) : Expiry.NEVER;
+        var order = kind.apply(new StandingOrder.Terms("order-" + ++given, subject, NAME, REASON, sentAt, expiry));
         actions.give(order);
-        if (kind == StandingOrder.Kind.BRAKE || chance.happens(0.7)) {
-            world.timeline().in(chance.between(MINUTE / 2, lasts), () -> release(order));
+        if (!expires || chance.happens(0.7)) {
+            world.timeline().in(chance.between(MINUTE / 2, lasts), () -> actions.release(order));
         }
     }
 
     private Instant onAWrongClock() {
         return Instant.ofEpochMilli(world.now() + chance.between(-WRONG_CLOCK, WRONG_CLOCK));
-    }
-
-    /** A brake is released by a record with a name, all others by a tombstone. */
-    private void release(StandingOrder order) {
-        if (order.kind() == StandingOrder.Kind.BRAKE) {
-            actions.give(StandingOrder.brakeRelease(NAME, REASON, world.timeline().instant()));
-        } else {
-            actions.release(order.key());
-        }
-    }
-
-    /** DECISION has set the brake itself. An operator releases it later. */
-    void stopped(StandingOrder brake) {
-        world.timeline().in(chance.between(MINUTE, 60 * MINUTE), () -> release(brake));
     }
 
     /** Most decisions that wait for an operator get an answer. */
@@ -142,10 +141,21 @@ final class Operators {
             if (chance.happens(0.8)) {
                 world.timeline().in(chance.between(5_000, 10 * MINUTE), () -> approve(verdict));
             }
+        } else if (decision instanceof Stop stop && stop.status() == Stop.Status.IMPOSED
+                && stop.cause().kind() == StopCause.Kind.BRAKE) {
+            world.timeline()
+                    .in(chance.between(MINUTE, 60 * MINUTE),
+                            () -> order(new Instruction.Resume(StandingOrder.EVERYTHING)));
+        } else if (decision instanceof OperationProgress progress
+                && progress.status() == OperationProgress.Status.OVERDUE
+                && progress.action() == Action.REPLACE_INSTANCE) {
+            world.timeline()
+                    .in(chance.between(MINUTE, 60 * MINUTE),
+                            () -> order(new Instruction.Resume(resumable(decision.subject()))));
         } else if (chance.happens(resumed(decision))) {
             world.timeline()
                     .in(chance.between(MINUTE / 2, 15 * MINUTE),
-                            () -> order(OneTimeOrder.Kind.RESUME, "", resumable(decision.subject()), 0));
+                            () -> order(new Instruction.Resume(resumable(decision.subject()))));
         }
     }
 
@@ -155,7 +165,7 @@ final class Operators {
                 && notification.kind() != Notification.Kind.RESOLVED && chance.happens(0.3)) {
             world.timeline()
                     .in(chance.between(MINUTE / 2, 15 * MINUTE),
-                            () -> order(OneTimeOrder.Kind.ACKNOWLEDGE, notification.incident(), "", 0));
+                            () -> order(new Instruction.Acknowledge(notification.incident())));
         }
     }
 
@@ -180,18 +190,16 @@ final class Operators {
     /** Approves the current version, any version, or by mistake the one before. */
     private void approve(ActionVerdict decision) {
         long current = Objects.requireNonNull(decision.transitionVersion());
-        int version = chance.below(10);
-        order(OneTimeOrder.Kind.APPROVE, decision.incident(), decision.subject(),
-                version < 2 ? current - 1 : version < 5 ? 0 : current);
+        int luck = chance.below(10);
+        long seen = luck < 2 ? current - 1 : current;
+        order(new Instruction.Approve(decision.incident(), decision.subject(), luck >= 2 && luck < 5 ? null : seen));
     }
 
-    private void order(OneTimeOrder.Kind kind, String incident, String subject, long version) {
+    private void order(Instruction instruction) {
         var sentAt = onAWrongClock();
-        var order = new OneTimeOrder("order-" + ++given, kind, incident, subject, NAME, REASON, sentAt,
-                sentAt.plusMillis(chance.between(MINUTE, 30 * MINUTE)), version).appendedAt(world.timeline().instant());
-        world.timeline()
-                .note(NAME + " gives " + kind + " of " + incident + subject + ", version " + version + ", until "
-                        + order.expiresAt());
+        var order = new OneTimeOrder("order-" + ++given, instruction, NAME, REASON, sentAt,
+                sentAt.plusMillis(chance.between(MINUTE, 30 * MINUTE))).appendedAt(world.timeline().instant());
+        world.timeline().note(NAME + " gives " + instruction + ", until " + order.expiresAt());
         orders.accept(order);
         if (chance.happens(0.1)) {
             world.timeline().in(chance.between(1_000, 10 * MINUTE), () -> orders.accept(order));

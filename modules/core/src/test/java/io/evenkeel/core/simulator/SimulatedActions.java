@@ -3,6 +3,9 @@ package io.evenkeel.core.simulator;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.decision.gate.StopSignals;
+import io.evenkeel.core.order.HoldRelease;
+import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.simulator.rule.PipelineEvent;
 import io.evenkeel.core.simulator.world.Cloud;
@@ -112,19 +115,25 @@ final class SimulatedActions {
     /** The broker sets the time of the record. */
     void give(StandingOrder given) {
         var order = given.appendedAt(world.timeline().instant());
-        world.timeline().note(order.by() + " sets " + order.key() + " until " + order.expiresAt());
+        world.timeline()
+                .note(order.by() + " sets " + order.key() + order.expiresAt().map(end -> " until " + end).orElse(""));
         standingOrders.put(order.key(), order);
         report(new PipelineEvent.StandingOrderSet(order));
         decision.copy("standing-orders", new DecisionInput.StandingOrderSet(order));
         processes.forEach(process -> process.receive(signals -> signals.put(order)));
     }
 
-    void release(String key) {
+    /** A hold of everything is released by a record with a name, all others by a tombstone. */
+    void release(StandingOrder order) {
+        String key = order.key();
         if (standingOrders.remove(key) != null) {
             world.timeline().note("released " + key);
             report(new PipelineEvent.StandingOrderReleased(key));
             decision.copy("standing-orders", new DecisionInput.StandingOrderReleased(key));
-            processes.forEach(process -> process.receive(signals -> signals.release(key)));
+            Consumer<StopSignals> record = OrderKeys.endsByTombstone(key)
+                    ? signals -> signals.release(key)
+                    : signals -> signals.put(new HoldRelease(order.id(), order.by(), order.reason()));
+            processes.forEach(process -> process.receive(record));
         }
     }
 

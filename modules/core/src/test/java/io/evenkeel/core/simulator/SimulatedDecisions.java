@@ -8,7 +8,6 @@ import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
-import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.simulator.rule.PipelineEvent;
 import io.evenkeel.core.simulator.world.World;
 import java.time.Instant;
@@ -51,9 +50,6 @@ final class SimulatedDecisions implements PipelineTask {
         void decided(Decision decision);
 
         void moved(ServiceStatus status);
-
-        /** DECISION has set the brake. */
-        void raised(StandingOrder order);
 
         /** A new record is on {@code decision-inputs}. */
         void appended();
@@ -173,7 +169,7 @@ final class SimulatedDecisions implements PipelineTask {
                 events.accept(new PipelineEvent.Requested(request));
                 outputs.requested(request);
             }
-            case DecisionOutput.StandingOrderRaised(var order) -> outputs.raised(order);
+
             case DecisionOutput.ServiceChanged(var transition) -> {
                 world.timeline().note(ServiceStatus.of(transition).describe());
                 events.accept(new PipelineEvent.ServiceMoved(transition));

@@ -8,7 +8,6 @@ import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.health.HealthInput;
-import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.simulator.rule.PipelineEvent;
 import io.evenkeel.core.simulator.rule.RuleContext;
@@ -107,12 +106,6 @@ public final class Simulation {
         @Override
         public void moved(ServiceStatus status) {
             alerts.read(new AlertInput.ServiceMoved(status));
-        }
-
-        @Override
-        public void raised(StandingOrder order) {
-            actions.give(order);
-            operators.stopped(order);
         }
 
         @Override

@@ -33,6 +33,7 @@ import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
 import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.probe.FailureReason;
@@ -138,8 +139,8 @@ final class Fleet {
     }
 
     Fleet hold(String subject) {
-        return apply(new DecisionInput.StandingOrderSet(new StandingOrder(StandingOrder.Kind.HOLD, subject, "alex",
-                "upgrade", now, now.plus(Duration.ofHours(4)))));
+        return apply(new DecisionInput.StandingOrderSet(new StandingOrder.Hold(new StandingOrder.Terms("1", subject,
+                "alex", "upgrade", now, new Expiry.At(now.plus(Duration.ofHours(4)))), false)));
     }
 
     /** The members that the elected master of the primary lists. */

@@ -5,7 +5,7 @@ import io.evenkeel.admin.OrderDraft;
 import io.evenkeel.admin.OrderRefusedException;
 import io.evenkeel.admin.Orders;
 import io.evenkeel.admin.Preview;
-import io.evenkeel.admin.status.Overview;
+import io.evenkeel.admin.status.OrderRow;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.order.DurationLimits;
 import io.evenkeel.core.order.StandingOrder;
@@ -26,12 +26,7 @@ record OrderEndpoints(Orders orders) {
 
     List<Route> routes() {
         return List.of(act("POST", "holds", Keys.of("subject", "reason", "for"), this::hold),
-                act("DELETE", "holds", Keys.of("subject").withOptional("id"),
-                        (call, given) -> release(StandingOrder.Kind.HOLD, call, given)),
-                act("DELETE", "maintenance", Keys.of("subject").withOptional("id"),
-                        (call, given) -> release(StandingOrder.Kind.MAINTENANCE, call, given)),
-                act("POST", "brake", Keys.of("reason"), this::brake),
-                act("POST", "brake/release", Keys.of("reason"), this::releaseBrake),
+                act("DELETE", "holds", Keys.of("subject").withOptional("id", "reason"), this::release),
                 Route.get("approvals/preview", Keys.of("incident", "subject"),
                         (_, given) -> ApiResponse.of(200, Preview.ofApproval(decision(given)))),
                 act("POST", "approvals", Keys.of("incident", "subject", "version", "reason").withOptional("for"),
@@ -57,22 +52,19 @@ record OrderEndpoints(Orders orders) {
     }
 
     private ApiResponse hold(ApiRequest call, Given given) throws InterruptedException {
-        var order = orders.hold(given.text("subject"), duration(given, "for", ""), author(call, given));
-        return ApiResponse.of(201, Overview.Order.of(order));
+        var lasting = given.text("for").equals(DurationLimits.FOREVER) ? null : duration(given, "for", "");
+        return ApiResponse.of(201,
+                OrderRow.of(orders.hold(given.text("subject"), lasting, false, author(call, given))));
     }
 
-    private ApiResponse release(StandingOrder.Kind kind, ApiRequest call, Given given) throws InterruptedException {
-        var released = orders.release(kind, given.text("subject"), call.caller().name(), given.text("id", ""));
-        return ApiResponse.of(200, released.ended().stream().map(Overview.Order::of).toList());
-    }
-
-    private ApiResponse brake(ApiRequest call, Given given) throws InterruptedException {
-        return ApiResponse.of(201, Overview.Order.of(orders.brake(author(call, given))));
-    }
-
-    private ApiResponse releaseBrake(ApiRequest call, Given given) throws InterruptedException {
-        orders.releaseBrake(author(call, given));
-        return ApiResponse.of(200, Map.of("status", "released"));
+    private ApiResponse release(ApiRequest call, Given given) throws InterruptedException {
+        String subject = given.text("subject");
+        String by = call.caller().name();
+        String id = given.text("id", "");
+        var released = subject.equals(StandingOrder.EVERYTHING)
+                ? orders.releaseEverything(new Author(by, given.text("reason", "")), id)
+                : orders.release(StandingOrder.Kind.HOLD, subject, by, id);
+        return ApiResponse.of(200, released.ended().stream().map(OrderRow::of).toList());
     }
 
     private ActionVerdict decision(Given given) {
@@ -117,6 +109,7 @@ record OrderEndpoints(Orders orders) {
     }
 
     private static Duration duration(Given given, String key, String fallback) {
+
         try {
             return DurationLimits.of(given.text(key, fallback));
         } catch (IllegalArgumentException refused) {

@@ -8,7 +8,7 @@ public enum Permission {
     READ,
     /** Also acknowledge and silence. */
     OPERATE,
-    /** Also hold, release, approve, switch and use the brake. */
+    /** Also hold, release, approve and switch. */
     ACT;
 
     boolean includes(Permission needed) {

@@ -3,14 +3,20 @@ package io.evenkeel.dashboard.api;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Instant;
 import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
 
-/** A silence in a response. */
-record Silence(String subject, String by, String reason, Instant setAt, Instant until) {
+/**
+ * A silence in a response.
+ *
+ * @param until null if its record cannot be decoded
+ */
+record Silence(String subject, String by, String reason, Instant setAt, @Nullable Instant until) {
 
     static final Comparator<Silence> SOONEST_END_FIRST =
-            Comparator.comparing(Silence::until).thenComparing(Silence::subject);
+            Comparator.comparing(Silence::until, Comparator.nullsLast(Comparator.<Instant>naturalOrder()))
+                    .thenComparing(Silence::subject);
 
     static Silence of(StandingOrder order) {
-        return new Silence(order.subject(), order.by(), order.reason(), order.setAt(), order.expiresAt());
+        return new Silence(order.subject(), order.by(), order.reason(), order.setAt(), order.expiresAt().orElse(null));
     }
 }

@@ -36,18 +36,16 @@ export const hold = (subject) => button('act', {
   path: 'holds', parameters: { subject }, command: command('hold', subject), done: `${subject} is on hold.`,
 });
 
-export const brake = () => button('act', {
-  verb: 'Stop everything', title: 'Set the brake', style: 'danger',
-  text: 'Evenkeel starts no action anywhere until a person releases the brake. Probes and alerts continue.',
-  path: 'brake', command: command('brake'), done: 'The brake is set.',
+export const holdEverything = () => button('act', {
+  verb: 'Stop everything', title: 'Hold everything', style: 'danger',
+  text: 'Evenkeel starts no action anywhere until a person releases this hold. Probes and alerts continue.',
+  path: 'holds', parameters: { subject: '*', for: 'forever' }, command: command('hold', '*'), done: 'Everything is on hold.',
 });
 
 export function release({ kind, subject, id, by, reason, releaseCommand }) {
   const request = {
-    HOLD: { method: 'DELETE', path: 'holds', parameters: { subject, id } },
-    MAINTENANCE: { method: 'DELETE', path: 'maintenance', parameters: { subject, id } },
+    HOLD: { method: 'DELETE', path: 'holds', parameters: { subject, id }, needsReason: subject === '*' },
     SILENCE: { method: 'DELETE', path: 'silences', parameters: { subject, by } },
-    BRAKE: { path: 'brake/release' },
   }[kind];
   const starts = kind !== 'SILENCE';
   return request && button(starts ? 'act' : 'operate', {

@@ -8,7 +8,7 @@ let source, timer, loadedVersion;
 
 export function connect() {
   disconnect();
-  // A browser opens six connections to a server. Streams of hidden tabs would leave none for the brake.
+  // A browser opens six connections to a server. Streams of hidden tabs would leave none for a hold.
   if (document.hidden) return;
   source = new EventSource('/api/v1/events');
   source.onerror = recover;

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Who gets in: by token, by cookie, and from which site. */
 class AccessTest {
 
-    private static final String BRAKE = "POST /api/v1/brake";
+    private static final String HOLD = "POST /api/v1/holds";
     private static final String ALERTS = "GET /api/v1/alerts";
     private static final String SIGN_IN = "POST /api/v1/session";
     private static final String PAGE = "X-Evenkeel-Page";
@@ -158,10 +158,10 @@ class AccessTest {
     void anotherSiteCannotUseTheSession() throws Exception {
         String cookie = signIn(Permission.ACT);
 
-        assertThat(status(BRAKE, "Cookie", cookie)).isEqualTo(403);
-        assertThat(status(BRAKE, "Cookie", cookie, PAGE, "1", "Sec-Fetch-Site", "same-site")).isEqualTo(403);
+        assertThat(status(HOLD, "Cookie", cookie)).isEqualTo(403);
+        assertThat(status(HOLD, "Cookie", cookie, PAGE, "1", "Sec-Fetch-Site", "same-site")).isEqualTo(403);
         assertThat(status(ALERTS, "Cookie", cookie, "Sec-Fetch-Site", "cross-site")).isEqualTo(403);
-        assertThat(status("OPTIONS /api/v1/brake", "Origin", "https://evil.example")).isEqualTo(401);
+        assertThat(status("OPTIONS /api/v1/holds", "Origin", "https://evil.example")).isEqualTo(401);
         assertThat(world.log.view().orders().all()).isEmpty();
     }
 

@@ -8,6 +8,7 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.Verdict;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Topics;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Test;
 
 class OrderEndpointsTest {
 
+    private static final String HOLD_EVERYTHING =
+            "{\"subject\": \"*\", \"reason\": \"bad image\", \"for\": \"forever\"}";
     private static final String INCIDENT = "primary/d1@1";
 
     private final World world = new World();
@@ -44,12 +47,24 @@ class OrderEndpointsTest {
     }
 
     @Test
-    void theBrakeWorksWhileNoTopicCanBeRead() throws Exception {
+    void aHoldOfEverythingWorksWhileNoTopicCanBeRead() throws Exception {
         world.log.setReadable(false);
-        assertThat(client.post("/api/v1/brake", "{\"reason\": \"bad image\"}").status()).isEqualTo(201);
+        assertThat(client.post("/api/v1/holds", HOLD_EVERYTHING).status()).isEqualTo(201);
 
         world.log.setReadable(true);
-        assertThat(world.log.view().orders().of(StandingOrder.Kind.BRAKE)).hasSize(1);
+        assertThat(world.log.view().orders().of(StandingOrder.Kind.HOLD)).singleElement()
+                .returns(Optional.empty(), StandingOrder::expiresAt);
+    }
+
+    @Test
+    void theReleaseOfAHoldOfEverythingNeedsAReason() throws Exception {
+        client.post("/api/v1/holds", HOLD_EVERYTHING);
+
+        assertThat(client.delete("/api/v1/holds?subject=*").status()).isEqualTo(400);
+        assertThat(client.delete("/api/v1/holds?subject=*&reason=fixed").status()).isEqualTo(200);
+        assertThat(world.log.view().orders().all()).isEmpty();
+        assertThat(world.log.view().recentChanges()).extracting(Change::text)
+                .endsWith("ann released the hold on everything: fixed");
     }
 
     @Test
@@ -61,7 +76,8 @@ class OrderEndpointsTest {
         assertThat(approve(seen)).isEqualTo(409);
         assertThat(world.log.oneTimeOrders()).isEmpty();
         assertThat(approve(preview())).isEqualTo(202);
-        assertThat(world.log.oneTimeOrders()).extracting(OneTimeOrder::version).containsExactly(2L);
+        assertThat(world.log.oneTimeOrders()).extracting(OneTimeOrder::instruction)
+                .containsExactly(new Instruction.Approve(INCIDENT, "primary/d1", 2L));
     }
 
     @Test

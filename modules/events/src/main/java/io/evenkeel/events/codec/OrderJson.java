@@ -3,9 +3,18 @@ package io.evenkeel.events.codec;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.order.Expiry;
+import io.evenkeel.core.order.HoldRelease;
+import io.evenkeel.core.order.Instruction;
+import io.evenkeel.core.order.Instruction.Acknowledge;
+import io.evenkeel.core.order.Instruction.Approve;
+import io.evenkeel.core.order.Instruction.Replace;
+import io.evenkeel.core.order.Instruction.Resume;
+import io.evenkeel.core.order.Instruction.Switch;
+import io.evenkeel.core.order.Instruction.Unblock;
 import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OperationOptions;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.StandingOrderRecord;
 import io.evenkeel.events.UndecodableEventException;
 import io.evenkeel.events.UndecodableEventException.Reason;
 import io.evenkeel.events.json.Json;
@@ -14,7 +23,9 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Orders of operators as JSON. All other events are Avro, which needs a schema registry: an order must work as long as
@@ -24,12 +35,13 @@ public final class OrderJson {
 
     private static final String LASTS = "lasts";
     private static final String RELEASED = "released";
+    private static final String SILENCE = "silence";
 
     private OrderJson() {}
 
     /** Whether an event is written as JSON. */
     public static boolean writes(Object event) {
-        return event instanceof StandingOrder || event instanceof OneTimeOrder;
+        return event instanceof StandingOrderRecord || event instanceof OneTimeOrder;
     }
 
     /** Whether a record is JSON. Avro in Confluent's format begins with a zero byte. */
@@ -41,6 +53,7 @@ public final class OrderJson {
         try {
             return Json.bytes(switch (event) {
                 case StandingOrder order -> fields(order);
+                case HoldRelease release -> fields(release);
                 case OneTimeOrder order -> fields(order);
                 default -> throw new IllegalArgumentException("no order: " + event.getClass().getName());
             });
@@ -57,32 +70,46 @@ public final class OrderJson {
         fields.put("by", order.by());
         fields.put("reason", order.reason());
         fields.put("sentAt", order.setAt().toString());
-        if (order.expiresAt().equals(Instant.EPOCH)) {
-            fields.put(RELEASED, true);
-        } else if (!order.expiresAt().equals(Instant.MAX)) {
-            fields.put(LASTS, Duration.between(order.setAt(), order.expiresAt()).toString());
+        order.lasting().ifPresent(lasting -> fields.put(LASTS, lasting.toString()));
+        if (order instanceof StandingOrder.Hold hold) {
+            fields.put(SILENCE, hold.silencing());
         }
         return fields;
     }
 
+    private static Map<String, Object> fields(HoldRelease release) {
+        return new TreeMap<>(
+                Map.of("id", release.id(), "by", release.by(), "reason", release.reason(), RELEASED, true));
+    }
+
     private static Map<String, Object> fields(OneTimeOrder order) {
-        var fields = new LinkedHashMap<String, Object>();
-        fields.put("id", order.id());
-        fields.put("order", order.kind().name());
-        fields.put("incident", order.incident());
-        fields.put("subject", order.subject());
-        fields.put("by", order.by());
-        fields.put("reason", order.reason());
-        fields.put("sentAt", order.givenAt().toString());
-        fields.put(LASTS, Duration.between(order.givenAt(), order.expiresAt()).toString());
-        fields.put("version", order.version());
-        var options = order.options();
-        if (options != null) {
-            fields.put("target", options.target());
-            fields.put("forced", options.forced().stream().map(GateName::label).toList());
-            fields.put("within", options.within().toString());
+        var fields = new TreeMap<String, Object>(Map.of("id", order.id(), "by", order.by(), "reason", order.reason(),
+                "sentAt", order.givenAt().toString(), LASTS,
+                Duration.between(order.givenAt(), order.expiresAt()).toString()));
+        fields.putAll(switch (order.instruction()) {
+            case Approve approve -> fields(approve);
+            case Acknowledge(var incident) -> Map.of("order", "ACKNOWLEDGE", "incident", incident);
+            case Resume(var subject) -> Map.of("order", "RESUME", "subject", subject);
+            case Unblock(var incident, var subject) ->
+                Map.of("order", "UNBLOCK", "incident", incident, "subject", subject);
+            case Switch move -> fields("SWITCH", move, move.to(), move.within());
+            case Replace replace -> fields("REPLACE", replace, replace.instance(), replace.within());
+        });
+        return fields;
+    }
+
+    private static Map<String, Object> fields(Approve approve) {
+        var fields = new TreeMap<String, Object>(
+                Map.of("order", "APPROVE", "incident", approve.incident(), "subject", approve.subject()));
+        if (approve.version() != null) {
+            fields.put("version", approve.version());
         }
         return fields;
+    }
+
+    private static Map<String, Object> fields(String order, Instruction.Start start, String target, Duration within) {
+        return Map.of("order", order, "incident", start.incident(), "subject", start.subject(), "target", target,
+                "forced", start.forced().stream().map(GateName::label).toList(), "within", within.toString());
     }
 
     /** @throws UndecodableEventException for anything else, and for a kind that this version does not know */
@@ -95,33 +122,52 @@ public final class OrderJson {
         }
     }
 
-    private static StandingOrder standing(JsonNode json) {
-        var sent = Instant.parse(text(json, "sentAt"));
-        return new StandingOrder(text(json, "id"), StandingOrder.Kind.valueOf(text(json, "kind")),
-                text(json, "subject"), text(json, "by"), text(json, "reason"), sent, expiry(json, sent));
-    }
-
-    private static Instant expiry(JsonNode json, Instant sent) {
+    private static StandingOrderRecord standing(JsonNode json) {
         if (json.path(RELEASED).asBoolean()) {
-            return Instant.EPOCH;
+            return new HoldRelease(text(json, "id"), text(json, "by"), text(json, "reason"));
         }
-        return json.has(LASTS) ? sent.plus(Duration.parse(text(json, LASTS))) : Instant.MAX;
+        var sent = Instant.parse(text(json, "sentAt"));
+        var expiry = json.has(LASTS) ? new Expiry.At(sent.plus(duration(json, LASTS))) : Expiry.NEVER;
+        var terms = new StandingOrder.Terms(text(json, "id"), text(json, "subject"), text(json, "by"),
+                text(json, "reason"), sent, expiry);
+        var kind = StandingOrder.Kind.valueOf(text(json, "kind"));
+        return kind == StandingOrder.Kind.HOLD
+                ? new StandingOrder.Hold(terms, json.path(SILENCE).asBoolean())
+                : kind.with(terms);
     }
 
     private static OneTimeOrder oneTime(JsonNode json) {
         var sent = Instant.parse(text(json, "sentAt"));
-        return new OneTimeOrder(text(json, "id"), OneTimeOrder.Kind.valueOf(text(json, "order")),
-                text(json, "incident"), text(json, "subject"), text(json, "by"), text(json, "reason"), sent,
-                sent.plus(Duration.parse(text(json, LASTS))), json.path("version").asLong(),
-                json.has("target") ? options(json) : null);
+        return new OneTimeOrder(text(json, "id"), instruction(json), text(json, "by"), text(json, "reason"), sent,
+                sent.plus(duration(json, LASTS)));
     }
 
-    private static OperationOptions options(JsonNode json) {
-        var forced = json.path("forced")
+    private static Instruction instruction(JsonNode json) {
+        String incident = text(json, "incident");
+        String subject = text(json, "subject");
+        return switch (text(json, "order")) {
+            case "APPROVE" ->
+                new Approve(incident, subject, json.has("version") ? json.path("version").asLong() : null);
+            case "ACKNOWLEDGE" -> new Acknowledge(incident);
+            case "RESUME" -> new Resume(subject);
+            case "UNBLOCK" -> new Unblock(incident, subject);
+            case "SWITCH" ->
+                new Switch(incident, subject, text(json, "target"), forced(json), duration(json, "within"));
+            case "REPLACE" ->
+                new Replace(incident, subject, text(json, "target"), forced(json), duration(json, "within"));
+            default -> throw new IllegalArgumentException("unknown kind " + text(json, "order"));
+        };
+    }
+
+    private static List<GateName> forced(JsonNode json) {
+        return json.path("forced")
                 .valueStream()
                 .map(gate -> GateName.parse(gate.asText()).orElse(GateName.UNKNOWN))
                 .toList();
-        return new OperationOptions(text(json, "target"), forced, Duration.parse(text(json, "within")));
+    }
+
+    private static Duration duration(JsonNode json, String field) {
+        return Duration.parse(text(json, field));
     }
 
     private static String text(JsonNode json, String field) {

@@ -1,6 +1,7 @@
 package io.evenkeel.events.kafka;
 
 import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Topics;
@@ -54,6 +55,11 @@ public final class KafkaOperatorLog implements OperatorLog, AutoCloseable {
     @Override
     public void release(String key) throws InterruptedException {
         await(publisher.sendTombstone(topics.standingOrders(), key, 0));
+    }
+
+    @Override
+    public void release(HoldRelease release) throws InterruptedException {
+        await(publisher.send(topics.standingOrders(), release));
     }
 
     @Override

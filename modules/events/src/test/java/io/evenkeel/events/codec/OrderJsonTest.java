@@ -4,14 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.order.Expiry;
+import io.evenkeel.core.order.HoldRelease;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrder.Kind;
 import io.evenkeel.events.AppendTime;
 import io.evenkeel.events.UndecodableEventException;
 import io.evenkeel.events.serde.EventSerdes;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,14 +28,29 @@ class OrderJsonTest {
     private static final Instant T0 = Instant.parse("2026-11-22T10:00:00Z");
 
     static Stream<Object> orders() {
-        return Stream.of(new StandingOrder("3f9a", Kind.HOLD, "primary", "ann", "a \"disk\"", T0, T0.plusSeconds(60)),
-                new StandingOrder("3f9b", Kind.DISARM, "*", "ann", "", T0, Instant.MAX),
-                StandingOrder.brakeRelease("ann", "fixed", T0), new OneTimeOrder("order-1", OneTimeOrder.Kind.APPROVE,
-                        "inc-1", "search", "ann", "looked", T0, T0.plusSeconds(60), 12));
+        return Stream.of(
+                new StandingOrder.Hold(new StandingOrder.Terms("3f9a", "primary", "ann", "a \"disk\"", T0,
+                        new Expiry.At(T0.plusSeconds(60))), false),
+                new StandingOrder.Disarm(new StandingOrder.Terms("3f9b", "*", "ann", "", T0, Expiry.NEVER)),
+                new StandingOrder.Hold(
+                        new StandingOrder.Terms("3f9c", "primary", "ann", "", T0, new Expiry.At(T0.plusSeconds(60))),
+                        true),
+                new HoldRelease("3f9d", "ann", "fixed"));
+    }
+
+    static Stream<Object> oneTimeOrders() {
+        var forced = List.of(GateName.HOLD);
+        return Stream
+                .<Instruction>of(new Instruction.Approve("inc-1", "search", 12L),
+                        new Instruction.Approve("inc-1", "search", null), new Instruction.Acknowledge("inc-1"),
+                        new Instruction.Resume("*"), new Instruction.Unblock("inc-1", "search"),
+                        new Instruction.Switch("inc-1", "search", "standby", forced, Duration.ofMinutes(2)),
+                        new Instruction.Replace("inc-1", "primary/d1", "i-1", forced, Duration.ofHours(4)))
+                .map(instruction -> new OneTimeOrder("order-1", instruction, "ann", "looked", T0, T0.plusSeconds(60)));
     }
 
     @ParameterizedTest
-    @MethodSource("orders")
+    @MethodSource({"orders", "oneTimeOrders"})
     void anOrderIsWrittenAndReadWhileTheRegistryIsAway(Object order) {
         try (var serdes = new EventSerdes(Map.of("schema.registry.url", "http://127.0.0.1:1"))) {
             var bytes = serdes.serializer().serialize("evenkeel.standing-orders.v1", order);
@@ -42,9 +61,8 @@ class OrderJsonTest {
     @Test
     void anOrderOfASlowClockLastsAsLongAsItSays() {
         var slow = T0.minus(Duration.ofMinutes(15));
-        var hold = (StandingOrder) AppendTime.applied(
-                new StandingOrder("a", Kind.HOLD, "primary", "ann", "upgrade", slow, slow.plus(Duration.ofMinutes(10))),
-                T0);
+        var hold = (StandingOrder) AppendTime.applied(new StandingOrder.Hold(new StandingOrder.Terms("a", "primary",
+                "ann", "upgrade", slow, new Expiry.At(slow.plus(Duration.ofMinutes(10)))), false), T0);
         assertThat(hold.activeAt(T0.plus(Duration.ofMinutes(10)).minusMillis(1))).isTrue();
         assertThat(hold.activeAt(T0.plus(Duration.ofMinutes(10)))).isFalse();
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.testing.RealParts;
@@ -31,8 +32,8 @@ final class TopicReaderFaultIT {
     @Test
     void aRecordBehindAnOpenTransactionIsWaitedFor() throws Exception {
         var topic = new Topics(SharedKafka.topicPrefix()).standingOrders();
-        var hold =
-                new StandingOrder(StandingOrder.Kind.HOLD, "shop", "anna", "maintenance", Instant.EPOCH, Instant.MAX);
+        var hold = new StandingOrder.Hold(
+                new StandingOrder.Terms("1", "shop", "anna", "maintenance", Instant.EPOCH, Expiry.NEVER), false);
         var read = new CopyOnWriteArrayList<StandingOrder>();
         try (var parts = RealParts.start(folder.resolve("parts"))) {
             parts.createTopics(List.of(topic));
@@ -42,7 +43,7 @@ final class TopicReaderFaultIT {
                 reader.follow(topic, StandingOrder.class, entry -> read.add(entry.value())).start();
                 other.initTransactions();
                 other.beginTransaction();
-                var _ = other.send(new ProducerRecord<>(topic.name(), 0, "brake/*".getBytes(UTF_8), null));
+                var _ = other.send(new ProducerRecord<>(topic.name(), 0, "hold/*#1".getBytes(UTF_8), null));
                 other.flush();
                 parts.send(topic, hold);
 

@@ -191,8 +191,7 @@ final class CaseWorld implements AutoCloseable {
                             new AlertInput.Decided(decision), now));
                 }
                 case DecisionOutput.Requested(var request) -> requests.add(request);
-                case DecisionOutput.ServiceChanged _,
-                        DecisionOutput.StandingOrderRaised _ -> {
+                case DecisionOutput.ServiceChanged _ -> {
                     // No test looks at them.
                 }
             }

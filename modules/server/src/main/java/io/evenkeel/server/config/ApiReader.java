@@ -1,6 +1,5 @@
 package io.evenkeel.server.config;
 
-import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.dashboard.api.ApiSettings;
 import io.evenkeel.dashboard.api.Permission;
 import java.nio.file.Path;
@@ -54,9 +53,8 @@ final class ApiReader {
 
     private Api.Token token(Section section) {
         String name = section.text("name");
-        if (!NAME.matcher(name).matches() || name.equals(StandingOrder.ITSELF)) {
-            section.complain("name", "must be 1 to 64 letters, digits, '.', '_', '@' and '-', and not "
-                    + StandingOrder.ITSELF + ", was '" + name + "'");
+        if (!NAME.matcher(name).matches()) {
+            section.complain("name", "must be 1 to 64 letters, digits, '.', '_', '@' and '-', was '" + name + "'");
         }
         return new Api.Token(name, secrets.required(section, "token"), Permission
                 .valueOf(section.choice("access", "operate", "read", "operate", "act").toUpperCase(Locale.ROOT)));

@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -226,21 +225,22 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
                     .stream()
                     .filter(order -> order.activeAt(now))
                     .forEach(order -> findings.add(finding(order, now)));
+            session.fleet()
+                    .brake()
+                    .ifPresent(brake -> findings.add(Finding.failed(
+                            "the brake has tripped, so no node is replaced: " + brake.cause().finding(),
+                            "evenkeel alerts, then " + CommandLine.of(new Remedy.Resume(brake.orderSubject())))));
             return findings;
         }
     }
 
     private static Finding finding(StandingOrder order, Instant now) {
         boolean old = order.kind() != StandingOrder.Kind.ARM && order.setAt().isBefore(now.minus(FORGOTTEN));
-        return order.kind() == StandingOrder.Kind.BRAKE
-                ? Finding.failed(
-                        (order.isTripped()
-                                ? "the brake has tripped, so no node is replaced: "
-                                : "the brake is on, so nothing acts: ") + order.reason(),
-                        "evenkeel alerts, then evenkeel release --brake --by NAME --reason TEXT")
-                : Finding
-                        .warning(order.kind().name().toLowerCase(Locale.ROOT) + " of " + order.subject() + " by "
-                                + order.by() + " is older than a day", CommandLine.of(new Remedy.ListOrders()))
-                        .when(old);
+        return order instanceof StandingOrder.Hold hold && hold.coversEverything()
+                ? Finding.failed(hold.by() + " holds everything, so nothing acts: " + hold.reason(),
+                        CommandLine.of(hold.remedy()))
+                : Finding.warning(
+                        order.kind().label() + " of " + order.subject() + " by " + order.by() + " is older than a day",
+                        CommandLine.of(new Remedy.ListOrders())).when(old);
     }
 }

@@ -10,7 +10,9 @@ import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.VantageTransition;
+import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Tick;
 import io.evenkeel.topology.copy.Origin;
@@ -24,7 +26,7 @@ public final class DecisionInputs {
 
     private DecisionInputs() {}
 
-    /** Empty for a record of a newer version that this one does not know. */
+    /** Empty for a record of a newer version that this one does not know, and for a tombstone that ends nothing. */
     public static Optional<DecisionInput> of(Record<String, Object> record) {
         return switch (record.value()) {
             case NodeTransition transition -> Optional.of(new DecisionInput.NodeChanged(transition));
@@ -40,7 +42,9 @@ public final class DecisionInputs {
             case TrafficCheck check -> Optional.of(new DecisionInput.TrafficChecked(check));
             case QueueReading reading -> Optional.of(new DecisionInput.QueueRead(reading));
             case Tick _ -> Optional.of(new DecisionInput.Ticked());
-            case Tombstone released -> Optional.of(new DecisionInput.StandingOrderReleased(released.key()));
+            case HoldRelease release -> Optional.of(new DecisionInput.StandingOrderReleased(release.key()));
+            case Tombstone released when OrderKeys.endsByTombstone(released.key()) ->
+                Optional.of(new DecisionInput.StandingOrderReleased(released.key()));
             default -> Optional.empty();
         };
     }

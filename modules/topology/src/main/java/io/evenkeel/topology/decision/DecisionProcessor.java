@@ -132,7 +132,7 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
         switch (output) {
             case DecisionOutput.Decided(var decision) -> forward(decision, DecisionTopology.DECISIONS);
             case DecisionOutput.Requested(var request) -> forward(request, DecisionTopology.REQUESTS);
-            case DecisionOutput.StandingOrderRaised(var order) -> forward(order, DecisionTopology.STANDING_ORDERS);
+
             case DecisionOutput.ServiceChanged(var transition) ->
                 forward(transition, DecisionTopology.FAILOVER_TRANSITIONS);
         }

@@ -14,8 +14,7 @@ import org.apache.kafka.streams.Topology;
 
 /**
  * {@linkplain CopyTopology all inputs} -> decision-inputs (one partition, one order) -> decode -> decide (store
- * decision-state) -> decisions, action-requests, failover-transitions, service-states, standing-orders (a brake that
- * tripped itself).
+ * decision-state) -> decisions, action-requests, failover-transitions, service-states.
  */
 public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource policies) implements Supplier<Topology> {
 
@@ -26,7 +25,7 @@ public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource p
     static final String REQUESTS = "write-action-requests";
     static final String FAILOVER_TRANSITIONS = "write-failover-transitions";
     static final String SERVICE_STATES = "write-service-states";
-    static final String STANDING_ORDERS = "write-standing-orders";
+
     private static final String READ_INPUTS = "read-decision-inputs";
     private static final String DECODE = "decode";
     private static final String DECIDE = "decide";
@@ -43,7 +42,7 @@ public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource p
         Sinks.events(topology, REQUESTS, topics.actionRequests(), serdes, DECIDE);
         Sinks.events(topology, FAILOVER_TRANSITIONS, topics.failoverTransitions(), serdes, DECIDE);
         Sinks.events(topology, SERVICE_STATES, topics.serviceStates(), serdes, DECIDE);
-        Sinks.events(topology, STANDING_ORDERS, topics.standingOrders(), serdes, DECIDE);
+
         CopyTopology.addTo(topology, topics);
         return topology;
     }

@@ -12,10 +12,14 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.operation.OperationCause;
+import io.evenkeel.core.order.Expiry;
+import io.evenkeel.core.order.Instruction;
+import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.Remedy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.kafka.common.errors.SerializationException;
 
 /**
@@ -25,8 +29,9 @@ import org.apache.kafka.common.errors.SerializationException;
 public final class StateJson {
 
     /** Their JSON names the record that implements them. */
-    private static final List<Class<?>> SEALED = List.of(Command.class, Operation.class, OperationCause.class,
-            ServicePhase.class, Subject.class, Remedy.Order.class);
+    private static final List<Class<?>> SEALED =
+            List.of(Command.class, Operation.class, OperationCause.class, ServicePhase.class, Subject.class,
+                    Remedy.Order.class, StandingOrder.class, Expiry.class, Instruction.class);
     private static final ObjectMapper JSON = mapper();
 
     private StateJson() {}
@@ -41,10 +46,15 @@ public final class StateJson {
                         SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
         for (var type : SEALED) {
-            mapper.addMixIn(type, NamedByClass.class)
-                    .registerSubtypes(Objects.requireNonNull(type.getPermittedSubclasses()));
+            mapper.addMixIn(type, NamedByClass.class).registerSubtypes(cases(type).toArray(Class<?>[]::new));
         }
         return mapper.build();
+    }
+
+    private static Stream<Class<?>> cases(Class<?> type) {
+        return type.isSealed()
+                ? Stream.of(Objects.requireNonNull(type.getPermittedSubclasses())).flatMap(StateJson::cases)
+                : Stream.of(type);
     }
 
     public static byte[] write(Object value) {

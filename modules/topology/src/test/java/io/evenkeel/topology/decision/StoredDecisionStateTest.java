@@ -44,6 +44,8 @@ import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.Vote;
+import io.evenkeel.core.order.Expiry;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.Remedy;
@@ -108,7 +110,8 @@ class StoredDecisionStateTest {
                                         new ServicePhase.Switching(new ClusterId("standby")), T0, 5),
                                 CLUSTER, T0, "inc-1")),
                 Map.entry("standing-order",
-                        new StandingOrder(StandingOrder.Kind.BRAKE, "*", "evenkeel", "too many", T0, Instant.MAX)),
+                        new StandingOrder.Hold(new StandingOrder.Terms("1", "*", "ann", "bad image", T0, Expiry.NEVER),
+                                false)),
                 Map.entry("fault", new Fault("inc-1", Action.REPLACE_INSTANCE, CLUSTER, "d1", T0, 3,
                         new Fault.Requests(2, 1, 1, T0, new Fault.Delay(1, T0, "Throttling")),
                         new Fault.Judgement(Verdict.WAIT,
@@ -124,8 +127,8 @@ class StoredDecisionStateTest {
                         new Freeze(Freeze.Kind.STORM, "primary", T0, new NodeCount(2, 3), Instant.MAX, true,
                                 new TreeSet<>(List.of("d1", "d2")))),
                 Map.entry("one-time-order",
-                        new OneTimeOrder("o-1", OneTimeOrder.Kind.APPROVE, "inc-1", "search", "ann", "yes", T0,
-                                T0.plusSeconds(60), 7)),
+                        new OneTimeOrder("o-1", new Instruction.Approve("inc-1", "search", 7L), "ann", "yes", T0,
+                                T0.plusSeconds(60))),
                 Map.entry("comparison", reading), Map.entry("complete-comparison", reading),
                 Map.entry("compared-side", reading), Map.entry("away", T0),
                 Map.entry("queue",

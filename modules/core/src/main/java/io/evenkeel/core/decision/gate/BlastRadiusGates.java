@@ -14,7 +14,6 @@ import io.evenkeel.core.decision.state.NodeSituation;
 import io.evenkeel.core.decision.state.RecentAction;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
-import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +29,14 @@ final class BlastRadiusGates {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private BlastRadiusGates() {}
+
+    static GateAnswer brake(GateContext.NodeAction context) {
+        return context.state()
+                .brake()
+                .map(freeze -> notYet(GateName.BRAKE, "the brake has tripped: " + freeze.cause().finding())
+                        .endedBy(new Remedy.Resume(freeze.orderSubject())))
+                .orElseGet(() -> yes(GateName.BRAKE, "none"));
+    }
 
     static GateAnswer zone(GateContext.NodeAction context) {
         String zone = context.node().target().zone();
@@ -96,9 +103,8 @@ final class BlastRadiusGates {
         if (!other.progress().isPastDeadline(context.now())) {
             return notYet(GateName.IN_FLIGHT, "in progress: " + numbers);
         }
-        return no(GateName.IN_FLIGHT,
-                "overdue: " + numbers + ". If " + cluster + " needs no new node, hold and release it")
-                .endedBy(List.of(new Remedy.Hold(cluster), new Remedy.Release(StandingOrder.Kind.HOLD, cluster, null)));
+        return no(GateName.IN_FLIGHT, "overdue: " + numbers + ". If " + cluster + " needs no new node, resume it")
+                .endedBy(new Remedy.Resume(cluster));
     }
 
     static GateAnswer atOnce(GateContext.NodeAction context) {

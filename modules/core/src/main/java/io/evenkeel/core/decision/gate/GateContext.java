@@ -69,7 +69,7 @@ public sealed interface GateContext {
 
         /**
          * Since when the fault counts. {@code actAfter} and {@code failOverAfter} run from here: what happened during a
-         * hold or a maintenance does not count.
+         * hold does not count.
          */
         default Instant failingSince() {
             var firstFailure = fault().firstFailureAt();

@@ -13,10 +13,8 @@ import io.evenkeel.core.facts.NodePreflight;
 import io.evenkeel.core.facts.SearchPreflight;
 import io.evenkeel.core.order.OrdersInForce;
 import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrder.Kind;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -30,36 +28,32 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Gates {
 
-    private static final List<Gate<GateContext.Replacement>> REPLACEMENT = List.of(OrderGates.on(Kind.BRAKE),
-            OrderGates.on(Kind.HOLD), OrderGates.on(Kind.MAINTENANCE), EvidenceGates::nodeIsDown,
-            EvidenceGates::failureClass, EvidenceGates::nodeVotes, EvidenceGates::inputLag, NodeGates::role,
-            NodeGates::group, NodeGates::masterQuorum, BlastRadiusGates::zone, BlastRadiusGates::storm,
-            BlastRadiusGates::clusterState, BlastRadiusGates::otherDataNodes, BlastRadiusGates::inFlight,
-            BlastRadiusGates::atOnce, BlastRadiusGates::perZone, BlastRadiusGates::perHour,
+    private static final List<Gate<GateContext.Replacement>> REPLACEMENT = List.of(BlastRadiusGates::brake,
+            OrderGates::hold, EvidenceGates::nodeIsDown, EvidenceGates::failureClass, EvidenceGates::nodeVotes,
+            EvidenceGates::inputLag, NodeGates::role, NodeGates::group, NodeGates::masterQuorum, BlastRadiusGates::zone,
+            BlastRadiusGates::storm, BlastRadiusGates::clusterState, BlastRadiusGates::otherDataNodes,
+            BlastRadiusGates::inFlight, BlastRadiusGates::atOnce, BlastRadiusGates::perZone, BlastRadiusGates::perHour,
             node -> FactGates.of(node).foreignOperation(), node -> FactGates.of(node).membership(),
             node -> FactGates.of(node).votingConfiguration(), NodeGates::machine, node -> FactGates.of(node).capacity(),
             NodeGates::lastCopy, node -> FactGates.of(node).allocation(), node -> FactGates.of(node).diskHeadroom(),
-            PaceGates::attempts, PaceGates::actAfter, PaceGates::blockPeriod, ModeGates::approval,
-            OrderGates.on(Kind.DISARM), ModeGates::armed);
+            PaceGates::attempts, PaceGates::actAfter, PaceGates::blockPeriod, ModeGates::approval, OrderGates::disarm,
+            ModeGates::armed);
 
     private static final List<Gate<GateContext.Failover>> FAILOVER =
-            List.of(OrderGates.on(Kind.BRAKE), OrderGates.on(Kind.HOLD), OrderGates.on(Kind.MAINTENANCE),
-                    EvidenceGates::clusterHasFailed, EvidenceGates::clusterVotes, EvidenceGates::witness,
-                    EvidenceGates::inputLag, ServiceGates::latch, ServiceGates::standby, DataGates::catchUp,
-                    DataGates::follower, PaceGates::attempts, PaceGates::failOverAfter, PaceGates::coolDown,
-                    ModeGates::approval, OrderGates.on(Kind.DISARM), ModeGates::armed);
+            List.of(OrderGates::hold, EvidenceGates::clusterHasFailed, EvidenceGates::clusterVotes,
+                    EvidenceGates::witness, EvidenceGates::inputLag, ServiceGates::latch, ServiceGates::standby,
+                    DataGates::catchUp, DataGates::follower, PaceGates::attempts, PaceGates::failOverAfter,
+                    PaceGates::coolDown, ModeGates::approval, OrderGates::disarm, ModeGates::armed);
 
-    private static final List<Gate<GateContext.OrderedSwitch>> SWITCH =
-            List.of(EvidenceGates::ruleError, OrderGates.on(Kind.BRAKE), OrderGates.on(Kind.HOLD),
-                    EvidenceGates::inputLag, ServiceGates::latch, ServiceGates::standby, DataGates::catchUp,
-                    DataGates::follower, OrderGates.on(Kind.DISARM), ModeGates::armedForOrder);
+    private static final List<Gate<GateContext.OrderedSwitch>> SWITCH = List.of(EvidenceGates::ruleError,
+            OrderGates::hold, EvidenceGates::inputLag, ServiceGates::latch, ServiceGates::standby, DataGates::catchUp,
+            DataGates::follower, OrderGates::disarm, ModeGates::armedForOrder);
 
-    private static final List<Gate<GateContext.OrderedReplacement>> ORDERED_REPLACEMENT =
-            List.of(EvidenceGates::ruleError, OrderGates.on(Kind.BRAKE), OrderGates.on(Kind.HOLD),
-                    EvidenceGates::inputLag, NodeGates::orderedRole, NodeGates::group, NodeGates::masterQuorum,
-                    BlastRadiusGates::clusterState, BlastRadiusGates::otherDataNodes, NodeGates::noneInFlight,
-                    node -> FactGates.of(node).foreignOperation(), NodeGates::machine,
-                    node -> FactGates.of(node).capacity(), OrderGates.on(Kind.DISARM), ModeGates::armedForOrder);
+    private static final List<Gate<GateContext.OrderedReplacement>> ORDERED_REPLACEMENT = List.of(
+            EvidenceGates::ruleError, BlastRadiusGates::brake, OrderGates::hold, EvidenceGates::inputLag,
+            NodeGates::orderedRole, NodeGates::group, NodeGates::masterQuorum, BlastRadiusGates::clusterState,
+            BlastRadiusGates::otherDataNodes, NodeGates::noneInFlight, node -> FactGates.of(node).foreignOperation(),
+            NodeGates::machine, node -> FactGates.of(node).capacity(), OrderGates::disarm, ModeGates::armedForOrder);
 
     /**
      * The shards of a dead node cannot be moved, so it must really be dead, and have no last copy. For a living node,
@@ -79,14 +73,12 @@ public final class Gates {
 
     /** Whether the action is past its dry run. */
     public static boolean isArmed(GateContext context) {
-        return ModeGates.armedForOrder(context).isYes() && OrderGates.on(Kind.DISARM).ask(context).isYes();
+        return ModeGates.armedForOrder(context).isYes() && OrderGates.disarm(context).isYes();
     }
 
-    /** Whether a brake, a hold or a maintenance stops the action. */
+    /** Whether a hold stops the action. */
     public static boolean isStopped(GateContext context) {
-        return Arrays.stream(Kind.values())
-                .filter(Kind::stops)
-                .anyMatch(kind -> !OrderGates.on(kind).ask(context).isYes());
+        return !OrderGates.hold(context).isYes();
     }
 
     /** For an order of a person. */
@@ -141,9 +133,8 @@ public final class Gates {
         }
         var binding = standingOrders.stream().filter(order -> mandate == null || !mandate.overrides(order)).toList();
         var orders = new OrdersInForce(binding, now);
-        return Stream.of(Kind.BRAKE, Kind.HOLD, Kind.MAINTENANCE, Kind.DISARM)
-                .map(kind -> OrderGates.check(kind, orders, command.action(), command.names()))
-                .toList();
+        return List.of(OrderGates.hold(orders, command.names()),
+                OrderGates.disarm(orders, command.action(), command.names()));
     }
 
     /**

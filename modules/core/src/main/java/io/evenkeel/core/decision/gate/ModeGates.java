@@ -8,8 +8,7 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.state.Fault;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.remedy.Remedy;
 import java.util.Optional;
 
@@ -24,20 +23,20 @@ final class ModeGates {
         if (!context.safety().approval().contains(fault.action())) {
             return yes(GateName.APPROVAL, "not needed");
         }
-        if (armedBy(context).isEmpty() || !OrderGates.on(StandingOrder.Kind.DISARM).ask(context).isYes()) {
+        if (armedBy(context).isEmpty() || !OrderGates.disarm(context).isYes()) {
             return yes(GateName.APPROVAL, "needed once it is armed");
         }
         if (fault.requests().delay().requests() > 0) {
             return yes(GateName.APPROVAL, "approved; AWS has not accepted the call yet");
         }
         var approved = context.state()
-                .order(OneTimeOrder.Kind.APPROVE, fault.incident(), fault.subject())
+                .approval(fault.incident(), fault.subject())
                 .filter(order -> order.activeAt(context.now()));
         if (approved.isEmpty()) {
             return notYet(GateName.APPROVAL, "a person must approve it").endedBy(approve(fault));
         }
         var order = approved.get();
-        return order.version() == 0 || order.version() == fault.version()
+        return order.instruction() instanceof Instruction.Approve approval && approval.appliesTo(fault.version())
                 ? yes(GateName.APPROVAL, "by " + order.by() + ": " + order.reason())
                 : notYet(GateName.APPROVAL,
                         "the failure has changed since " + order.by() + " approved the action. Approve it again")

@@ -5,55 +5,60 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.order.OrdersInForce;
 import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Times;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Gates on orders that stop an action: brake, hold, maintenance and disarming. */
+/** Gates on the orders that stop an action: holding and disarming. */
 final class OrderGates {
 
     private OrderGates() {}
 
-    /** The gate of DECISION, on the orders that it has read. */
-    static <C extends GateContext> Gate<C> on(Kind kind) {
-        return context -> check(kind, context.orders(), context.action(), context.subjects());
+    static GateAnswer hold(GateContext context) {
+        return hold(context.orders(), context.subjects());
     }
 
     /** @param subjects cluster, node or service that the action affects; an order on any one of them stops it */
-    static GateAnswer check(Kind kind, OrdersInForce orders, Action action, List<String> subjects) {
-        var gate = switch (kind) {
-            case BRAKE -> GateName.BRAKE;
-            case HOLD -> GateName.HOLD;
-            case MAINTENANCE -> GateName.MAINTENANCE;
-            case DISARM -> GateName.DISARM;
-            case SILENCE, ARM -> throw new IllegalArgumentException(kind + " stops nothing");
-        };
-        var stopping = orders.stopping(kind, action, subjects);
-        if (stopping.isEmpty()) {
-            return GateAnswer.yes(gate, "none");
+    static GateAnswer hold(OrdersInForce orders, List<String> subjects) {
+        var holds = orders.holding(subjects);
+        if (holds.isEmpty()) {
+            return GateAnswer.yes(GateName.HOLD, "none");
         }
-        var end = stopping.getFirst().expiresAt();
-        String numbers =
-                stopping.stream().map(order -> described(order, orders.now())).collect(Collectors.joining("; "));
-        return (kind == Kind.DISARM
-                ? GateAnswer.no(gate, numbers)
-                : GateAnswer.waitUntil(end.equals(Instant.MAX) ? Instant.EPOCH : end, gate, numbers))
-                .endedBy(stopping.stream().map(StandingOrder::remedy).toList());
+        String numbers = described(holds, "holds", orders.now());
+        return holds.getFirst()
+                .expiresAt()
+                .map(end -> GateAnswer.waitUntil(end, GateName.HOLD, numbers))
+                .orElseGet(() -> GateAnswer.notYet(GateName.HOLD, numbers))
+                .endedBy(remedies(holds));
+    }
+
+    static GateAnswer disarm(GateContext context) {
+        return disarm(context.orders(), context.action(), context.subjects());
+    }
+
+    static GateAnswer disarm(OrdersInForce orders, Action action, List<String> subjects) {
+        var disarms = orders.disarming(action, subjects);
+        return disarms.isEmpty()
+                ? GateAnswer.yes(GateName.DISARM, "none")
+                : GateAnswer.no(GateName.DISARM, described(disarms, "has disarmed", orders.now()))
+                        .endedBy(remedies(disarms));
+    }
+
+    private static List<Remedy.Order> remedies(List<? extends StandingOrder> orders) {
+        return orders.stream().map(StandingOrder::remedy).toList();
+    }
+
+    private static String described(List<? extends StandingOrder> orders, String verb, Instant now) {
+        return orders.stream().map(order -> described(order, verb, now)).collect(Collectors.joining("; "));
     }
 
     /** Such as {@code ann holds search until 20:37 UTC (index rebuild)}. */
-    private static String described(StandingOrder order, Instant now) {
+    private static String described(StandingOrder order, String verb, Instant now) {
         String subject = order.subject().equals(StandingOrder.EVERYTHING) ? "everything" : order.subject();
-        String what = switch (order.kind()) {
-            case HOLD -> order.by() + " holds " + subject;
-            case MAINTENANCE -> order.by() + " has put " + subject + " in maintenance";
-            case DISARM -> order.by() + " has disarmed " + subject;
-            case BRAKE -> order.isTripped() ? "the brake has tripped" : order.by() + " set the brake";
-            case SILENCE, ARM -> throw new IllegalArgumentException("stops nothing: " + order);
-        };
-        return what + (order.expiresAt().equals(Instant.MAX) ? "" : " until " + Times.minute(order.expiresAt(), now))
+        return order.by() + " " + verb + " " + subject
+                + order.expiresAt().map(end -> " until " + Times.minute(end, now)).orElse("")
                 + (order.reason().isEmpty() ? "" : " (" + order.reason() + ")");
     }
 }

@@ -10,7 +10,6 @@ import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.state.RecentAction;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.facts.ScalingInstance.Machine;
-import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.util.Comparator;
@@ -23,7 +22,7 @@ final class PaceGates {
     /** A machine that EC2 reports as lost does not come back from a reboot. */
     private static final Duration MACHINE_LOST = Duration.ofSeconds(60);
 
-    private static final String STOP_ENDED = "the end of a hold, a maintenance or the brake, or its return to service";
+    private static final String STOP_ENDED = "the end of a hold or of the brake, or its return to service";
 
     private PaceGates() {}
 
@@ -99,7 +98,7 @@ final class PaceGates {
         }
         String cluster = context.fault().cluster().value();
         return context.state()
-                .order(OneTimeOrder.Kind.RESUME, "", cluster)
+                .resumption(cluster)
                 .filter(order -> order.givenAt().isAfter(action.at()))
                 .map(order -> yes(GateName.BLOCK_PERIOD, "resumed by " + order.by() + ": " + order.reason()))
                 .orElseGet(() -> waitUntil(over, GateName.BLOCK_PERIOD,

@@ -3,8 +3,11 @@ package io.evenkeel.core.decision.gate;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.action.Command.FailOver;
+import io.evenkeel.core.order.HoldRelease;
+import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.OrdersInForce;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.StandingOrderRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -49,13 +52,16 @@ public final class StopSignals {
                 (known, _) -> known != null && known.appendedAt().isAfter(appendTime) ? known : next);
     }
 
-    public void put(StandingOrder order) {
-        standingOrders.put(order.key(), order);
+    public void put(StandingOrderRecord record) {
+        switch (record) {
+            case StandingOrder order -> standingOrders.put(order.key(), order);
+            case HoldRelease release -> standingOrders.remove(release.key());
+        }
     }
 
-    /** A tombstone. It does not release a brake: only a record with a person's name does. */
+    /** A tombstone. It does not end a hold of everything: only a record with a person's name does. */
     public void release(String key) {
-        if (StandingOrder.endsByTombstone(key)) {
+        if (OrderKeys.endsByTombstone(key)) {
             standingOrders.remove(key);
         }
     }

@@ -53,7 +53,7 @@ public record SafetyPolicy(Limits limits, Storm storm, Brake brake, FactUse fact
     }
 
     /**
-     * A brake that has tripped stops replacements in all clusters until a person releases it.
+     * A brake that has tripped stops replacements in all clusters until a person resumes.
      *
      * @param incidents with a replacement within the window, at most; the next one trips the brake
      */

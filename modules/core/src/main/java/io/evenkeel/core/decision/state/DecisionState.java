@@ -6,6 +6,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.KnownFacts;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.state.Table;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
 public final class DecisionState {
 
     private static final String DONE = "done/";
+    private static final String APPROVAL = "approve/";
+    private static final String RESUMPTION = "resume/";
 
     private final Tables tables = new Tables();
     private final Table<ClusterSituation> clusters = tables.table("cluster", ClusterSituation.class);
@@ -116,7 +119,7 @@ public final class DecisionState {
 
     /** The order stops nothing from this time on. */
     public void end(StandingOrder stop, Instant at) {
-        if (stop.kind().stops()) {
+        if (stop instanceof StandingOrder.Hold) {
             endedStops.put(stop.subject(), new EndedStop(stop.subject(), at));
         }
     }
@@ -193,32 +196,47 @@ public final class DecisionState {
         return Optional.ofNullable(freezes.get(Freeze.key(kind, subject)));
     }
 
+    /** The brake, while it stops the replacements of all clusters. */
+    public Optional<Freeze> brake() {
+        return freeze(Freeze.Kind.BRAKE, StandingOrder.EVERYTHING);
+    }
+
     public void put(Freeze freeze) {
         freezes.put(freeze.key(), freeze);
     }
 
-    /** By {@code kind/incident/subject}. Approvals that were used, or replaced by newer ones, by {@code done/id}. */
+    /**
+     * The newest approval and resumption of each subject, and by {@code done/id} the orders that must not count again.
+     */
     public Table<OneTimeOrder> oneTimeOrders() {
         return oneTimeOrders;
     }
 
-    public Optional<OneTimeOrder> order(OneTimeOrder.Kind kind, String incident, String subject) {
-        return Optional.ofNullable(oneTimeOrders.get(OneTimeOrder.key(kind, incident, subject)));
+    public Optional<OneTimeOrder> approval(String incident, String subject) {
+        return Optional.ofNullable(oneTimeOrders.get(APPROVAL + incident + "/" + subject));
     }
 
-    /** Replaces an older order of the same kind about the same incident and subject, which is then done too. */
-    public void put(OneTimeOrder order) {
-        order(order.kind(), order.incident(), order.subject()).filter(known -> !known.id().equals(order.id()))
+    /** An older approval of the same incident and subject is then done. */
+    public void put(OneTimeOrder order, Instruction.Approve approval) {
+        approval(approval.incident(), approval.subject()).filter(known -> !known.id().equals(order.id()))
                 .ifPresent(this::finish);
-        oneTimeOrders.put(order.key(), order);
+        oneTimeOrders.put(APPROVAL + approval.incident() + "/" + approval.subject(), order);
+    }
+
+    public Optional<OneTimeOrder> resumption(String subject) {
+        return Optional.ofNullable(oneTimeOrders.get(RESUMPTION + subject));
+    }
+
+    public void put(OneTimeOrder order, Instruction.Resume resume) {
+        oneTimeOrders.put(RESUMPTION + resume.subject(), order);
     }
 
     /** Remembers an order until it expires: a record may arrive twice, and must not allow two actions. */
     public void finish(OneTimeOrder order) {
-        oneTimeOrders.remove(order.key());
-        if (order.kind() != OneTimeOrder.Kind.RESUME) {
-            oneTimeOrders.put(DONE + order.id(), order);
+        if (order.instruction() instanceof Instruction.Approve(var incident, var subject, _)) {
+            oneTimeOrders.remove(APPROVAL + incident + "/" + subject);
         }
+        oneTimeOrders.put(DONE + order.id(), order);
     }
 
     public boolean isDone(OneTimeOrder order) {

@@ -3,8 +3,8 @@ package io.evenkeel.core.decision.state;
 import java.time.Instant;
 
 /**
- * A hold, a maintenance, a brake, a node shutdown or a time in Standby that has ended. Failures count from its end,
- * because people work on what they hold.
+ * A hold, the brake, a node shutdown or a time in Standby that has ended. Failures count from its end, because people
+ * work on what they hold.
  *
  * @param subject of the order that ended
  */

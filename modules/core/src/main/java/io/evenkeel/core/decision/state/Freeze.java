@@ -14,8 +14,8 @@ import java.util.TreeSet;
  * So many nodes fail together that replacing them one by one is wrong. Blocks replacements until it ends or a person
  * resumes.
  *
- * @param subject cluster id, or name of the zone
- * @param worst the largest number of failing nodes so far, and of nodes expected then
+ * @param subject cluster id, name of the zone, or {@code *} for the brake
+ * @param worst the largest number of failing nodes so far, and of nodes expected then; the brake counts none
  * @param calmSince since when few enough nodes fail; {@link Instant#MAX} while too many do
  * @param resumed whether a person has resumed it: it blocks nothing any more
  * @param nodes of a resumed storm, the names of nodes that failed then and have not recovered. They no longer block one
@@ -28,7 +28,9 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
         /** Many nodes of one cluster. */
         STORM,
         /** Most nodes of one zone, over all clusters. */
-        ZONE
+        ZONE,
+        /** Too many nodes of all clusters need a replacement. Only a person ends it. */
+        BRAKE
     }
 
     public Freeze {
@@ -37,6 +39,10 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
 
     public static Freeze begun(Kind kind, String subject, Instant now, NodeCount count) {
         return new Freeze(kind, subject, now, count, Instant.MAX, false, new TreeSet<>());
+    }
+
+    public static Freeze brake(Instant since) {
+        return begun(Kind.BRAKE, Subject.EVERYTHING.toString(), since, NodeCount.NONE);
     }
 
     static String key(Kind kind, String subject) {
@@ -56,6 +62,7 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
             case STORM -> new StopCause(StopCause.Kind.STORM, subject, "at least " + numbers());
             case ZONE -> new StopCause(StopCause.Kind.ZONE, subject,
                     "at least " + numbers() + " in " + subject + ", the other zones are healthy");
+            case BRAKE -> StopCause.brake("too many incidents needed a replacement");
         };
     }
 
@@ -99,6 +106,10 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
 
     /** The subject of the order that resumes it. */
     public Subject orderSubject() {
-        return kind == Kind.ZONE ? new Subject.Zone(subject) : new Subject.Named(subject);
+        return switch (kind) {
+            case STORM -> new Subject.Named(subject);
+            case ZONE -> new Subject.Zone(subject);
+            case BRAKE -> Subject.EVERYTHING;
+        };
     }
 }

@@ -4,12 +4,11 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.health.IncidentId;
-import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 
 /**
- * A cluster for which a rule threw. Its state may be wrong, so Evenkeel does nothing there until a person releases it.
+ * A cluster for which a rule threw. Its state may be wrong, so Evenkeel does nothing there until a person resumes it.
  */
 public record Isolation(ClusterId cluster, String error, Instant since) {
 
@@ -23,6 +22,6 @@ public record Isolation(ClusterId cluster, String error, Instant since) {
 
     /** Lets Evenkeel try again. */
     public Remedy.Order remedy() {
-        return new Remedy.Release(StandingOrder.Kind.HOLD, Subject.of(cluster), null);
+        return new Remedy.Resume(Subject.of(cluster));
     }
 }

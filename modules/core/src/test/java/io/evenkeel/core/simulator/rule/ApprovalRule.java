@@ -3,6 +3,7 @@ package io.evenkeel.core.simulator.rule;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,8 +34,9 @@ final class ApprovalRule extends Rule {
     void on(PipelineEvent event, long now) {
         switch (event) {
             case PipelineEvent.InputRead(DecisionInput.OneTimeOrderGiven(var order)) -> {
-                if (order.kind() == OneTimeOrder.Kind.APPROVE && known.add(order.id())) {
-                    unused.computeIfAbsent(order.incident() + " " + order.subject(), _ -> new ArrayList<>()).add(order);
+                if (order.instruction() instanceof Instruction.Approve(var incident, var subject, _)
+                        && known.add(order.id())) {
+                    unused.computeIfAbsent(incident + " " + subject, _ -> new ArrayList<>()).add(order);
                 }
             }
             case PipelineEvent.InputRead(DecisionInput.OutcomeReported(var outcome)) when outcome
@@ -56,7 +58,8 @@ final class ApprovalRule extends Rule {
         var orders = unused.remove(request.incident() + " " + request.command().subject());
         require(delayed.contains(request.incident()) || (orders != null && orders.stream()
                 .anyMatch(order -> request.issuedAt().isBefore(order.expiresAt())
-                        && (order.version() == 0 || order.version() == request.transitionVersion()))),
+                        && order.instruction() instanceof Instruction.Approve(_, _, var version)
+                        && (version == null || version == request.transitionVersion()))),
                 request.id() + " was requested, unused approvals are " + orders);
     }
 }

@@ -58,12 +58,12 @@ final class EvidenceRule extends Rule {
     private void check(ActionRequest request) {
         require(context.policy().decision().armed() || arming.values()
                 .stream()
-                .anyMatch(order -> request.issuedAt().isBefore(order.expiresAt())
+                .anyMatch(order -> order.expiresAt().map(request.issuedAt()::isBefore).orElse(true)
                         && OrderCoverage.arms(order, request.command())),
                 request.id() + " was requested, and nothing arms it");
         require(arming.values()
                 .stream()
-                .noneMatch(order -> request.issuedAt().isBefore(order.expiresAt())
+                .noneMatch(order -> order.expiresAt().map(request.issuedAt()::isBefore).orElse(true)
                         && OrderCoverage.disarms(order, request.command()) && !isArmedAgain(order, request)),
                 request.id() + " was requested although an operator has disarmed it");
         requested.add(request.id());
@@ -89,7 +89,8 @@ final class EvidenceRule extends Rule {
         return arming.values()
                 .stream()
                 .anyMatch(order -> OrderCoverage.arms(order, request.command())
-                        && request.issuedAt().isBefore(order.expiresAt()) && order.setAt().isAfter(disarm.setAt())
+                        && order.expiresAt().map(request.issuedAt()::isBefore).orElse(true)
+                        && order.setAt().isAfter(disarm.setAt())
                         && OrderCoverage.name(order).equals(OrderCoverage.name(disarm)));
     }
 

@@ -6,10 +6,11 @@ import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.event.Stop;
+import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
-import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.simulator.world.Node;
 import java.util.ArrayList;
@@ -23,8 +24,8 @@ import java.util.Set;
  * Rule 4: a replacement is requested at the earliest {@code actAfter} after the first failure, or 60 s if its machine
  * is gone, and only while all other data nodes of the cluster are UP, the cluster is HEALTHY or DEGRADED, and no other
  * replacement is in flight. A replacement is in flight until it fails, or until the cluster has all its data nodes
- * again. During a storm nothing is replaced until an operator resumes. Then the nodes of the storm no longer block one
- * another.
+ * again. During a storm, and after the brake has tripped, nothing is replaced until an operator resumes. Then the nodes
+ * of a storm no longer block one another.
  */
 final class LimitsRule extends Rule {
 
@@ -37,7 +38,7 @@ final class LimitsRule extends Rule {
 
     private final RuleContext context;
     private final Map<ClusterId, ClusterHistory> histories = new HashMap<>();
-    private final Map<String, StandingOrder> standingOrders = new HashMap<>();
+    private boolean braked;
 
     private static final class ClusterHistory {
         private final Map<String, NodeTransition> nodes = new HashMap<>();
@@ -109,10 +110,11 @@ final class LimitsRule extends Rule {
             case DecisionInput.OutcomeReported(var outcome) when outcome.status().isEnd()
                     && outcome.request().command() instanceof ReplaceInstance replace ->
                 ended(history(replace.node().cluster()), outcome);
-            case DecisionInput.OneTimeOrderGiven(var order) when order.kind() == OneTimeOrder.Kind.RESUME ->
-                resumed(order);
-            case DecisionInput.StandingOrderSet(var order) -> standingOrders.put(order.key(), order);
-            case DecisionInput.StandingOrderReleased(var key) -> released(key, now);
+            case DecisionInput.OneTimeOrderGiven(var order) when order
+                    .instruction() instanceof Instruction.Resume(var subject) -> {
+                resumed(subject);
+                forgetOverdue(subject, now);
+            }
             default -> {
                 // Not about limits.
             }
@@ -145,6 +147,7 @@ final class LimitsRule extends Rule {
     }
 
     private void storm(Stop stop) {
+        braked |= stop.cause().kind() == StopCause.Kind.BRAKE && stop.status() == Stop.Status.IMPOSED;
         histories.forEach((cluster, history) -> {
             if (stop.subject().equals(cluster + "/*")) {
                 boolean over = stop.status() == Stop.Status.ENDED;
@@ -156,9 +159,10 @@ final class LimitsRule extends Rule {
         });
     }
 
-    private void resumed(OneTimeOrder order) {
+    private void resumed(String subject) {
+        braked &= !subject.equals(StandingOrder.EVERYTHING);
         histories.forEach((cluster, history) -> {
-            if (cluster.value().equals(order.subject()) && !history.storm.isEmpty()) {
+            if (cluster.value().equals(subject) && !history.storm.isEmpty()) {
                 history.storm = "";
                 history.resumed.clear();
                 history.nodes.values()
@@ -184,16 +188,11 @@ final class LimitsRule extends Rule {
         history.flights.removeIf(history::isOver);
     }
 
-    /** An operator has released it: overdue replacements there no longer count. */
-    private void released(String key, long now) {
-        var order = standingOrders.remove(key);
-        if (order == null) {
-            return;
-        }
+    /** An operator has resumed the cluster: its overdue replacements no longer count. */
+    private void forgetOverdue(String subject, long now) {
         long overdue = now - context.policy().decision().replaceWithin().toMillis();
-        histories.forEach((cluster, history) -> history.flights
-                .removeIf(flight -> (order.covers(cluster.value()) || order.covers(flight.request.serialKey()))
-                        && flight.request.issuedAt().toEpochMilli() <= overdue));
+        histories.forEach((cluster, history) -> history.flights.removeIf(
+                flight -> cluster.value().equals(subject) && flight.request.issuedAt().toEpochMilli() <= overdue));
     }
 
     private void requested(ActionRequest request, ReplaceInstance replace) {
@@ -210,6 +209,7 @@ final class LimitsRule extends Rule {
                 request.id() + " was requested, but the node was healthy " + needed + " ms before");
         require(history.state == ClusterState.HEALTHY || history.state == ClusterState.DEGRADED,
                 request.id() + " was requested while the cluster is " + history.state);
+        require(!braked, request.id() + " was requested after the brake had tripped");
         require(history.storm.isEmpty(), request.id() + " was requested in the storm " + history.storm);
         // The next request for the same failure reads what came of an earlier one.
         history.flights.removeIf(flight -> !flight.effective && flight.request.incident().equals(request.incident()));

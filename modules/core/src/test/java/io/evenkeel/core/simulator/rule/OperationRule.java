@@ -8,6 +8,7 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.order.Instruction;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -44,8 +45,8 @@ final class OperationRule extends Rule {
     void on(PipelineEvent event, long now) {
         switch (event) {
             case PipelineEvent.InputRead(DecisionInput.OneTimeOrderGiven(var order)) -> {
-                if (knownOrders.add(order.id())) {
-                    unusedOrders.add(order.incident());
+                if (order.instruction() instanceof Instruction.Start start && knownOrders.add(order.id())) {
+                    unusedOrders.add(start.incident());
                 }
             }
             case PipelineEvent.TookEffect(var request) -> tookEffect(request);

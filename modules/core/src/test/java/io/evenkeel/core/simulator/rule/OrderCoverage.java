@@ -1,39 +1,26 @@
 package io.evenkeel.core.simulator.rule;
 
-import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.Command.ClusterTask.Kind;
 import io.evenkeel.core.order.StandingOrder;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Which commands an order stops or arms. Written apart from the production code, which it checks. */
 final class OrderCoverage {
 
-    private static final Set<StandingOrder.Kind> STOPPING =
-            EnumSet.of(StandingOrder.Kind.HOLD, StandingOrder.Kind.MAINTENANCE, StandingOrder.Kind.BRAKE);
-
     private OrderCoverage() {}
 
-    /** Maintenance does not stop what a person has ordered. */
-    static boolean stops(StandingOrder order, ActionRequest request) {
-        return (request.mandate() == null || order.kind() != StandingOrder.Kind.MAINTENANCE)
-                && stops(order, request.command());
-    }
-
-    private static boolean stops(StandingOrder order, Command command) {
-        if (!STOPPING.contains(order.kind())) {
+    static boolean stops(StandingOrder order, Command command) {
+        if (order.kind() != StandingOrder.Kind.HOLD) {
             return false;
         }
         return switch (command) {
             case Command.ReplaceInstance replace ->
                 order.covers(replace.node().cluster().value()) || order.covers(replace.node().toString());
-            // A brake that has tripped stops only replacements.
-            case Command.FailOver over ->
-                !order.by().equals(StandingOrder.ITSELF) && (order.covers(over.service().value())
-                        || order.covers(over.from().value()) || order.covers(over.to().value()));
+
+            case Command.FailOver over -> order.covers(over.service().value()) || order.covers(over.from().value())
+                    || order.covers(over.to().value());
             case Command.ClusterTask task -> task.kind() != Kind.UNBLOCK_WRITES && task.kind() != Kind.REMOVE_EXCLUSION
                     && stops(order, task.change());
         };

@@ -6,8 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Rule 9: hold, maintenance and brake stop calls within 1 s after the command was acknowledged, and new requests at
- * once.
+ * Rule 9: a hold stops calls within 1 s after the command was acknowledged, and new requests at once.
  */
 final class OrderRule extends Rule {
 
@@ -19,7 +18,7 @@ final class OrderRule extends Rule {
     private record Given(StandingOrder order, long at) {}
 
     OrderRule() {
-        super(9, "hold, maintenance and brake take effect within a second");
+        super(9, "a hold takes effect within a second");
     }
 
     @Override
@@ -31,15 +30,16 @@ final class OrderRule extends Rule {
             case PipelineEvent.InputRead(DecisionInput.StandingOrderReleased(var key)) -> known.remove(key);
             case PipelineEvent.Requested(var request) -> known.values()
                     .stream()
-                    .filter(order -> OrderCoverage.stops(order, request)
-                            && request.issuedAt().isBefore(order.expiresAt()))
+                    .filter(order -> OrderCoverage.stops(order, request.command())
+                            && order.expiresAt().map(request.issuedAt()::isBefore).orElse(true))
                     .findFirst()
                     .ifPresent(order -> violated(
                             request.id() + " was requested although DECISION had read " + order.key()));
             case PipelineEvent.Called(var claim) -> given.values()
                     .stream()
-                    .filter(order -> OrderCoverage.stops(order.order(), claim.request()) && now - order.at() > WITHIN
-                            && now < order.order().expiresAt().toEpochMilli() - WITHIN)
+                    .filter(order -> OrderCoverage.stops(order.order(), claim.request().command())
+                            && now - order.at() > WITHIN
+                            && order.order().expiresAt().map(end -> now < end.toEpochMilli() - WITHIN).orElse(true))
                     .findFirst()
                     .ifPresent(order -> violated("AWS was called for " + claim.request().id() + " " + (now - order.at())
                             + " ms after " + order.order().key()));

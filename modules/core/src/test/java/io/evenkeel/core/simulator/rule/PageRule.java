@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Rule 10, for notifications: a page about a cluster or the brake is sent at once, and every other page once it has
  * lasted for a while. Each is listed in a notification and followed by a resolved one. Sequence numbers of an incident
- * have no gaps. Only silences, maintenances and alerts of a bigger failure may suppress a page.
+ * have no gaps. Only silences, silencing holds and alerts of a bigger failure may suppress a page.
  */
 final class PageRule extends Rule {
 
@@ -37,14 +37,14 @@ final class PageRule extends Rule {
     private static final Set<String> EXPLAIN_NODES = names(AlertName.CLUSTER_FAILED, AlertName.CLUSTER_OVERLOADED,
             AlertName.CLUSTER_QUORUM_LOST, AlertName.STORM);
 
-    /** Alerts that a maintenance suppresses. It never suppresses the alert about a failed cluster. */
-    private static final Set<String> MAINTAINED = names(AlertName.NODE_DOWN, AlertName.NODE_UNREACHABLE,
+    /** Alerts that a silencing hold suppresses. It never suppresses the alert about a failed cluster. */
+    private static final Set<String> PLANNED = names(AlertName.NODE_DOWN, AlertName.NODE_UNREACHABLE,
             AlertName.NODE_FLAPPING, AlertName.NODE_UNKNOWN, AlertName.STORM, AlertName.ZONE_IMPAIRED);
 
     private final RuleContext context;
     private final Map<String, Firing> firing = new TreeMap<>();
     private final Map<String, Open> open = new HashMap<>();
-    /** Silences and maintenances. */
+    /** Silences and silencing holds. */
     private final Map<String, StandingOrder> silences = new HashMap<>();
     private final List<Alert> fresh = new ArrayList<>();
 
@@ -106,7 +106,7 @@ final class PageRule extends Rule {
     private void read(DecisionInput input) {
         switch (input) {
             case DecisionInput.StandingOrderSet(var order) when order.kind() == StandingOrder.Kind.SILENCE
-                    || order.kind() == StandingOrder.Kind.MAINTENANCE ->
+                    || (order instanceof StandingOrder.Hold hold && hold.silencing()) ->
                 silences.put(order.key(), order);
             case DecisionInput.StandingOrderReleased(var key) -> silences.remove(key);
             default -> {
@@ -207,7 +207,7 @@ final class PageRule extends Rule {
                 .filter(silence -> silence.activeAt(at))
                 .anyMatch(silence -> silence.kind() == StandingOrder.Kind.SILENCE
                         ? silence.subject().equals(cluster)
-                        : MAINTAINED.contains(alert.label(Labels.NAME))
+                        : PLANNED.contains(alert.label(Labels.NAME))
                                 && (silence.covers(cluster) || isUsedBy(silence.subject(), cluster)));
     }
 

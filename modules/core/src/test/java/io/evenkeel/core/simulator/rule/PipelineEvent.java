@@ -60,7 +60,7 @@ public sealed interface PipelineEvent {
     /** On the topic standing-orders: acknowledged to the operator. */
     record StandingOrderSet(StandingOrder order) implements PipelineEvent {}
 
-    /** On the topic standing-orders: a tombstone. */
+    /** On the topic standing-orders: a tombstone or the release of a hold. */
     record StandingOrderReleased(String key) implements PipelineEvent {}
 
     /** On the topic alerts, committed. */

@@ -88,7 +88,7 @@ class OrderDialog {
     } catch (error) {
       if (error.status === 409) this.askAgain();
       else this.error = error.message;
-      // A person who has closed the dialog must not believe that the brake is set.
+      // A person who has closed the dialog must not believe that the hold is in force.
       if (!this.element.open) update({ notice: `${this.order.title} has FAILED: ${error.message}` });
       this.sending = false;
       this.draw();
@@ -109,7 +109,7 @@ class OrderDialog {
   }
 
   draw = () => {
-    const { title, text, verb, method, confirm, reason = '', duration, command, starts } = this.order;
+    const { title, text, verb, method, confirm, reason = '', duration, command, starts, needsReason } = this.order;
     render(html`
       <form @submit=${this.submit} @input=${this.draw} autocomplete="off">
         <h2 id="dialog-title">${title}</h2>
@@ -119,7 +119,7 @@ class OrderDialog {
           <p class="callout bad" role="alert"><b>The situation has changed.</b> Check the gates, and confirm again.</p>`}
         ${warning(starts && isStale() && 'The data is out of date, so you cannot give this order.')}
         <div class="fields">
-          ${method === 'POST' ? html`<label>Reason <input name="reason" required value=${reason}></label>` : nothing}
+          ${method === 'POST' || needsReason ? html`<label>Reason <input name="reason" required value=${reason}></label>` : nothing}
           ${duration && html`<label>Duration <input name="for" required value=${duration}></label>`}
           ${confirm && html`<label>Type ${confirm} to confirm <input name="confirm" autocapitalize="off"></label>`}
         </div>

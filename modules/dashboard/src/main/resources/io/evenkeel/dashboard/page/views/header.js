@@ -1,4 +1,4 @@
-import { brake, release } from '../actions.js';
+import { holdEverything, release } from '../actions.js';
 import { html, nothing } from '../lit.js';
 import { age, all, isStale, needsAttention, now, state } from '../state.js';
 import { signOut } from './sign-in.js';
@@ -6,20 +6,20 @@ import { ago, clock, count, tone } from './widgets.js';
 
 const LATE_AFTER_MS = 5_000;
 
-const findBrake = () => state.parts.orders?.find((order) => order.kind === 'BRAKE');
+const findHoldOfEverything = () => state.parts.orders?.find(({ kind, subject }) => kind === 'HOLD' && subject === '*');
 
 export const topBar = () => html`
   <header class="top">
     <a class="brand" href="#/"><img src="icon.svg" alt="" width="26" height="26">Evenkeel</a>
     <span class="muted wide">${state.user.name} (${state.user.access})</span>
     <button class="plain" @click=${signOut}>Sign out</button>
-    ${brake()}
+    ${holdEverything()}
   </header>`;
 
 export function headline() {
   const { summary } = state.parts;
   const [colour, text] = verdict(summary);
-  const set = findBrake();
+  const set = findHoldOfEverything();
   return html`
     <div class="headline ${colour}">
       <h1 aria-live="polite">${text}</h1>
@@ -28,7 +28,7 @@ export function headline() {
           updated ${ago(summary.asOf)} · ${clock(new Date(now()).toISOString())}</p>`}
       <p class="muted full">${state.problem || (summary && isStale()) ? outage() : summary && automation()}</p>
     </div>
-    ${set ? html`<div class="callout bad row"><b>The brake is set by ${set.by}: ${set.reason}</b>${release(set)}</div>` : nothing}`;
+    ${set ? html`<div class="callout bad row"><b>${set.by} holds everything: ${set.reason}</b>${release(set)}</div>` : nothing}`;
 }
 
 function verdict(summary) {
@@ -47,8 +47,8 @@ const outage = () => html`
   create the file <code>BRAKE</code> in <code>actions.home</code> of each <code>run</code> process.`;
 
 function automation() {
-  if (findBrake()) return 'Automation is stopped.';
-  const stops = state.parts.orders.filter(({ kind }) => kind === 'HOLD' || kind === 'MAINTENANCE').length;
+  if (findHoldOfEverything()) return 'Automation is stopped.';
+  const stops = state.parts.orders.filter(({ kind }) => kind === 'HOLD').length;
   return [mode('Replacement', 'cluster'), mode('Failover', 'service'), stops && `limited by ${count(stops, 'order')}`]
     .filter(Boolean).join(' · ');
 }

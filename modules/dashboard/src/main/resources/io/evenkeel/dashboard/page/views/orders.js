@@ -9,7 +9,8 @@ const item = (order) => html`
       <h3>${badge(order.kind)} ${order.subject === '*' ? 'everything' : order.subject}</h3>${release(order)}
     </div>
     <p>${order.reason}</p>
-    <p class="muted">By ${order.by} · ${order.until ? html`ends ${ahead(order.until)}` : 'until a person ends it'}</p>
+    <p class="muted">By ${order.by}${order.silencing ? ' · silences alerts about failing nodes' : ''} ·
+      ${order.until ? html`ends ${ahead(order.until)}` : 'until a person ends it'}</p>
   </li>`;
 
 const list = (items) => html`<ul class="list">${repeat(items, ({ kind, subject, id }) => kind + subject + id, item)}</ul>`;
@@ -18,6 +19,6 @@ export function orders() {
   const arming = state.parts.orders.filter(({ kind }) => kind === 'ARM');
   const others = state.parts.orders.filter(({ kind }) => kind !== 'ARM');
   return card('Standing orders', html`
-    ${others.length ? list(others) : empty('No hold, silence or brake.')}
+    ${others.length ? list(others) : empty('No hold or silence.')}
     ${folded(`${count(arming.length, 'order')} to arm`, arming, list)}`);
 }

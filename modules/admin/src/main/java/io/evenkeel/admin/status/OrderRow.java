@@ -1,0 +1,27 @@
+package io.evenkeel.admin.status;
+
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.CommandLine;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A standing order, as commands and the API show it.
+ *
+ * @param silencing whether it is a hold that also suppresses alerts
+ * @param until null if only a person can end it
+ */
+public record OrderRow(String id, StandingOrder.Kind kind, boolean silencing, String subject, String by, String reason,
+        Instant setAt, @Nullable Instant until, String releaseCommand) {
+
+    public static OrderRow of(StandingOrder order) {
+        return new OrderRow(order.id(), order.kind(), order instanceof StandingOrder.Hold hold && hold.silencing(),
+                order.subject(), order.by(), order.reason(), order.setAt(), order.expiresAt().orElse(null),
+                CommandLine.of(order.remedy()));
+    }
+
+    /** The command that gave it, such as {@code hold --silence}. */
+    public String label() {
+        return kind.label() + (silencing ? " --silence" : "");
+    }
+}

@@ -1,0 +1,50 @@
+package io.evenkeel.core.decision;
+
+import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.decision.operation.Operation;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.order.OneTimeOrder;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What Evenkeel has stopped by itself, and so what {@code resume} ends. */
+public record OwnStops(DecisionState state, DecisionPolicy policy, Instant now) {
+
+    /** @return names for people, such as {@code a storm}; empty if there is nothing to resume */
+    public List<String> of(String subject) {
+        var stops = new ArrayList<String>();
+        for (var freeze : state.freezes().values()) {
+            if (freeze.orderSubject().equals(Subject.parse(subject)) && !freeze.resumed()) {
+                stops.add(switch (freeze.kind()) {
+                    case STORM -> "a storm";
+                    case ZONE -> "an impaired zone";
+                    case BRAKE -> "too many incidents";
+                });
+            }
+        }
+        if (state.isolations().contains(subject)) {
+            stops.add("a rule error");
+        }
+        if (state.operations(Operation.Replacement.class)
+                .stream()
+                .anyMatch(each -> each.cluster().value().equals(subject) && each.progress().isPastDeadline(now))) {
+            stops.add("an overdue replacement");
+        }
+        if (isInBlockPeriod(subject)) {
+            stops.add("a recent replacement");
+        }
+        return stops;
+    }
+
+    private boolean isInBlockPeriod(String cluster) {
+        var since = now.minus(policy.safety().blockPeriod());
+        var from = state.resumption(cluster).map(OneTimeOrder::givenAt).filter(since::isBefore).orElse(since);
+        return state.recentActions()
+                .values()
+                .stream()
+                .anyMatch(action -> action.cluster().value().equals(cluster) && action.isReplacementIn(action.cluster())
+                        && !action.at().isBefore(from));
+    }
+}

@@ -1,0 +1,21 @@
+package io.evenkeel.core.order;
+
+/**
+ * Ends a hold of everything. Other orders end with a tombstone, but a tombstone cannot name the person.
+ *
+ * @param id of the hold
+ * @param by name of the person; not blank
+ */
+public record HoldRelease(String id, String by, String reason) implements StandingOrderRecord {
+
+    public HoldRelease {
+        if (by.isBlank()) {
+            throw new IllegalArgumentException("to release a hold of everything, name the person who does it");
+        }
+    }
+
+    @Override
+    public String key() {
+        return OrderKeys.of(StandingOrder.Kind.HOLD, StandingOrder.EVERYTHING, id);
+    }
+}

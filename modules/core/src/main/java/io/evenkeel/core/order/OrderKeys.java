@@ -1,0 +1,43 @@
+package io.evenkeel.core.order;
+
+import io.evenkeel.core.order.StandingOrder.Kind;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** The keys of the topic {@code standing-orders}. A tombstone, or a value that cannot be decoded, has nothing else. */
+public final class OrderKeys {
+
+    /** The key of {@link StandingOrder#afterLoss}. */
+    public static final String AFTER_LOSS = of(Kind.DISARM, StandingOrder.EVERYTHING, OrderKeys.AFTER_LOSS_ID);
+
+    static final String AFTER_LOSS_ID = "orders-lost";
+
+    private static final char ID = '#';
+
+    private OrderKeys() {}
+
+    /** @param id another program may have written an order without one */
+    public static String of(Kind kind, String subject, String id) {
+        return kind.label() + "/" + subject + (id.isEmpty() ? "" : ID + id);
+    }
+
+    /** Empty for a kind of a newer version. */
+    static Optional<Kind> kind(String key) {
+        return Arrays.stream(Kind.values()).filter(kind -> key.startsWith(kind.label() + "/")).findFirst();
+    }
+
+    public static String subject(String key) {
+        int end = key.lastIndexOf(ID);
+        return key.substring(key.indexOf('/') + 1, end < 0 ? key.length() : end);
+    }
+
+    static String id(String key) {
+        int end = key.lastIndexOf(ID);
+        return end < 0 ? "" : key.substring(end + 1);
+    }
+
+    /** False for a hold of everything: only a {@link HoldRelease} ends it. */
+    public static boolean endsByTombstone(String key) {
+        return !key.equals(of(Kind.HOLD, StandingOrder.EVERYTHING, id(key)));
+    }
+}
