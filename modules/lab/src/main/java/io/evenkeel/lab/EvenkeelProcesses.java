@@ -181,6 +181,9 @@ final class EvenkeelProcesses {
     /** With the variables by which the AWS SDK finds the lab's endpoint. */
     private Map<String, String> environment(Role role) {
         return Map.of(USER, user(role), "AWS_ENDPOINT_URL", aws.toString(), "AWS_REGION", region, "AWS_ACCESS_KEY_ID",
-                "lab", "AWS_SECRET_ACCESS_KEY", "lab", "AWS_EC2_METADATA_DISABLED", "true");
+                "lab", "AWS_SECRET_ACCESS_KEY", "lab", "AWS_EC2_METADATA_DISABLED", "true",
+                // Scenarios print the output of commands, and logs would hide it.
+                "EVENKEEL_LOG_LEVEL",
+                System.getenv().getOrDefault("EVENKEEL_LOG_LEVEL", role == Role.OPERATOR ? "WARN" : "INFO"));
     }
 }

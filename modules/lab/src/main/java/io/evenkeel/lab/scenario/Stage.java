@@ -31,6 +31,7 @@ public final class Stage {
     public Stage(Lab lab, Consumer<String> out) {
         this.lab = lab;
         this.stages = new StageRunner(out, Duration.ofMillis(100), () -> {});
+        forgetMessages();
     }
 
     Lab lab() {
@@ -43,11 +44,15 @@ public final class Stage {
         if (stages.reached().isEmpty()) {
             stages.restartClock();
         }
+        forgetMessages();
+        act(name, fault);
+    }
+
+    private void forgetMessages() {
         subjectsBefore = lab.receiver().subjects().size();
         eventsBefore = lab.aws().events().size();
         paged = lab.receiver().pager().pages().size();
         chatted = lab.receiver().chat().messages().size();
-        act(name, fault);
     }
 
     /** A further step of the scenario. */
