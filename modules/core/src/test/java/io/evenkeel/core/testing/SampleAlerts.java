@@ -103,7 +103,7 @@ public final class SampleAlerts {
                 reason, List.of(), List.of(), "r1")));
     }
 
-    private SampleAlerts cluster(ClusterState to, int votersUp, String reason, String ruleError) {
+    private SampleAlerts cluster(ClusterState to, int votersUp, String reason, @Nullable String ruleError) {
         return on(new DecisionInput.ClusterChanged(
                 new ClusterTransition(PRIMARY, ClusterState.HEALTHY, to, ClusterCause.NONE, now, 2, 1, T0, reason,
                         Voters.of(3, votersUp), List.of(), List.of(), "r1", ruleError)));
@@ -140,7 +140,7 @@ public final class SampleAlerts {
     }
 
     private SampleAlerts held() {
-        return cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", "")
+        return cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", null)
                 .on(new AlertInput.Decided(new ActionVerdict(INCIDENT, "search", Action.FAIL_OVER, Verdict.WAIT, "hold",
                         List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.WAIT,
                                 "ann holds search until 20:37 UTC (index rebuild)", T0.plusSeconds(3600))
@@ -151,14 +151,14 @@ public final class SampleAlerts {
 
     /** The same, after a failover. */
     public static Alert failedAndFailedOver(Alert.Status status) {
-        var sample =
-                new SampleAlerts().cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", "")
-                        .decision(INCIDENT, "search", Action.FAIL_OVER, Verdict.ACT, "all 14 gates passed")
-                        .failedOver()
-                        .onStandby()
-                        .reached();
+        var sample = new SampleAlerts()
+                .cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", null)
+                .decision(INCIDENT, "search", Action.FAIL_OVER, Verdict.ACT, "all 14 gates passed")
+                .failedOver()
+                .onStandby()
+                .reached();
         return about("primary",
-                status == Alert.Status.RESOLVED ? sample.cluster(ClusterState.HEALTHY, 3, "", "") : sample);
+                status == Alert.Status.RESOLVED ? sample.cluster(ClusterState.HEALTHY, 3, "", null) : sample);
     }
 
     /** A dead node of the failed cluster. */
@@ -195,12 +195,12 @@ public final class SampleAlerts {
             case VANTAGE_UNRELIABLE ->
                 sample.vantage(VantageState.UNRELIABLE, "7 of 8 targets fail, and its references too");
             case CLUSTER_OVERLOADED ->
-                sample.cluster(ClusterState.OVERLOADED, 3, "3 of 3 vantages get HTTP 429 for every search", "");
+                sample.cluster(ClusterState.OVERLOADED, 3, "3 of 3 vantages get HTTP 429 for every search", null);
             case CLUSTER_FAILED -> sample.held();
             case CLUSTER_QUORUM_LOST ->
-                sample.cluster(ClusterState.QUORUM_LOST, 1, "3 of 3 vantages see no master", "");
-            case CLUSTER_DEGRADED -> sample.cluster(ClusterState.DEGRADED, 3, "searches work, status red", "");
-            case CLUSTER_UNKNOWN -> sample.cluster(ClusterState.UNKNOWN, 0, "1 of 3 vantages votes, 2 needed", "");
+                sample.cluster(ClusterState.QUORUM_LOST, 1, "3 of 3 vantages see no master", null);
+            case CLUSTER_DEGRADED -> sample.cluster(ClusterState.DEGRADED, 3, "searches work, status red", null);
+            case CLUSTER_UNKNOWN -> sample.cluster(ClusterState.UNKNOWN, 0, "1 of 3 vantages votes, 2 needed", null);
             case RULE_ERROR -> sample.cluster(ClusterState.UNKNOWN, 3, "IllegalStateException: boom", "boom");
             case STORM -> sample.stop("storm/primary@1795342503250000", StopCause.Kind.STORM, "primary",
                     "4 of 6 nodes are DOWN or UNREACHABLE at once");
@@ -232,8 +232,10 @@ public final class SampleAlerts {
             case RIGHTS_MISSING -> sample.report(RunProblems.rights("host-1",
                     "kafka-acls.sh --add --allow-principal User:run --operation Write --transactional-id evenkeel."
                             + " --resource-pattern-type prefixed"));
-            case STANDBY_BEHIND ->
-                sample.cluster(ClusterState.HEALTHY, 3, "", "").healthyStandby().onPrimary().compared(null, List.of());
+            case STANDBY_BEHIND -> sample.cluster(ClusterState.HEALTHY, 3, "", null)
+                    .healthyStandby()
+                    .onPrimary()
+                    .compared(null, List.of());
             case WRITES_SPLIT -> sample.onStandby().compared(T0.plusSeconds(1), List.of());
             case FOLLOWER_ACTIVE -> sample.onStandby().compared(null, List.of("orders"));
             case WRITES_BLOCKED -> sample.blocked();
@@ -251,9 +253,9 @@ public final class SampleAlerts {
             case SNAPSHOT_TOO_OLD -> sample.report(WriterProblems.snapshots(PRODUCTS.service(), PRODUCTS.index(),
                     Duration.ofHours(84), List.of("primary: the newest is from 2026-11-17T02:00:00Z",
                             "standby: no complete snapshot found")));
-            case SERVICE_UNPROTECTED -> sample.cluster(ClusterState.HEALTHY, 3, "", "").onStandby();
+            case SERVICE_UNPROTECTED -> sample.cluster(ClusterState.HEALTHY, 3, "", null).onStandby();
             case BLIND -> sample.vantage(VantageState.SILENT, "no results for 94 s")
-                    .cluster(ClusterState.UNKNOWN, 0, "0 of 3 vantages report", "")
+                    .cluster(ClusterState.UNKNOWN, 0, "0 of 3 vantages report", null)
                     .pass(Duration.ofMinutes(3));
             case ACTIONS_STALLED -> sample
                     .on(new AlertInput.Decided(new ActionVerdict(INCIDENT, "search", Action.FAIL_OVER, Verdict.ACT,
