@@ -2,7 +2,6 @@ package io.evenkeel.cli.orders;
 
 import io.evenkeel.core.order.DurationLimits;
 import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.server.process.AdminSessions;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,7 @@ public final class HoldCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var duration = options.has("--for") || isEverything() ? lasting : USUAL;
         var read = options.read();
-        try (var session = AdminSessions.open(read)) {
+        try (var session = options.openSession(read)) {
             var hold = session.orders().hold(subject, duration, silence, options.author(reason.text()));
             options.print((isEverything() ? "everything" : hold.subject()) + " is on hold until "
                     + hold.expiresAt().map(Object::toString).orElse("a person releases it") + "."

@@ -3,7 +3,6 @@ package io.evenkeel.cli.orders;
 import io.evenkeel.admin.ActiveOrders;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
-import io.evenkeel.server.process.AdminSessions;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
@@ -54,7 +53,7 @@ public final class ReleaseCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var kind = what.kind();
         boolean isSigned = options.has("--by") && !reason.isBlank();
-        try (var session = AdminSessions.open(options.read())) {
+        try (var session = options.openSession(options.read())) {
             var released = kind == Kind.HOLD && subject.equals(StandingOrder.EVERYTHING) && isSigned
                     ? session.orders().releaseEverything(options.author(reason), id)
                     : session.orders().release(kind, subject, options.by(), id);
