@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kills one of two pipelines repeatedly while nodes fail and recover. No notification may get lost. */
+/** Kills pipelines while nodes fail and recover. No notification may get lost. */
 final class AlertsFaultIT {
 
     private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
@@ -34,8 +34,8 @@ final class AlertsFaultIT {
     @Test
     void everyNotificationIsSentAndRepeatedAtMostOnceForEachKill() throws Exception {
         try (var hook = new Hook(); var bench = new PipelineBench(folder.resolve("bench"), TOPICS, CLUSTERS)) {
-            var older = run(bench, hook);
-            var younger = run(bench, hook);
+            var older = run(bench, hook, "0s");
+            var younger = run(bench, hook, "0s");
             var agents = CLUSTERS.stream().map(bench::reports).toList();
             for (var agent : agents) {
                 agent.expect();
@@ -48,7 +48,7 @@ final class AlertsFaultIT {
                 Thread.sleep(random.nextInt(1_500));
                 older.kill9();
                 older = younger;
-                younger = run(bench, hook);
+                younger = run(bench, hook, "0s");
                 CLUSTERS.forEach(cluster -> await().atMost(LIMIT)
                         .untilAsserted(
                                 () -> assertThat(last(hook, cluster)).isEqualTo(failing ? "FIRING" : "RESOLVED")));
@@ -60,8 +60,35 @@ final class AlertsFaultIT {
         }
     }
 
-    private ChildProcess run(PipelineBench bench, Hook hook) throws IOException {
-        var run = bench.runWith("run-" + started++, hook.configuration(folder, "0s"));
+    @Test
+    void anUndeliveredNotificationIsSentOnceByTheNextProcessAfterAKill() throws Exception {
+        try (var hook = new Hook();
+                var bench = new PipelineBench(folder.resolve("bench"), new Topics(SharedKafka.topicPrefix()),
+                        List.of("killed"))) {
+            var run = run(bench, hook, "1s");
+            var agent = bench.reports("killed");
+            hook.setBusy(true);
+            try {
+                agent.expect();
+                report(List.of(agent), true);
+                report(List.of(agent), false);
+                await().atMost(LIMIT)
+                        .untilAsserted(() -> assertThat(hook.refused()).anyMatch(id -> id.contains("killed")));
+                run.kill9();
+                bench.runWith("next", hook.configuration(folder, "1s"));
+            } finally {
+                hook.setBusy(false);
+            }
+            await().atMost(LIMIT.multipliedBy(2)).untilAsserted(() -> assertThat(hook.taken("killed")).isNotEmpty());
+            report(List.of(agent), true);
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(hook.newest("killed").path("kind").asText()).isEqualTo("RESOLVED"));
+            assertThat(hook.taken("killed")).doesNotHaveDuplicates().last().asString().startsWith("RESOLVED");
+        }
+    }
+
+    private ChildProcess run(PipelineBench bench, Hook hook, String groupWait) throws IOException {
+        var run = bench.runWith("run-" + started++, hook.configuration(folder, groupWait));
         await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
         return run;
     }

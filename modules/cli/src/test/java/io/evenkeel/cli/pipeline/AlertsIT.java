@@ -5,48 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.events.Topics;
-import io.evenkeel.testkit.kafka.SharedKafka;
-import io.evenkeel.testkit.process.ChildProcess;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** From a probe result to a webhook: {@code evenkeel run} as a process, with a real broker. */
+@ExtendWith(SharedPipeline.Resolver.class)
 final class AlertsIT {
 
-    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
+    private static final Topics TOPICS = SharedPipeline.TOPICS;
     private static final Duration LIMIT = Duration.ofSeconds(60);
-
-    @TempDir
-    static Path folder;
 
     private static Hook hook;
     private static PipelineBench bench;
-    private static ChildProcess run;
     private static String config;
 
     @BeforeAll
-    static void start() throws Exception {
-        hook = new Hook();
-        bench = new PipelineBench(folder.resolve("bench"), TOPICS, List.of("loud", "quiet", "killed"));
-        run = run("run");
-        config = folder.resolve("bench").resolve("run.yaml").toString();
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
-    }
-
-    @AfterAll
-    static void stop() {
-        bench.close();
-        hook.close();
-    }
-
-    private static ChildProcess run(String name) throws IOException {
-        return bench.runWith(name, hook.configuration(folder, "1s"));
+    static void start(SharedPipeline shared) {
+        hook = shared.hook();
+        bench = shared.bench();
+        config = shared.file().toString();
     }
 
     private static void report(NodeReports agent, boolean healthy) throws Exception {
@@ -110,25 +90,6 @@ final class AlertsIT {
                 .contains("there is no cluster 'quite'");
         assertThat(call(2, "alerts", "silence", "color=red", "--reason", "r", "--config", config))
                 .contains("no alert has a label");
-    }
-
-    @Test
-    void anUndeliveredNotificationIsSentOnceByTheNextProcessAfterAKill() throws Exception {
-        var agent = bench.reports("killed");
-        hook.setBusy(true);
-        try {
-            down(agent);
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(hook.refused()).anyMatch(id -> id.contains("killed")));
-            run.kill9();
-            run = run("next");
-        } finally {
-            hook.setBusy(false);
-        }
-        await().atMost(LIMIT.multipliedBy(2)).untilAsserted(() -> assertThat(hook.taken("killed")).isNotEmpty());
-        report(agent, true);
-        await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(hook.newest("killed").path("kind").asText()).isEqualTo("RESOLVED"));
-        assertThat(hook.taken("killed")).doesNotHaveDuplicates().last().asString().startsWith("RESOLVED");
     }
 
     @Test

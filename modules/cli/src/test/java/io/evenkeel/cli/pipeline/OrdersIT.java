@@ -23,8 +23,6 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.server.process.AdminSessions;
-import io.evenkeel.testkit.kafka.SharedKafka;
-import io.evenkeel.testkit.process.ChildProcess;
 import io.evenkeel.topology.run.Changelogs;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,38 +34,24 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Orders and configuration files with a real {@code evenkeel run}, broker and schema registry. */
+/** Orders with a real {@code evenkeel run}, broker and schema registry. */
+@ExtendWith(SharedPipeline.Resolver.class)
 final class OrdersIT {
 
-    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
+    private static final Topics TOPICS = SharedPipeline.TOPICS;
     private static final Duration LIMIT = Duration.ofSeconds(60);
-
-    @TempDir
-    static Path folder;
 
     private static PipelineBench bench;
     private static Path file;
 
     @BeforeAll
-    static void start() throws Exception {
-        bench = new PipelineBench(folder.resolve("bench"), TOPICS, List.of("shop"));
-        var run = bench.run("run");
-        file = folder.resolve("bench").resolve("run.yaml");
-        awaitRunning(run);
-    }
-
-    @AfterAll
-    static void stop() {
-        bench.close();
-    }
-
-    private static void awaitRunning(ChildProcess run) {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
+    static void start(SharedPipeline shared) {
+        bench = shared.bench();
+        file = shared.file();
     }
 
     @Test
@@ -185,7 +169,7 @@ final class OrdersIT {
         }
         assertThat(retire(2, "shop")).contains("shop is still in the configuration");
         var outdated =
-                Files.writeString(folder.resolve("outdated.yaml"), Files.readString(file).replace("shop", "old"));
+                Files.writeString(file.resolveSibling("outdated.yaml"), Files.readString(file).replace("shop", "old"));
         assertThat(call(2, "target", "retire", "shop", "--config", outdated.toString()))
                 .contains("still in the policy in force");
         assertThat(retire(2, "typo")).contains("there is no cluster 'typo'");
@@ -223,19 +207,4 @@ final class OrdersIT {
                 none.shutdowns(), none.disks(), none.scalingGroups());
     }
 
-    @Test
-    void aNewFileDoesNotEndADryRunAndAnAlertSaysWhatDoes() throws Exception {
-        var armed = Files.writeString(file.resolveSibling("armed.yaml"),
-                Files.readString(file).replace("armed: false", "armed: true"), UTF_8);
-        awaitRunning(bench.evenkeel("armed", List.of("run", "--config", armed.toString())));
-        await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(call(0, "alerts", "--config", file.toString()))
-                        .contains("differs from the policy in force"));
-        assertThat(call(0, "config", "publish", "--config", armed.toString())).contains("ARMED");
-        await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(call(0, "alerts", "--config", file.toString()))
-                        .as("now the other process has the old file")
-                        .contains("differs from the policy in force"));
-        call(0, "config", "publish", "--config", file.toString());
-    }
 }

@@ -10,6 +10,7 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.server.process.AdminSessions;
 import io.evenkeel.testkit.aws.AwsEndpoint;
 import io.evenkeel.testkit.aws.AwsEndpointSettings;
 import io.evenkeel.testkit.aws.InstanceLauncher;
@@ -144,6 +145,10 @@ final class PipelineBench implements AutoCloseable {
         return serdes;
     }
 
+    EventPublisher publisher() {
+        return publisher;
+    }
+
     /** Publishes results about node n1 of a cluster. */
     NodeReports reports(String cluster) {
         return new NodeReports(publisher, topics, cluster);
@@ -191,10 +196,15 @@ final class PipelineBench implements AutoCloseable {
                                 configuration(vantages, clusterItems, decision), UTF_8)
                         .toString()));
         if (decision.contains("armed: true")) {
-            await().atMost(Duration.ofMinutes(3))
-                    .untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
+            awaitRunning(run);
             arm(processes.folder().resolve(name + ".yaml").toString());
         }
+        return run;
+    }
+
+    static ChildProcess awaitRunning(ChildProcess run) {
+        await().atMost(Duration.ofMinutes(3))
+                .untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
         return run;
     }
 
@@ -238,7 +248,7 @@ final class PipelineBench implements AutoCloseable {
     static String call(int exit, String... arguments) {
         var printed = new StringWriter();
         var out = new PrintWriter(printed, true);
-        int code = Evenkeel.commandLine().setOut(out).setErr(out).execute(arguments);
+        int code = Evenkeel.commandLine(arguments, AdminSessions::open).setOut(out).setErr(out).execute(arguments);
         assertThat(code).as(printed.toString()).isEqualTo(exit);
         return printed.toString();
     }

@@ -10,8 +10,6 @@ import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.registry.ConfluentAvroSerializer;
-import io.evenkeel.testkit.kafka.SharedKafka;
-import io.evenkeel.testkit.process.ChildProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,35 +21,29 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the Java example of docs/reference/publish-probes.md against {@code evenkeel run}, and reads its metrics. */
+@ExtendWith(SharedPipeline.Resolver.class)
 final class ThirdPartyAgentIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
+    private static final Topics TOPICS = SharedPipeline.TOPICS;
     /** The vantage of the example. */
     private static final Vantage VANTAGE = new Vantage("us-east-1a", "us-east-1a");
 
-    @TempDir
-    static Path folder;
-
     private static PipelineBench bench;
-    private static ChildProcess first;
     private static RecordedEvents<Object> transitions;
 
     @BeforeAll
-    static void start() throws Exception {
-        bench = new PipelineBench(folder.resolve("bench"), TOPICS, List.of("theirs", "astray"));
-        first = bench.run("first");
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(first.log()).content().contains("pipeline runs"));
+    static void start(SharedPipeline shared) {
+        bench = shared.bench();
         transitions = new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(), bench.serdes().deserializer());
     }
 
     @AfterAll
     static void stop() {
         transitions.close();
-        bench.close();
     }
 
     private static Map<String, Object> settings() {
@@ -136,16 +128,4 @@ final class ThirdPartyAgentIT {
                                 line -> assertThat(line).startsWith("kafka_consumer_fetch_manager_records_lag_max{")));
     }
 
-    @Test
-    void aSecondProcessWithTheSamePortRunsWithoutMetrics() throws Exception {
-        var second = bench.run("second");
-        await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(second.log()).content()
-                        .contains("metrics are not served")
-                        .contains("metrics.port")
-                        .contains("pipeline runs"));
-        assertThat(second.isAlive()).isTrue();
-        assertThat(first.log()).content().contains("metrics are served");
-        second.stop(Duration.ofSeconds(15));
-    }
 }

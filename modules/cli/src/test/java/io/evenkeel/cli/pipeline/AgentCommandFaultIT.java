@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a real {@code evenkeel agent}. */
-final class AgentCommandIT {
+final class AgentCommandFaultIT {
 
     private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
     private static final Duration START = Duration.ofSeconds(60);
