@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.server.process.AdminSessions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -91,7 +92,8 @@ class CommandsTest {
                 .replaceFirst(" *(&& |\\)\"| {3}).*$", "");
         if (line.startsWith("evenkeel ")) {
             var words = words(line).stream().skip(1).toArray(String[]::new);
-            assertThatCode(() -> Evenkeel.commandLine().parseArgs(words)).as(example).doesNotThrowAnyException();
+            assertThatCode(() -> Evenkeel.commandLine(words, AdminSessions::open).parseArgs(words)).as(example)
+                    .doesNotThrowAnyException();
         } else {
             assertThat(line).startsWith("curl ");
         }

@@ -1,5 +1,6 @@
 package io.evenkeel.cli;
 
+import io.evenkeel.server.process.AdminSessions;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,6 +29,7 @@ public final class PrintedCommands {
 
     /** @throws CommandLine.ParameterException if it would be refused */
     static ParseResult parsed(String command) {
-        return Evenkeel.commandLine().parseArgs(words(command).toArray(String[]::new));
+        var words = words(command).toArray(String[]::new);
+        return Evenkeel.commandLine(words, AdminSessions::open).parseArgs(words);
     }
 }

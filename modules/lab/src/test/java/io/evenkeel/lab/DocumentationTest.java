@@ -9,6 +9,7 @@ import io.evenkeel.cli.PrintedCommands;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.lab.command.LabMain;
 import io.evenkeel.lab.scenario.Scenario;
+import io.evenkeel.server.process.AdminSessions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -90,8 +91,11 @@ class DocumentationTest {
 
     private static boolean isAccepted(String command) {
         try {
-            var commands = command.matches("(lab|bench)\\b.*") ? LabMain.commandLine() : Evenkeel.commandLine();
-            var parsed = commands.parseArgs(PrintedCommands.words(command).toArray(String[]::new));
+            var words = PrintedCommands.words(command).toArray(String[]::new);
+            var commands = command.matches("(lab|bench)\\b.*")
+                    ? LabMain.commandLine()
+                    : Evenkeel.commandLine(words, AdminSessions::open);
+            var parsed = commands.parseArgs(words);
             return parsed.hasSubcommand() || parsed.isUsageHelpRequested();
         } catch (CommandLine.MissingParameterException missing) {
             return missing.getCommandLine().getCommandSpec().qualifiedName().equals("evenkeel " + command);

@@ -1,7 +1,7 @@
 package io.evenkeel.probe;
 
+import static io.evenkeel.probe.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Vantage;

@@ -61,8 +61,10 @@ final class EnvironmentProxyTest {
         }
     }
 
+    /** Closes the proxy, because the client would connect again and wait for its timeout. */
     private static String firstLine(ServerSocket proxy) {
-        try (var connection = proxy.accept();
+        try (proxy;
+                var connection = proxy.accept();
                 var in = new BufferedReader(
                         new InputStreamReader(connection.getInputStream(), StandardCharsets.ISO_8859_1))) {
             return Optional.ofNullable(in.readLine()).orElse("");

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.events.Topics;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

@@ -1,7 +1,6 @@
 package io.evenkeel.cli.pipeline;
 
 import static io.evenkeel.cli.pipeline.PipelineBench.call;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

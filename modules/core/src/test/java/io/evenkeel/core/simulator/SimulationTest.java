@@ -16,6 +16,8 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 class SimulationTest {
 
     private static final SimulationOptions SHORT = new SimulationOptions(6, 2, SimulationOptions.LOST_PROBES);
+    /** Long enough for some faults. */
+    private static final SimulationOptions BRIEF = new SimulationOptions(3, 0.5, SimulationOptions.LOST_PROBES);
 
     @Test
     @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "takes 30 s")
@@ -36,17 +38,17 @@ class SimulationTest {
 
     @Test
     void theSameSeedGivesTheSameHistory() {
-        var first = Simulation.run(4, SHORT);
-        var second = Simulation.run(4, SHORT);
+        var first = Simulation.run(4, BRIEF);
+        var second = Simulation.run(4, BRIEF);
         assertThat(second).isEqualTo(first);
-        assertThat(Simulation.run(5, SHORT).hash()).isNotEqualTo(first.hash());
+        assertThat(Simulation.run(5, BRIEF).hash()).isNotEqualTo(first.hash());
     }
 
     @Test
     void aTraceDoesNotChangeTheHistory() {
         List<String> lines = new ArrayList<>();
-        var report = Simulation.run(4, SHORT, lines::add);
-        assertThat(report).isEqualTo(Simulation.run(4, SHORT));
+        var report = Simulation.run(4, BRIEF, lines::add);
+        assertThat(report).isEqualTo(Simulation.run(4, BRIEF));
         assertThat(lines).anyMatch(line -> line.contains("FAULT"));
     }
 

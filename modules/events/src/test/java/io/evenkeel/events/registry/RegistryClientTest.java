@@ -67,12 +67,13 @@ class RegistryClientTest {
 
     @Test
     void aRegistryThatHangsIsAnOutageAfterTheReadTimeout() {
+        var impatient = Map.of("schema.registry.url", server.url(), "http.read.timeout.ms", "200");
         server.hanging = true;
-        try (var client = client(server.url())) {
+        try (var client = RegistryClient.of(impatient)) {
             assertThatThrownBy(() -> client.schemaById(1)).isInstanceOf(RegistryUnavailableException.class);
         }
         server.sendsHeadersBeforeHanging = true;
-        try (var client = client(server.url())) {
+        try (var client = RegistryClient.of(impatient)) {
             assertThatThrownBy(() -> client.schemaById(1)).isInstanceOf(RegistryUnavailableException.class);
         }
     }

@@ -110,13 +110,11 @@ final class CaseWorld implements AutoCloseable {
         return this;
     }
 
-    /** Each vantage probes everything at each interval. */
+    /** Probes everything at each interval. All vantages share one network here, so one probe stands for them all. */
     CaseWorld pass(Duration time) {
         for (var end = now.plus(time); now.isBefore(end);) {
             now = now.plus(INTERVAL);
-            for (var vantage : VANTAGES) {
-                health.keySet().forEach(cluster -> probe(cluster, vantage));
-            }
+            health.keySet().forEach(this::probe);
             shared(new DecisionInput.HealthProgressed(new HealthProgress(0, now)));
             shared(new DecisionInput.Ticked());
         }
@@ -127,7 +125,7 @@ final class CaseWorld implements AutoCloseable {
     CaseWorld confirm(FakeCluster cluster, Duration time) {
         for (var end = now.plus(time); now.isBefore(end);) {
             now = now.plusSeconds(1);
-            VANTAGES.forEach(vantage -> probeCluster(cluster, vantage, ProbeResult.Purpose.CONFIRMATION));
+            probeCluster(cluster, ProbeResult.Purpose.CONFIRMATION);
         }
         return this;
     }
@@ -145,21 +143,21 @@ final class CaseWorld implements AutoCloseable {
                 .orElseThrow(() -> new AssertionError("no alert about " + cluster.id + " among " + alerts));
     }
 
-    private void probe(FakeCluster cluster, Vantage vantage) {
+    private void probe(FakeCluster cluster) {
         for (var target : cluster.targets()) {
             var outcome = nodeProbe.probe(target.url(), target.node().name(), "search", TIMEOUT);
-            health(cluster, new HealthInput.Probed(new ProbeResult.NodeProbed(target.node(), target.incarnation(),
-                    source(vantage), ProbeResult.Purpose.SCHEDULED, outcome, TIMING)));
+            VANTAGES.forEach(vantage -> health(cluster, new HealthInput.Probed(new ProbeResult.NodeProbed(target.node(),
+                    target.incarnation(), source(vantage), ProbeResult.Purpose.SCHEDULED, outcome, TIMING))));
         }
-        probeCluster(cluster, vantage, ProbeResult.Purpose.SCHEDULED);
+        probeCluster(cluster, ProbeResult.Purpose.SCHEDULED);
     }
 
-    private void probeCluster(FakeCluster cluster, Vantage vantage, ProbeResult.Purpose purpose) {
+    private void probeCluster(FakeCluster cluster, ProbeResult.Purpose purpose) {
         var view = Optional.ofNullable(clusterProbes.get(cluster))
                 .orElseThrow()
                 .probe(cluster.seeds, cluster.urls, FakeCluster.CANARY, TIMEOUT);
-        health(cluster, new HealthInput.Probed(
-                new ProbeResult.ClusterProbed(cluster.id, source(vantage), purpose, view, TIMING)));
+        VANTAGES.forEach(vantage -> health(cluster, new HealthInput.Probed(
+                new ProbeResult.ClusterProbed(cluster.id, source(vantage), purpose, view, TIMING))));
     }
 
     private ProbeSource source(Vantage vantage) {

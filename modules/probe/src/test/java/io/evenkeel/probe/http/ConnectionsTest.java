@@ -1,8 +1,8 @@
 package io.evenkeel.probe.http;
 
+import static io.evenkeel.probe.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.probe.testing.RawServer;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.evenkeel.probe.schedule;
 
+import static io.evenkeel.probe.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.probe.ProbeResult;

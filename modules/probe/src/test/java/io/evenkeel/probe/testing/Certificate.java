@@ -28,16 +28,21 @@ public record Certificate(Path store, Path pem) {
         var made = new Certificate(folder.resolve(name + ".p12"), folder.resolve(name + ".pem"));
         keytool("-genkeypair", "-alias", "a", "-keyalg", "EC", "-dname", "CN=test", "-ext",
                 "san=" + subjectAlternativeName, "-keystore", made.store().toString(), "-storepass", PASSWORD);
-        keytool("-exportcert", "-rfc", "-alias", "a", "-keystore", made.store().toString(), "-storepass", PASSWORD,
-                "-file", made.pem().toString());
+        var certificate = KeyStore.getInstance(made.store().toFile(), PASSWORD.toCharArray()).getCertificate("a");
+        Files.writeString(made.pem(), pem("CERTIFICATE", certificate.getEncoded()));
         return made;
     }
 
     /** For a client. Writes its key to a PEM file. */
     public ClientCertificate presented() throws IOException, GeneralSecurityException {
         var key = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray()).getKey("a", PASSWORD.toCharArray());
-        return new ClientCertificate(pem, Files.writeString(Path.of(pem + ".key"), "-----BEGIN PRIVATE KEY-----\n"
-                + Base64.getMimeEncoder().encodeToString(key.getEncoded()) + "\n-----END PRIVATE KEY-----\n"));
+        return new ClientCertificate(pem,
+                Files.writeString(Path.of(pem + ".key"), pem("PRIVATE KEY", key.getEncoded())));
+    }
+
+    private static String pem(String type, byte[] content) {
+        return "-----BEGIN " + type + "-----\n" + Base64.getMimeEncoder().encodeToString(content) + "\n-----END " + type
+                + "-----\n";
     }
 
     /** For a server. */
@@ -50,7 +55,8 @@ public record Certificate(Path store, Path pem) {
     }
 
     private static void keytool(String... arguments) throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
+        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-J-XX:TieredStopAtLevel=1"));
         command.addAll(List.of(arguments));
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);

@@ -34,8 +34,18 @@ public final class RawServer implements AutoCloseable {
             this.requests = requests;
         }
 
-        /** Reads the head of a request. Returns false at the end of the stream. */
+        /**
+         * Reads the head of a request. Returns false at the end of the stream.
+         *
+         * @throws IOException for a TLS handshake, whose client would otherwise wait for its timeout
+         */
         public boolean readRequest() throws IOException {
+            // The reader may first skip the line feed of the last request.
+            in.mark(2);
+            if (in.read() == TLS_HANDSHAKE) {
+                throw new IOException("this server has no TLS");
+            }
+            in.reset();
             var head = new StringBuilder();
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 if (line.isEmpty()) {

@@ -30,7 +30,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-final class ConfirmationsTest {
+/** Kills servers, and measures in real time when they are probed again. */
+final class ConfirmationsFaultIT {
 
     private static final String ANSWER = "{\"cluster_name\":\"search\",\"nodes\":{\"x\":{\"name\":\"n1\"}}}";
     private static final Duration TIMEOUT = Duration.ofMillis(500);
