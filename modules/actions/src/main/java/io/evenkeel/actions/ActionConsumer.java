@@ -1,9 +1,7 @@
 package io.evenkeel.actions;
 
-import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.decision.gate.StopSignals;
-import io.evenkeel.core.order.StandingOrderRecord;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.DeadLetters;
@@ -55,15 +53,15 @@ public final class ActionConsumer implements AutoCloseable {
         var clients = new KafkaClients(kafka, "evenkeel-actions");
         var outcomes = new OutcomeLedger();
         var state = TopicReader.fromBeginning(kafka, "evenkeel-actions-state", serdes.deserializer())
-                .follow(topics.standingOrders(), StandingOrderRecord.class, new OrderListener(signals))
-                .follow(topics.actionOutcomes(), ActionOutcome.class, outcomes);
+                .follow(topics.standingOrders(), new OrderListener(signals))
+                .follow(topics.actionOutcomes(), outcomes);
         var orders = new TopicPartition(topics.standingOrders().name(), 0);
         var runner = new ActionRunner(handlers, times, signals,
                 new StopCheck(BrakeFile.in(home), () -> state.caughtUp(orders), signals));
         this.parts = new Parts(owner, topics, times, clients, serdes.serializer(), serdes.deserializer(),
                 new DeadLetters(topics.deadLetters()), signals, runner, state, outcomes);
         this.ticks = TopicReader.fromEnd(kafka, "evenkeel-actions-ticks", serdes.deserializer())
-                .follow(topics.decisionInputs(), Object.class, this::readTick);
+                .follow(topics.decisionInputs(), this::readTick);
         this.claims = new RestartingWorker("claims", () -> new ClaimLoop(parts), times.stopWithin());
     }
 

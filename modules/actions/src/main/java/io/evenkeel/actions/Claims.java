@@ -33,7 +33,7 @@ import org.apache.kafka.common.serialization.Serializer;
 final class Claims implements AutoCloseable {
 
     private final KafkaProducer<byte[], byte[]> producer;
-    private final TopicSpec outcomes;
+    private final TopicSpec<ActionOutcome> outcomes;
     private final Serializer<Object> encoder;
     private volatile boolean usable = true;
 

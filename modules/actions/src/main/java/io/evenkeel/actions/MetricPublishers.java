@@ -33,7 +33,7 @@ public final class MetricPublishers implements AutoCloseable {
     public void follow(KafkaSettings kafka, Topics topics, EventSerdes serdes, String clientId) {
         if (!workers.isEmpty()) {
             reader = TopicReader.fromBeginning(kafka, clientId, serdes.deserializer())
-                    .follow(topics.serviceStates(), ServiceStatus.class, this::read)
+                    .follow(topics.serviceStates(), this::read)
                     .start();
         }
     }

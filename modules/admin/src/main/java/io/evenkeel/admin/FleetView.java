@@ -25,6 +25,7 @@ import io.evenkeel.core.notification.FiringAlert;
 import io.evenkeel.core.notification.NotificationState;
 import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.StandingOrderRecord;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import io.evenkeel.events.Partitioning;
@@ -62,7 +63,7 @@ public final class FleetView {
     private final EventLog log;
     private final Supplier<PublishedPolicies> policies;
     private final InstantSource clock;
-    private final Map<TopicSpec, TopicTable> tables = new ConcurrentHashMap<>();
+    private final Map<TopicSpec<?>, TopicTable<?>> tables = new ConcurrentHashMap<>();
     private final RecentChanges changes;
     private final DecodedRows decoded = new DecodedRows();
 
@@ -92,7 +93,7 @@ public final class FleetView {
 
     /** The newest progress of each partition of HEALTH that has reported any. */
     public List<HealthProgress> progress() {
-        return tail(topics.healthProgress()).events(HealthProgress.class);
+        return tail(topics.healthProgress()).events();
     }
 
     /** The broker's time at the newest input of DECISION. Each {@code run} process writes one every second. */
@@ -102,7 +103,7 @@ public final class FleetView {
 
     /** The alerts that fire, sorted by key. */
     public List<Alert> alerts() {
-        return table(topics.alerts()).retain(Alert.class, Alert::fires);
+        return table(topics.alerts()).retain(Alert::fires);
     }
 
     /** The alerts that fire, the most urgent first. Those that are not sent come last, with the reason. */
@@ -131,11 +132,12 @@ public final class FleetView {
         return new ActiveOrders(now, active);
     }
 
-    private static Optional<StandingOrder> order(LogRecord record) {
-        if (record.event(HoldRelease.class).isPresent()) {
-            return Optional.empty();
-        }
-        return record.event(StandingOrder.class).or(() -> StandingOrder.unreadable(record.key(), record.appendedAt()));
+    private static Optional<StandingOrder> order(LogRecord<StandingOrderRecord> record) {
+        return switch (record.event().orElse(null)) {
+            case StandingOrder order -> Optional.of(order);
+            case HoldRelease _ -> Optional.empty();
+            case null -> StandingOrder.unreadable(record.key(), record.appendedAt());
+        };
     }
 
     /** The brake, if it has tripped. Needs no schema registry. */
@@ -147,10 +149,7 @@ public final class FleetView {
 
     /** The newest record of each run of a drill, the oldest run first. */
     public List<DrillRun> drills() {
-        return table(topics.drills()).events(DrillRun.class)
-                .stream()
-                .sorted(Comparator.comparing(DrillRun::startedAt))
-                .toList();
+        return table(topics.drills()).events().stream().sorted(Comparator.comparing(DrillRun::startedAt)).toList();
     }
 
     /** The nodes that agents have found, retired ones included. */
@@ -164,39 +163,40 @@ public final class FleetView {
     }
 
     public Optional<ClusterExpected> clusterTarget(String cluster) {
-        return find(topics.targets(), cluster, ClusterExpected.class);
+        return find(topics.targets(), cluster).filter(ClusterExpected.class::isInstance)
+                .map(ClusterExpected.class::cast);
     }
 
     public List<NodeStatus> nodes() {
-        return table(topics.nodeStates()).events(NodeStatus.class);
+        return table(topics.nodeStates()).events();
     }
 
     public Optional<NodeStatus> node(NodeId node) {
-        return find(topics.nodeStates(), node.toString(), NodeStatus.class);
+        return find(topics.nodeStates(), node.toString());
     }
 
     public List<ClusterStatus> clusters() {
-        return table(topics.clusterStates()).events(ClusterStatus.class);
+        return table(topics.clusterStates()).events();
     }
 
     public Optional<ClusterStatus> cluster(ClusterId cluster) {
-        return find(topics.clusterStates(), cluster.value(), ClusterStatus.class);
+        return find(topics.clusterStates(), cluster.value());
     }
 
     public Optional<ServiceStatus> service(ServiceId service) {
-        return find(topics.serviceStates(), service.value(), ServiceStatus.class);
+        return find(topics.serviceStates(), service.value());
     }
 
     public Optional<ClusterFacts> facts(ClusterId cluster) {
-        return find(topics.clusterFacts(), cluster.value(), ClusterFacts.class);
+        return find(topics.clusterFacts(), cluster.value());
     }
 
     /** The newest action that took effect on AWS. */
     public Optional<ActionOutcome> lastAction() {
         return tail(topics.actionOutcomes()).records()
                 .stream()
-                .sorted(Comparator.comparing(LogRecord::appendedAt).reversed())
-                .flatMap(record -> record.event(ActionOutcome.class).stream())
+                .sorted(Comparator.comparing(LogRecord::appendedAt, Comparator.reverseOrder()))
+                .flatMap(record -> record.event().stream())
                 .filter(outcome -> outcome.status().isEffective())
                 .filter(outcome -> !(outcome.request().command() instanceof Command.ClusterTask))
                 .findFirst();
@@ -246,19 +246,24 @@ public final class FleetView {
         return alerts().stream().filter(AlertName::stopsActions).map(Alert::title).toList();
     }
 
-    private <T> Optional<T> find(TopicSpec topic, String key, Class<T> type) {
-        return table(topic).find(key).flatMap(record -> record.event(type));
+    private <V> Optional<V> find(TopicSpec<V> topic, String key) {
+        return table(topic).find(key).flatMap(LogRecord::event);
     }
 
-    private TopicTable table(TopicSpec topic) {
-        return tables.computeIfAbsent(topic, _ -> TopicTable.whole(log, topic, clock));
+    private <V> TopicTable<V> table(TopicSpec<V> topic) {
+        return cached(topic, () -> TopicTable.whole(log, topic, clock));
     }
 
-    private TopicTable tail(TopicSpec topic) {
-        return tables.computeIfAbsent(topic, _ -> TopicTable.tail(log, topic, clock));
+    private <V> TopicTable<V> tail(TopicSpec<V> topic) {
+        return cached(topic, () -> TopicTable.tail(log, topic, clock));
     }
 
-    private static Optional<Instant> newestTime(Stream<LogRecord> records) {
+    @SuppressWarnings("unchecked") // The key of a table has the type of its values.
+    private <V> TopicTable<V> cached(TopicSpec<V> topic, Supplier<TopicTable<V>> table) {
+        return (TopicTable<V>) tables.computeIfAbsent(topic, _ -> table.get());
+    }
+
+    private static Optional<Instant> newestTime(Stream<? extends LogRecord<?>> records) {
         return records.map(LogRecord::appendedAt).max(Comparator.naturalOrder());
     }
 }

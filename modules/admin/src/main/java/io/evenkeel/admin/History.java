@@ -63,26 +63,26 @@ public final class History {
         if (records.isEmpty() && byIncident.higherKey(incident) != null && fires(incident)) {
             records = byIncident.lastEntry().getValue();
         }
-        return records.stream().flatMap(record -> record.event(Decision.class).stream()).toList();
+        return records.stream().flatMap(record -> record.event().stream()).toList();
     }
 
     private boolean fires(String alert) {
-        return newest(topics.alerts(), alert, Alert.class).filter(Alert::fires).isPresent();
+        return newest(topics.alerts(), alert).filter(Alert::fires).isPresent();
     }
 
     /** The alert with this key, otherwise those of the newest notification about this incident. */
     public List<Alert> alerts(String incident) {
-        return newest(topics.alerts(), incident, Alert.class).map(List::of)
-                .or(() -> newest(topics.notifications(), incident, Notification.class).map(Notification::alerts))
+        return newest(topics.alerts(), incident).map(List::of)
+                .or(() -> newest(topics.notifications(), incident).map(Notification::alerts))
                 .orElse(List.of());
     }
 
     /** One line from the newest decision, otherwise from the notification, otherwise from the alert. */
     Optional<String> describe(String incident) {
-        return newest(topics.decisions(), incident, Decision.class)
+        return newest(topics.decisions(), incident)
                 .map(found -> found.subject() + ": " + found.result() + ", " + found.reason())
-                .or(() -> newest(topics.notifications(), incident, Notification.class).map(Notification::title))
-                .or(() -> newest(topics.alerts(), incident, Alert.class).map(Alert::title));
+                .or(() -> newest(topics.notifications(), incident).map(Notification::title))
+                .or(() -> newest(topics.alerts(), incident).map(Alert::title));
     }
 
     /** Needs no schema registry. */
@@ -104,8 +104,8 @@ public final class History {
     private Map<String, Delivery> deliveriesSince(@Nullable Instant from) {
         var newest = new HashMap<String, Delivery>();
         var later = BinaryOperator.maxBy(Comparator.comparing(Delivery::at));
-        log.readPeriod(topics.alertDeliveries(), 0, from, null, (record, _) -> record.event(Delivery.class)
-                .ifPresent(delivery -> newest.merge(delivery.channel(), delivery, later)));
+        log.readPeriod(topics.alertDeliveries(), 0, from, null,
+                (record, _) -> record.event().ifPresent(delivery -> newest.merge(delivery.channel(), delivery, later)));
         return newest;
     }
 
@@ -114,21 +114,22 @@ public final class History {
         var events = new ArrayList<PastEvent>();
         for (var topic : List.of(topics.nodeTransitions(), topics.clusterTransitions(), topics.decisions(),
                 topics.actionOutcomes(), topics.failoverTransitions(), topics.alerts(), topics.notifications())) {
-            readPartitions(topic, from, to, record -> record.event(Object.class)
-                    .ifPresent(event -> events.add(new PastEvent(record.appendedAt(), event))));
+            readPartitions(topic, from, to,
+                    record -> record.event().ifPresent(event -> events.add(new PastEvent(record.appendedAt(), event))));
         }
         events.sort(Comparator.comparing(PastEvent::at));
         return events;
     }
 
     /** The ids of the writes that were queued on this topic since then. An id repeats if it was queued twice. */
-    public List<String> queuedIds(TopicSpec writes, Instant from) {
+    public List<String> queuedIds(TopicSpec<?> writes, Instant from) {
         var ids = new ArrayList<String>();
         readPartitions(writes, from.minus(CLOCK_SKEW), null, record -> ids.add(record.key()));
         return ids;
     }
 
-    private void readPartitions(TopicSpec topic, Instant from, @Nullable Instant to, Consumer<LogRecord> listener) {
+    private <V> void readPartitions(TopicSpec<V> topic, Instant from, @Nullable Instant to,
+            Consumer<LogRecord<V>> listener) {
         for (int partition = 0; partition < topic.partitions(); partition++) {
             log.readPeriod(topic, partition, from, to, (record, _) -> listener.accept(record));
         }
@@ -139,19 +140,19 @@ public final class History {
         return new ProbeHistory(topics, log, clusters);
     }
 
-    private boolean has(TopicSpec topic, String incident) {
+    private boolean has(TopicSpec<?> topic, String incident) {
         return !readSince(topic, incident, incident::equals).isEmpty();
     }
 
-    private <T> Optional<T> newest(TopicSpec topic, String incident, Class<T> type) {
+    private <V> Optional<V> newest(TopicSpec<V> topic, String incident) {
         return readSince(topic, incident, incident::equals).reversed()
                 .stream()
-                .flatMap(record -> record.event(type).stream())
+                .flatMap(record -> record.event().stream())
                 .findFirst();
     }
 
-    private List<LogRecord> readSince(TopicSpec topic, String incident, Predicate<String> keys) {
-        var found = new ArrayList<LogRecord>();
+    private <V> List<LogRecord<V>> readSince(TopicSpec<V> topic, String incident, Predicate<String> keys) {
+        var found = new ArrayList<LogRecord<V>>();
         IncidentId.parse(incident).ifPresent(id -> {
             var from = Collections.min(List.of(id.openedAt(), clock.instant())).minus(CLOCK_SKEW);
             log.readPeriod(topic, 0, from, null, (record, _) -> {

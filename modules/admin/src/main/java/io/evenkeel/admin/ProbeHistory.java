@@ -3,6 +3,7 @@ package io.evenkeel.admin;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.Topics;
@@ -46,38 +47,39 @@ public final class ProbeHistory {
      * @return how many results and ticks were read, wanted or not
      */
     public long replay(int partition, Instant from, @Nullable Instant to, Listener listener) {
-        var targets = new ArrayDeque<LogRecord>();
+        var targets = new ArrayDeque<LogRecord<Target>>();
         log.readPeriod(topics.targets(), partition, null, to, (record, _) -> {
             if (isWanted(record.key())) {
                 targets.add(record);
             }
         });
-        long count = log.readPeriod(topics.probeResults(), partition, from, to, (record, left) -> {
-            while (!targets.isEmpty() && !targets.element().appendedAt().isAfter(record.appendedAt())) {
-                replayTarget(targets.remove(), left, listener);
-            }
-            input(record).ifPresent(event -> listener.read(record.appendedAt(), event, left));
-        });
+        long count =
+                log.readPeriod(topics.probeResults().carrying(Object.class), partition, from, to, (record, left) -> {
+                    while (!targets.isEmpty() && !targets.element().appendedAt().isAfter(record.appendedAt())) {
+                        replayTarget(targets.remove(), left, listener);
+                    }
+                    input(record).ifPresent(event -> listener.read(record.appendedAt(), event, left));
+                });
         targets.forEach(target -> replayTarget(target, 0, listener));
         return count;
     }
 
-    private void replayTarget(LogRecord target, long left, Listener listener) {
+    private void replayTarget(LogRecord<Target> target, long left, Listener listener) {
         if (target.isTombstone()) {
             listener.read(target.appendedAt(), new Tombstone(topics.targets().name(), target.key()), left);
         } else {
-            target.event(Object.class).ifPresent(event -> listener.read(target.appendedAt(), event, left));
+            target.event().ifPresent(event -> listener.read(target.appendedAt(), event, left));
         }
     }
 
     /** Compares keys before it decodes anything: most records of a partition are about other clusters. */
-    private Optional<?> input(LogRecord record) {
+    private Optional<Object> input(LogRecord<Object> record) {
         if (isWanted(record.key())) {
             // A result belongs to the cluster that it names, whatever its key says.
-            return record.event(Object.class)
+            return record.event()
                     .filter(event -> !(event instanceof ProbeResult result) || isWanted(result.cluster().value()));
         }
-        return record.key().startsWith(TICK_WRITERS) ? record.event(Tick.class) : Optional.empty();
+        return record.key().startsWith(TICK_WRITERS) ? record.event().filter(Tick.class::isInstance) : Optional.empty();
     }
 
     private boolean isWanted(String key) {

@@ -42,7 +42,7 @@ final class RecentChanges {
     private final Topics topics;
     private final EventLog log;
     private final InstantSource clock;
-    private final Map<TopicSpec, Map<Integer, Long>> positions = new HashMap<>();
+    private final Map<TopicSpec<?>, Map<Integer, Long>> positions = new HashMap<>();
     /** A set, because a read that has failed is repeated. */
     private final SortedSet<Change> changes =
             new TreeSet<>(Comparator.comparing(Change::at).reversed().thenComparing(Change::text));
@@ -67,7 +67,7 @@ final class RecentChanges {
         return List.copyOf(changes);
     }
 
-    private void read(TopicSpec topic, Function<LogRecord, Optional<String>> describe) {
+    private <V> void read(TopicSpec<V> topic, Function<LogRecord<V>, Optional<String>> describe) {
         log.readNew(topic, positions.computeIfAbsent(topic, _ -> new HashMap<>()), MAX_OFFSETS, record -> {
             describe.apply(record).ifPresent(text -> changes.add(new Change(record.appendedAt(), text)));
             if (changes.size() > MAX_CHANGES) {
@@ -77,13 +77,13 @@ final class RecentChanges {
     }
 
     /** A policy has several records. */
-    private Optional<String> describePolicy(LogRecord record) {
+    private Optional<String> describePolicy(LogRecord<?> record) {
         return Optional.of("policy " + Keys.revisionOf(record.key()) + " was published")
                 .filter(text -> changes.stream().map(Change::text).noneMatch(text::equals));
     }
 
-    private static Optional<String> describeEvent(LogRecord record) {
-        return record.event(Object.class).flatMap(event -> switch (event) {
+    private static Optional<String> describeEvent(LogRecord<?> record) {
+        return record.event().flatMap(event -> switch (event) {
             case NodeTransition node when isNotable(node) -> Optional.of(node.node() + " became " + node.to());
             case ClusterTransition cluster -> Optional.of(cluster.cluster() + " became " + cluster.to());
             case FailoverTransition move when !move.isSwitching() ->
@@ -100,14 +100,14 @@ final class RecentChanges {
                 : !PASSING.contains(node.to());
     }
 
-    private static Optional<String> describeOrder(LogRecord record) {
+    private static Optional<String> describeOrder(LogRecord<StandingOrderRecord> record) {
         String kind = record.key().split("/", 2)[0];
         String subject = OrderKeys.subject(record.key());
         String name = "the " + kind + " on " + (subject.equals(StandingOrder.EVERYTHING) ? "everything" : subject);
         if (record.isTombstone()) {
             return OrderKeys.endsByTombstone(record.key()) ? Optional.of(name + " has ended") : Optional.empty();
         }
-        return record.event(StandingOrderRecord.class).map(event -> switch (event) {
+        return record.event().map(event -> switch (event) {
             case StandingOrder order -> order.by() + " set " + name + ": " + order.reason();
             case HoldRelease release -> release.by() + " released " + name + ": " + release.reason();
         });

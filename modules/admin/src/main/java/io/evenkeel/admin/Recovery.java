@@ -7,6 +7,7 @@ import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.AlertState;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.decision.state.ClusterSituation;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.Freeze;
@@ -17,12 +18,12 @@ import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.order.StandingOrderRecord;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Tick;
-import io.evenkeel.events.TopicContents;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
@@ -96,7 +97,7 @@ public final class Recovery {
     }
 
     /** A tombstone does not end a hold of everything, but compaction would delete the hold. */
-    private static boolean isLost(StandingOrder order, @Nullable LogRecord newest) {
+    private static boolean isLost(StandingOrder order, @Nullable LogRecord<StandingOrderRecord> newest) {
         return newest == null || (newest.isTombstone() && !OrderKeys.endsByTombstone(order.key()));
     }
 
@@ -134,7 +135,7 @@ public final class Recovery {
         var upTo = fleet.age().asOf();
         var health = healthState();
         var published = newest(topics.targets());
-        var known = new TreeMap<String, Object>();
+        var known = new TreeMap<String, Target>();
         for (var cluster : health) {
             var vantages = cluster.clusterLevel().vantages();
             if (!vantages.isEmpty()) {
@@ -142,10 +143,10 @@ public final class Recovery {
             }
             cluster.nodes().forEach(node -> known.put(node.target().node().toString(), node.target()));
         }
-        var contents = new TopicContents(topics);
-        var repeated = new ArrayList<>();
+
+        var repeated = new ArrayList<Target>();
         published.forEach((key, record) -> {
-            var target = record.event(Object.class).filter(event -> contents.accepts(topics.targets().name(), event));
+            var target = record.event();
             boolean wasRead = upTo != null && record.appendedAt().plusSeconds(2).isBefore(upTo);
             if (wasRead && !known.containsKey(key)
                     && fleet.config().hasCluster(Subject.parse(key).withoutNode().toString())) {
@@ -180,7 +181,8 @@ public final class Recovery {
                             versions.getOrDefault(cluster.id().value(), 0L)) < own.version());
             if (missed || cluster.nodes().stream().anyMatch(node -> isMissed(node, decided, versions, settled))) {
                 LOG.atWarn().addKeyValue("cluster", cluster.id()).log("states were lost, and are published again");
-                var _ = publisher.send(topics.probeResults(), "recovery", Partitioning.SPREAD.forCluster(cluster.id()),
+                var _ = publisher.send(topics.probeResults().carrying(Tick.class), "recovery",
+                        Partitioning.SPREAD.forCluster(cluster.id()),
                         new Tick("recovery", 1, Tick.PolicyPointer.NONE, cluster.id().value()));
             }
         }
@@ -209,18 +211,18 @@ public final class Recovery {
         return clusters;
     }
 
-    private SortedMap<String, byte[]> rows(TopicSpec changelog) {
+    private SortedMap<String, byte[]> rows(TopicSpec<byte[]> changelog) {
         return TopicTable.whole(log, changelog, fleet::now).bytes();
     }
 
     /** With tombstones: a record that was deleted on purpose is not lost. */
-    private Map<String, LogRecord> newest(TopicSpec topic) {
-        var records = new HashMap<String, LogRecord>();
+    private <V> Map<String, LogRecord<V>> newest(TopicSpec<V> topic) {
+        var records = new HashMap<String, LogRecord<V>>();
         log.readNew(topic, new HashMap<>(), Long.MAX_VALUE, record -> records.put(record.key(), record));
         return records;
     }
 
-    private void publish(TopicSpec topic, Object event) {
+    private <V> void publish(TopicSpec<V> topic, V event) {
         publisher.send(topic, event).toCompletableFuture().join();
     }
 }

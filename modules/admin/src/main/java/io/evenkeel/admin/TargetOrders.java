@@ -5,6 +5,7 @@ import io.evenkeel.core.cluster.ClusterUuids;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
+import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeStatus;
@@ -79,7 +80,7 @@ public final class TargetOrders {
                 .orElseThrow(() -> new OrderRefusedException("there is no cluster '" + name + "'"))
                 .cluster();
         // First its nodes, so that none of them is judged without vantages.
-        var changes = new ArrayList<Object>(retiredNodes(cluster));
+        var changes = new ArrayList<Target>(retiredNodes(cluster));
         changes.add(new ClusterExpected(cluster, List.of(), ClusterUuids.NONE));
         publish(changes);
         return name;
@@ -93,7 +94,7 @@ public final class TargetOrders {
         if (known.uuids().found().isEmpty()) {
             return Optional.empty();
         }
-        var changes = new ArrayList<Object>(retiredNodes(known.cluster()));
+        var changes = new ArrayList<Target>(retiredNodes(known.cluster()));
         // First, so that no agent adds the old nodes again.
         changes.addFirst(new ClusterExpected(known.cluster(), known.vantages(), known.uuids().accept()));
         publish(changes);
@@ -108,7 +109,7 @@ public final class TargetOrders {
                 .toList();
     }
 
-    private void publish(List<?> changes) throws InterruptedException {
+    private void publish(List<Target> changes) throws InterruptedException {
         try (var publisher = publishers.get()) {
             for (var change : changes) {
                 publisher.send(fleet.config().topics().targets(), change)

@@ -3,7 +3,6 @@ package io.evenkeel.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.evenkeel.admin.log.LogRecord;
 import io.evenkeel.admin.testing.InMemoryLog;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.decision.event.ActionVerdict;
@@ -93,8 +92,7 @@ class OrdersTest {
 
     @Test
     void anOrderThatCannotBeDecodedIsListedAndCanBeReleased() throws Exception {
-        log.append(TOPICS.standingOrders(),
-                new LogRecord("hold/primary#1", now, new byte[0], _ -> "of a newer version"));
+        log.append(TOPICS.standingOrders(), "hold/primary#1", new byte[0], _ -> "of a newer version");
         assertThat(fleet.orders().of(Kind.HOLD)).hasSize(1);
 
         orders.release(Kind.HOLD, "primary", "ann", "1");

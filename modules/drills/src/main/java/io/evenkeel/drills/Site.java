@@ -25,8 +25,9 @@ import java.util.function.Supplier;
  * @param terminate terminates an instance of a cluster
  */
 public record Site(DecisionPolicy.Service service, ServiceAccess access, List<DrillClient.Plan> clients,
-        Optional<TopicSpec> queue, Set<ClusterId> allowed, boolean isLab, Function<ClusterId, Duration> probeInterval,
-        BiFunction<ClusterId, String, Optional<CallFailure>> terminate, Supplier<TrafficSwitch> traffic) {
+        Optional<TopicSpec<?>> queue, Set<ClusterId> allowed, boolean isLab,
+        Function<ClusterId, Duration> probeInterval, BiFunction<ClusterId, String, Optional<CallFailure>> terminate,
+        Supplier<TrafficSwitch> traffic) {
 
     /** Whether applications write to Elasticsearch itself, as far as the configuration shows. */
     public static boolean hasDirectWrites(DecisionPolicy.Service service) {

@@ -1,6 +1,28 @@
 package io.evenkeel.events;
 
+import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Target;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.health.event.ClusterStatus;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.HealthProgress;
+import io.evenkeel.core.health.event.NodeStatus;
+import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.event.VantageTransition;
+import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.StandingOrderRecord;
+import io.evenkeel.core.probe.ProbeResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,125 +70,125 @@ public record Topics(String prefix) {
     }
 
     /** Probe results and ticks, partitioned by cluster. */
-    public TopicSpec probeResults() {
-        return kept(PROBE_RESULTS, SPREAD, 7);
+    public TopicSpec<ProbeResult> probeResults() {
+        return kept(PROBE_RESULTS, ProbeResult.class, SPREAD, 7);
     }
 
     /** Expected nodes and clusters. Key: {@code cluster/node} or the cluster id; partitioned by cluster. */
-    public TopicSpec targets() {
+    public TopicSpec<Target> targets() {
         // A replay of probe results needs the targets of their time.
-        return compacted("targets", SPREAD, 7);
+        return compacted("targets", Target.class, SPREAD, 7);
     }
 
     /** Facts that agents read from clusters and from AWS, partitioned by cluster. */
-    public TopicSpec clusterFacts() {
-        return compacted("cluster-facts", SPREAD, 0);
+    public TopicSpec<ClusterFacts> clusterFacts() {
+        return compacted("cluster-facts", ClusterFacts.class, SPREAD, 0);
     }
 
     /** What the two clusters of a service have of the same indices. Key: service. */
-    public TopicSpec dataComparisons() {
-        return kept("data-comparisons", 1, 7);
+    public TopicSpec<DataComparison> dataComparisons() {
+        return kept("data-comparisons", DataComparison.class, 1, 7);
     }
 
-    public TopicSpec policies() {
-        return compacted("policies", 1, 0);
+    public TopicSpec<PolicyRecord> policies() {
+        return compacted("policies", PolicyRecord.class, 1, 0);
     }
 
-    public TopicSpec nodeTransitions() {
-        return kept("node-transitions", SPREAD, 90);
+    public TopicSpec<NodeTransition> nodeTransitions() {
+        return kept("node-transitions", NodeTransition.class, SPREAD, 90);
     }
 
-    public TopicSpec clusterTransitions() {
-        return kept("cluster-transitions", SPREAD, 90);
+    public TopicSpec<ClusterTransition> clusterTransitions() {
+        return kept("cluster-transitions", ClusterTransition.class, SPREAD, 90);
     }
 
-    public TopicSpec nodeStates() {
-        return compacted("node-states", SPREAD, 0);
+    public TopicSpec<NodeStatus> nodeStates() {
+        return compacted("node-states", NodeStatus.class, SPREAD, 0);
     }
 
-    public TopicSpec clusterStates() {
-        return compacted("cluster-states", SPREAD, 0);
+    public TopicSpec<ClusterStatus> clusterStates() {
+        return compacted("cluster-states", ClusterStatus.class, SPREAD, 0);
     }
 
     /** Key: {@code cluster/vantage}; partitioned by cluster. */
-    public TopicSpec vantageTransitions() {
-        return kept("vantage-transitions", SPREAD, 90);
+    public TopicSpec<VantageTransition> vantageTransitions() {
+        return kept("vantage-transitions", VantageTransition.class, SPREAD, 90);
     }
 
     /** Up to what time HEALTH has evaluated each partition of {@link #probeResults}. Internal. */
-    public TopicSpec healthProgress() {
-        return kept("health-progress", SPREAD, 1);
+    public TopicSpec<HealthProgress> healthProgress() {
+        return kept("health-progress", HealthProgress.class, SPREAD, 1);
     }
 
-    public TopicSpec failoverTransitions() {
-        return kept("failover-transitions", 1, 90);
+    public TopicSpec<FailoverTransition> failoverTransitions() {
+        return kept("failover-transitions", FailoverTransition.class, 1, 90);
     }
 
-    public TopicSpec serviceStates() {
-        return compacted("service-states", 1, 0);
+    public TopicSpec<ServiceStatus> serviceStates() {
+        return compacted("service-states", ServiceStatus.class, 1, 0);
     }
 
     /** All inputs of DECISION, copied into one order. Internal. */
-    public TopicSpec decisionInputs() {
-        return kept(DECISION_INPUTS, 1, 90);
+    public TopicSpec<Object> decisionInputs() {
+        return kept(DECISION_INPUTS, Object.class, 1, 90);
     }
 
-    public TopicSpec decisions() {
-        return kept(DECISIONS, 1, 90);
+    public TopicSpec<Decision> decisions() {
+        return kept(DECISIONS, Decision.class, 1, 90);
     }
 
     /** Partitioned by serial key. */
-    public TopicSpec actionRequests() {
-        return kept("action-requests", SPREAD, 30);
+    public TopicSpec<ActionRequest> actionRequests() {
+        return kept("action-requests", ActionRequest.class, SPREAD, 30);
     }
 
     /** Key: {@code serial key/request id}; partitioned by serial key. Every claim is kept for at least 30 days. */
-    public TopicSpec actionOutcomes() {
-        return compacted("action-outcomes", SPREAD, 30);
+    public TopicSpec<ActionOutcome> actionOutcomes() {
+        return compacted("action-outcomes", ActionOutcome.class, SPREAD, 30);
     }
 
     /** Problems that processes report. ALERT turns them into alerts. */
-    public TopicSpec problems() {
-        return kept("problems", 1, 30);
+    public TopicSpec<ProblemReported> problems() {
+        return kept("problems", ProblemReported.class, 1, 30);
     }
 
-    public TopicSpec alerts() {
-        return compacted("alerts", 1, 7);
+    public TopicSpec<Alert> alerts() {
+        return compacted("alerts", Alert.class, 1, 7);
     }
 
     /** What to send to people, and over which channels. */
-    public TopicSpec notifications() {
-        return kept("notifications", 1, 30);
+    public TopicSpec<Notification> notifications() {
+        return kept("notifications", Notification.class, 1, 30);
     }
 
     /** Delivery receipts of notifications. */
-    public TopicSpec alertDeliveries() {
-        return kept("alert-deliveries", 1, 30);
+    public TopicSpec<Delivery> alertDeliveries() {
+        return kept("alert-deliveries", Delivery.class, 1, 30);
     }
 
-    public TopicSpec standingOrders() {
+    public TopicSpec<StandingOrderRecord> standingOrders() {
         // DECISION must still find a release after it was down for days.
-        return compacted("standing-orders", 1, 7);
+        return compacted("standing-orders", StandingOrderRecord.class, 1, 7);
     }
 
     /** Orders of operators that are about one incident and take effect once. */
-    public TopicSpec oneTimeOrders() {
-        return kept("one-time-orders", 1, 30);
+    public TopicSpec<OneTimeOrder> oneTimeOrders() {
+        return kept("one-time-orders", OneTimeOrder.class, 1, 30);
     }
 
     /** The runs of drills. Key: the id of the run. */
-    public TopicSpec drills() {
-        return compacted("drills", 1, 0);
+    public TopicSpec<DrillRun> drills() {
+        return compacted("drills", DrillRun.class, 1, 0);
     }
 
     /** Records that could not be processed, as they were received. Headers say where they came from. */
-    public TopicSpec deadLetters() {
-        return kept("dead-letters", SPREAD, 30);
+    public TopicSpec<byte[]> deadLetters() {
+        return kept("dead-letters", byte[].class, SPREAD, 30);
     }
 
     /** The queued writes of one index. Key: the document id. Value: the JSON document, or null to delete it. */
-    public TopicSpec writes(ServiceId service, String index, int partitions, Duration retention) {
-        return new TopicSpec(writesPrefix() + service.value() + "." + index, partitions,
+    public TopicSpec<byte[]> writes(ServiceId service, String index, int partitions, Duration retention) {
+        return new TopicSpec<>(writesPrefix() + service.value() + "." + index, byte[].class, partitions,
                 Map.of("cleanup.policy", "delete", "retention.ms", Long.toString(retention.toMillis()),
                         "message.timestamp.type", "LogAppendTime"));
     }
@@ -177,12 +199,17 @@ public record Topics(String prefix) {
     }
 
     /** Which writes each queued index has. Key: {@code cluster/index}. Every record is kept for at least 30 days. */
-    public TopicSpec writeCheckpoints() {
-        return compacted("write-checkpoints", 1, 30);
+    public TopicSpec<byte[]> writeCheckpoints() {
+        return compacted("write-checkpoints", byte[].class, 1, 30);
+    }
+
+    /** The topics that also carry ticks. */
+    public List<TopicSpec<Tick>> ticks() {
+        return List.of(probeResults().carrying(Tick.class), decisionInputs().carrying(Tick.class));
     }
 
     /** Without the topics that only queued indices need. */
-    public List<TopicSpec> all() {
+    public List<TopicSpec<?>> all() {
         return List.of(probeResults(), targets(), clusterFacts(), dataComparisons(), policies(), nodeTransitions(),
                 clusterTransitions(), nodeStates(), clusterStates(), vantageTransitions(), healthProgress(),
                 failoverTransitions(), serviceStates(), decisionInputs(), decisions(), actionRequests(),
@@ -198,13 +225,13 @@ public record Topics(String prefix) {
         return Stream.of(PROBE_RESULTS, DECISION_INPUTS, DECISIONS).anyMatch(noun -> topic.endsWith(noun + SUFFIX));
     }
 
-    private TopicSpec kept(String noun, int partitions, int days) {
-        return new TopicSpec(prefix + noun + SUFFIX, partitions, Map.of("cleanup.policy", "delete", "retention.ms",
-                millis(days), "message.timestamp.type", "LogAppendTime"));
+    private <V> TopicSpec<V> kept(String noun, Class<V> type, int partitions, int days) {
+        return new TopicSpec<>(prefix + noun + SUFFIX, type, partitions, Map.of("cleanup.policy", "delete",
+                "retention.ms", millis(days), "message.timestamp.type", "LogAppendTime"));
     }
 
-    private TopicSpec compacted(String noun, int partitions, int minimumLagDays) {
-        return new TopicSpec(prefix + noun + SUFFIX, partitions,
+    private <V> TopicSpec<V> compacted(String noun, Class<V> type, int partitions, int minimumLagDays) {
+        return new TopicSpec<>(prefix + noun + SUFFIX, type, partitions,
                 Map.of("cleanup.policy", "compact", "min.compaction.lag.ms", millis(minimumLagDays), SEGMENT_MS,
                         minimumLagDays == 0 ? SHORT_SEGMENT : millis(1), "message.timestamp.type", "LogAppendTime"));
     }

@@ -55,7 +55,7 @@ public final class LabEvents implements AutoCloseable {
         thread = Thread.ofPlatform().daemon().name("lab-events").start(this::follow);
     }
 
-    private static List<TopicPartition> partitions(TopicSpec topic) {
+    private static List<TopicPartition> partitions(TopicSpec<?> topic) {
         var partitions = new ArrayList<TopicPartition>();
         for (int i = 0; i < topic.partitions(); i++) {
             partitions.add(new TopicPartition(topic.name(), i));

@@ -1,5 +1,6 @@
 package io.evenkeel.probe;
 
+import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.probe.discovery.TargetWriter;
@@ -14,8 +15,8 @@ interface AgentBus extends ResultOutbox.Sink, TargetWriter, AutoCloseable {
     /** Receives each record of {@code targets}. */
     @FunctionalInterface
     interface TargetListener {
-        /** @param value NodeTarget or ClusterExpected; null for a tombstone */
-        void changed(String key, @Nullable Object value, Instant appendedAt);
+        /** @param value null for a tombstone */
+        void changed(String key, @Nullable Target value, Instant appendedAt);
     }
 
     /** Receives all shares of this agent each time they change. */

@@ -2,6 +2,7 @@ package io.evenkeel.probe;
 
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
+import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
@@ -112,7 +113,7 @@ final class ClusterProbes implements AutoCloseable {
     }
 
     /** Starts, changes or ends the probes of a target. RETIRING nodes are probed until they are gone. */
-    void changed(String key, @Nullable Object target) {
+    void changed(String key, @Nullable Target target) {
         int cost = target instanceof NodeTarget node && node.url().startsWith("https:") ? ProbeSchedule.HANDSHAKE : 1;
         changed(key, target, (name, interval, probe) -> schedule.put(name, interval, cost, probe));
     }
@@ -122,7 +123,7 @@ final class ClusterProbes implements AutoCloseable {
      *
      * @param within until the first probe
      */
-    void takenOver(String key, @Nullable Object target, Duration within) {
+    void takenOver(String key, @Nullable Target target, Duration within) {
         changed(key, target, (name, interval, probe) -> schedule.putSoon(name, interval, within, probe));
     }
 
@@ -131,7 +132,7 @@ final class ClusterProbes implements AutoCloseable {
         void put(String target, Duration interval, Consumer<Duration> probe);
     }
 
-    private void changed(String key, @Nullable Object target, Scheduling scheduling) {
+    private void changed(String key, @Nullable Target target, Scheduling scheduling) {
         switch (target) {
             case NodeTarget node when node.phase() != Phase.RETIRED && node.isWatched() -> {
                 var interval = settings.pace().interval();

@@ -2,6 +2,7 @@ package io.evenkeel.probe;
 
 import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.NodePreflight;
 import io.evenkeel.core.facts.PreflightProbe;
@@ -47,8 +48,7 @@ public final class ElasticsearchPreflight implements PreflightProbe, AutoCloseab
     /** Starts to follow {@code targets}, which has the addresses of nodes. */
     public void followTargets(KafkaSettings kafka, Topics topics, EventSerdes serdes, String clientId) {
         targets = TopicReader.fromBeginning(kafka, clientId, serdes.deserializer())
-                .follow(topics.targets(), Object.class,
-                        entry -> targetChanged(entry.key(), entry.value(), entry.appendedAt()))
+                .follow(topics.targets(), entry -> targetChanged(entry.key(), entry.value(), entry.appendedAt()))
                 .start();
     }
 
@@ -63,7 +63,7 @@ public final class ElasticsearchPreflight implements PreflightProbe, AutoCloseab
      * @param value a {@link io.evenkeel.core.cluster.NodeTarget} or
      *     {@link io.evenkeel.core.health.HealthInput.ClusterExpected}; null for a tombstone
      */
-    public void targetChanged(String key, @Nullable Object value, Instant appendedAt) {
+    public void targetChanged(String key, @Nullable Target value, Instant appendedAt) {
         if (clusters.containsKey(TargetBook.clusterOf(key))) {
             var _ = book.changed(key, value, appendedAt);
         }

@@ -1,6 +1,7 @@
 package io.evenkeel.probe;
 
 import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.probe.ProbeResult;
@@ -54,8 +55,7 @@ final class KafkaBus implements AgentBus {
     @Override
     public void start(TargetListener listener, ShareListener shares) {
         targetReader = TopicReader.fromBeginning(kafka, clientId + "-targets", serdes.deserializer())
-                .follow(topics.targets(), Object.class,
-                        entry -> listener.changed(entry.key(), entry.value(), entry.appendedAt()))
+                .follow(topics.targets(), entry -> listener.changed(entry.key(), entry.value(), entry.appendedAt()))
                 .start();
         membership = VantageGroup.join(kafka, clientId + "-group", group, topics.targets().name(), shares);
     }
@@ -83,7 +83,7 @@ final class KafkaBus implements AgentBus {
     }
 
     @Override
-    public void put(Object target) {
+    public void put(Target target) {
         // The publisher logs a failure. The next discovery finds the difference again.
         var _ = targets.send(topics.targets(), target);
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.probe;
 
+import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.probe.data.DataProbe;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
@@ -93,7 +94,7 @@ final class ProbedTargets implements AutoCloseable {
     }
 
     /** A record of {@code targets}. */
-    synchronized void targetChanged(String key, @Nullable Object value, Instant appendedAt) {
+    synchronized void targetChanged(String key, @Nullable Target value, Instant appendedAt) {
         var kept = book.changed(key, value, appendedAt);
         var cluster = clusters.get(TargetBook.clusterOf(key));
         if (cluster != null && shares.hold(key)) {

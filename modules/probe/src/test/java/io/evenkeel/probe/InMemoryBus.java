@@ -2,6 +2,7 @@ package io.evenkeel.probe;
 
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.probe.ProbeResult;
@@ -102,7 +103,7 @@ final class InMemoryBus implements AgentBus {
     }
 
     @Override
-    public synchronized void put(Object target) {
+    public synchronized void put(Target target) {
         written.add(target);
         tell(Keys.of(target), target);
     }
@@ -113,7 +114,7 @@ final class InMemoryBus implements AgentBus {
     }
 
     /** Simulates a record of another agent. */
-    void tell(String key, @Nullable Object value) {
+    void tell(String key, @Nullable Target value) {
         var listening = targets;
         if (listening != null) {
             listening.changed(key, value, Instant.EPOCH);

@@ -36,24 +36,24 @@ final class DrivenTopology implements AutoCloseable {
     }
 
     /** The driver has no append time, so a copied record keeps this time. */
-    DrivenTopology write(TopicSpec topic, Object event, Instant at) {
+    DrivenTopology write(TopicSpec<?> topic, Object event, Instant at) {
         driver.createInputTopic(topic.name(), new StringSerializer(), serdes.serializer())
                 .pipeInput(Keys.of(event), event, at);
         return this;
     }
 
     /** @param value null for a tombstone */
-    void writeBytes(TopicSpec topic, String key, byte @Nullable [] value, Instant at) {
+    void writeBytes(TopicSpec<?> topic, String key, byte @Nullable [] value, Instant at) {
         driver.createInputTopic(topic.name(), new StringSerializer(), new ByteArraySerializer())
                 .pipeInput(key, value, at);
     }
 
     /** The events that were published since the last call. */
-    <T> List<T> read(TopicSpec topic, Class<T> type) {
+    <T> List<T> read(TopicSpec<?> topic, Class<T> type) {
         return records(topic).stream().map(TestRecord::value).map(type::cast).toList();
     }
 
-    List<TestRecord<String, Object>> records(TopicSpec topic) {
+    List<TestRecord<String, Object>> records(TopicSpec<?> topic) {
         return driver.createOutputTopic(topic.name(), new StringDeserializer(), serdes.deserializer())
                 .readRecordsToList();
     }

@@ -65,7 +65,7 @@ class ForeignRecordsTest {
     @ParameterizedTest
     @EnumSource
     void eachIsOneDeadLetterThatKafkaTakes(Application application) throws Exception {
-        var inputs = new ArrayList<TopicSpec>();
+        var inputs = new ArrayList<TopicSpec<?>>();
         var contents = new TopicContents(Samples.TOPICS);
         try (var driver = new DrivenTopology(state, serdes -> noting(application.of(serdes), inputs))) {
             assertThat(inputs).isNotEmpty();
@@ -154,7 +154,7 @@ class ForeignRecordsTest {
         });
     }
 
-    private static Topology noting(Topology topology, List<TopicSpec> inputs) {
+    private static Topology noting(Topology topology, List<TopicSpec<?>> inputs) {
         for (var part : topology.describe().subtopologies()) {
             for (var node : part.nodes()) {
                 if (node instanceof TopologyDescription.Source source) {

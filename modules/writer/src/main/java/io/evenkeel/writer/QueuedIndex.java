@@ -18,7 +18,7 @@ import java.util.Map;
  * @param maxLag see {@link WriteQueue}
  * @param groups by cluster, the consumer group of another program that applies the topic instead of our writer
  */
-public record QueuedIndex(ServiceId service, String name, TopicSpec topic, int epoch, ClusterId primary,
+public record QueuedIndex(ServiceId service, String name, TopicSpec<byte[]> topic, int epoch, ClusterId primary,
         ClusterId standby, Duration maxLag, Map<ClusterId, String> groups) {
 
     private static final int OFFSET_BITS = 40;

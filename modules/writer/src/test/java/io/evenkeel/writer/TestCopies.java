@@ -10,8 +10,8 @@ import java.util.Map;
 public final class TestCopies {
 
     public static final QueuedIndex PRODUCTS =
-            new QueuedIndex(new ServiceId("search"), "products", new TopicSpec("writes", 1, Map.of()), 1,
-                    new ClusterId("primary"), new ClusterId("standby"), Duration.ofMinutes(2), Map.of());
+            new QueuedIndex(new ServiceId("search"), "products", new TopicSpec<>("writes", byte[].class, 1, Map.of()),
+                    1, new ClusterId("primary"), new ClusterId("standby"), Duration.ofMinutes(2), Map.of());
 
     private TestCopies() {}
 }

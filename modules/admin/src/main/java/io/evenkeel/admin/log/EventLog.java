@@ -18,7 +18,7 @@ public interface EventLog {
      * @param positions the next offset of each partition, 0 if missing; this method advances them
      * @param limit offsets that are further from the end of their partition are skipped
      */
-    void readNew(TopicSpec topic, Map<Integer, Long> positions, long limit, Consumer<LogRecord> listener);
+    <V> void readNew(TopicSpec<V> topic, Map<Integer, Long> positions, long limit, Consumer<LogRecord<V>> listener);
 
     /**
      * Reads the records of one partition that were appended in a period. It seeks, so older records cost nothing.
@@ -28,9 +28,9 @@ public interface EventLog {
      * @param listener also gets the number of offsets that are left
      * @return the number of records
      */
-    long readPeriod(TopicSpec topic, int partition, @Nullable Instant from, @Nullable Instant to,
-            ObjLongConsumer<LogRecord> listener);
+    <V> long readPeriod(TopicSpec<V> topic, int partition, @Nullable Instant from, @Nullable Instant to,
+            ObjLongConsumer<LogRecord<V>> listener);
 
     /** The append time of the newest record that a consumer group has processed, on a topic with one partition. */
-    Instant processedUpTo(String group, TopicSpec topic);
+    Instant processedUpTo(String group, TopicSpec<?> topic);
 }

@@ -52,22 +52,23 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
     }
 
     @Override
-    public void readNew(TopicSpec topic, Map<Integer, Long> positions, long limit, Consumer<LogRecord> listener) {
+    public <V> void readNew(TopicSpec<V> topic, Map<Integer, Long> positions, long limit,
+            Consumer<LogRecord<V>> listener) {
         var partitions = IntStream.range(0, topic.partitions())
                 .mapToObj(number -> new TopicPartition(topic.name(), number))
                 .toList();
         read(partitions, ends -> {
             ends.forEach((partition, end) -> consumer().seek(partition,
                     Math.max(positions.getOrDefault(partition.partition(), 0L), end - limit)));
-            long count = pollUntil(ends, (record, _) -> listener.accept(record));
+            long count = pollUntil(topic.type(), ends, (record, _) -> listener.accept(record));
             ends.forEach((partition, end) -> positions.put(partition.partition(), end));
             return count;
         });
     }
 
     @Override
-    public long readPeriod(TopicSpec topic, int partition, @Nullable Instant from, @Nullable Instant to,
-            ObjLongConsumer<LogRecord> listener) {
+    public <V> long readPeriod(TopicSpec<V> topic, int partition, @Nullable Instant from, @Nullable Instant to,
+            ObjLongConsumer<LogRecord<V>> listener) {
         var only = new TopicPartition(topic.name(), partition);
         return read(List.of(only), ends -> {
             long end = ends.getOrDefault(only, 0L);
@@ -76,7 +77,8 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
             } else {
                 consumer().seek(only, offsetAt(only, from, end));
             }
-            return pollUntil(Map.of(only, to == null ? end : offsetAt(only, to.plusMillis(1), end)), listener);
+            return pollUntil(topic.type(), Map.of(only, to == null ? end : offsetAt(only, to.plusMillis(1), end)),
+                    listener);
         });
     }
 
@@ -87,13 +89,13 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
     }
 
     @Override
-    public Instant processedUpTo(String group, TopicSpec topic) {
+    public Instant processedUpTo(String group, TopicSpec<?> topic) {
         var only = new TopicPartition(topic.name(), 0);
         long position = committedOffset(group, only);
         var times = new ArrayList<Instant>();
         read(List.of(only), ends -> {
             consumer().seek(only, Math.max(0, position - TopicTable.TAIL));
-            return pollUntil(Map.of(only, Math.min(position, ends.getOrDefault(only, 0L))),
+            return pollUntil(topic.type(), Map.of(only, Math.min(position, ends.getOrDefault(only, 0L))),
                     (record, _) -> times.add(record.appendedAt()));
         });
         if (times.isEmpty()) {
@@ -147,7 +149,7 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
         }
     }
 
-    private long pollUntil(Map<TopicPartition, Long> ends, ObjLongConsumer<LogRecord> listener) {
+    private <V> long pollUntil(Class<V> type, Map<TopicPartition, Long> ends, ObjLongConsumer<LogRecord<V>> listener) {
         long count = 0;
         int idlePolls = 0;
         long lag = lag(ends);
@@ -157,7 +159,7 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
                 for (var record : records.records(end.getKey())) {
                     if (record.offset() < end.getValue()) {
                         count++;
-                        listener.accept(wrap(record), end.getValue() - record.offset());
+                        listener.accept(wrap(type, record), end.getValue() - record.offset());
                     }
                 }
             }
@@ -178,11 +180,11 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
                 .sum();
     }
 
-    private LogRecord wrap(ConsumerRecord<byte[], byte[]> record) {
+    private <V> LogRecord<V> wrap(Class<V> type, ConsumerRecord<byte[], byte[]> record) {
         var appendedAt = Instant.ofEpochMilli(record.timestamp());
         String key = record.key() == null ? "" : new String(record.key(), UTF_8);
         String topic = record.topic();
-        return new LogRecord(key, appendedAt, record.value(),
+        return new LogRecord<>(type, key, appendedAt, record.value(),
                 bytes -> AppendTime.applied(decoder.deserialize(topic, bytes), appendedAt));
     }
 

@@ -8,7 +8,8 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /** A record whose value is decoded at its first use. Most records are skipped by their key. Thread-safe. */
-public final class LogRecord {
+public final class LogRecord<V> {
+    private final Class<V> type;
     private final String key;
     private final Instant appendedAt;
     private final byte @Nullable [] value;
@@ -16,7 +17,9 @@ public final class LogRecord {
     private volatile @Nullable Object event;
 
     /** @param value null for a tombstone */
-    public LogRecord(String key, Instant appendedAt, byte @Nullable [] value, Function<byte[], Object> decoder) {
+    public LogRecord(Class<V> type, String key, Instant appendedAt, byte @Nullable [] value,
+            Function<byte[], Object> decoder) {
+        this.type = type;
         this.key = key;
         this.appendedAt = appendedAt;
         this.value = value;
@@ -40,11 +43,11 @@ public final class LogRecord {
     }
 
     /**
-     * Empty for a tombstone, another type, and bytes that can never be decoded.
+     * Empty for a tombstone, a type that does not belong on the topic, and bytes that can never be decoded.
      *
      * @throws ReadFailedException while the schema registry is down
      */
-    public <T> Optional<T> event(Class<T> type) {
+    public Optional<V> event() {
         if (event == null && value != null) {
             try {
                 event = decoder.apply(value);

@@ -15,24 +15,24 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 
 /** The newest record of each key of a topic. Each method first applies the records that are new. Thread-safe. */
-public final class TopicTable {
+public final class TopicTable<V> {
     /** How many offsets are searched for the newest record. Markers and aborted transactions have offsets too. */
     static final long TAIL = 1_000;
     /** Kafka deletes tombstones after a day. A table that was not read for long starts again, or it could miss one. */
     private static final Duration IDLE_LIMIT = Duration.ofHours(1);
 
     private final EventLog log;
-    private final TopicSpec topic;
+    private final TopicSpec<V> topic;
     private final long limit;
     private final InstantSource clock;
-    private volatile Content content;
+    private volatile Content<V> content;
 
-    private record Content(Map<Integer, Long> positions, SortedMap<String, LogRecord> rows, Instant readAt) {
-        static Content empty(Instant now) {
-            return new Content(new ConcurrentHashMap<>(), new ConcurrentSkipListMap<>(), now);
+    private record Content<V>(Map<Integer, Long> positions, SortedMap<String, LogRecord<V>> rows, Instant readAt) {
+        static <V> Content<V> empty(Instant now) {
+            return new Content<>(new ConcurrentHashMap<>(), new ConcurrentSkipListMap<>(), now);
         }
 
-        void apply(LogRecord record) {
+        void apply(LogRecord<V> record) {
             if (record.isTombstone()) {
                 rows.remove(record.key());
             } else {
@@ -41,7 +41,7 @@ public final class TopicTable {
         }
     }
 
-    private TopicTable(EventLog log, TopicSpec topic, long limit, InstantSource clock) {
+    private TopicTable(EventLog log, TopicSpec<V> topic, long limit, InstantSource clock) {
         this.log = log;
         this.topic = topic;
         this.limit = limit;
@@ -50,37 +50,41 @@ public final class TopicTable {
     }
 
     /** Has every key of a compacted topic. */
-    public static TopicTable whole(EventLog log, TopicSpec topic, InstantSource clock) {
-        return new TopicTable(log, topic, Long.MAX_VALUE, clock);
+    public static <V> TopicTable<V> whole(EventLog log, TopicSpec<V> topic, InstantSource clock) {
+        return new TopicTable<>(log, topic, Long.MAX_VALUE, clock);
     }
 
     /** Reads only the end of each partition. */
-    public static TopicTable tail(EventLog log, TopicSpec topic, InstantSource clock) {
-        return new TopicTable(log, topic, TAIL, clock);
+    public static <V> TopicTable<V> tail(EventLog log, TopicSpec<V> topic, InstantSource clock) {
+        return new TopicTable<>(log, topic, TAIL, clock);
     }
 
     /** Sorted by key. Needs no schema registry. */
-    public List<LogRecord> records() {
+    public List<LogRecord<V>> records() {
         return List.copyOf(catchUp().values());
     }
 
     /** Needs no schema registry. */
-    public Optional<LogRecord> find(String key) {
+    public Optional<LogRecord<V>> find(String key) {
         return Optional.ofNullable(catchUp().get(key));
     }
 
+    /** Sorted by key. */
+    public List<V> events() {
+        return records().stream().flatMap(record -> record.event().stream()).toList();
+    }
+
     /** The events of one type, sorted by key. */
-    public <T> List<T> events(Class<T> type) {
-        return records().stream().flatMap(record -> record.event(type).stream()).toList();
+    public <T extends V> List<T> events(Class<T> type) {
+        return events().stream().filter(type::isInstance).map(type::cast).toList();
     }
 
     /** Returns the events that match, and frees the memory of all others. */
-    public <T> List<T> retain(Class<T> type, Predicate<T> wanted) {
-        var kept = new ArrayList<T>();
+    public List<V> retain(Predicate<V> wanted) {
+        var kept = new ArrayList<V>();
         var rows = catchUp();
-        rows.forEach((key, record) -> record.event(type)
-                .filter(wanted)
-                .ifPresentOrElse(kept::add, () -> rows.remove(key, record)));
+        rows.forEach((key,
+                record) -> record.event().filter(wanted).ifPresentOrElse(kept::add, () -> rows.remove(key, record)));
         return List.copyOf(kept);
     }
 
@@ -91,12 +95,12 @@ public final class TopicTable {
         return values;
     }
 
-    private SortedMap<String, LogRecord> catchUp() {
+    private SortedMap<String, LogRecord<V>> catchUp() {
         var now = clock.instant();
         var known = content;
-        var next = known.readAt().plus(IDLE_LIMIT).isBefore(now)
+        Content<V> next = known.readAt().plus(IDLE_LIMIT).isBefore(now)
                 ? Content.empty(now)
-                : new Content(known.positions(), known.rows(), now);
+                : new Content<>(known.positions(), known.rows(), now);
         log.readNew(topic, next.positions(), limit, next::apply);
         content = next;
         return next.rows();

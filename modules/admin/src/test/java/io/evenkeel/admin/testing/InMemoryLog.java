@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,12 +38,18 @@ import org.jspecify.annotations.Nullable;
 public final class InMemoryLog implements EventLog, OperatorLog {
     private final Topics topics = new Topics();
     private final InstantSource clock;
-    private final Map<TopicSpec, List<LogRecord>> records = new HashMap<>();
+    private final Map<String, List<Stored>> records = new HashMap<>();
     private final Map<String, Instant> processed = new ConcurrentHashMap<>();
     private boolean readable = true;
     private volatile boolean registryUp = true;
     private @Nullable RuntimeException writeFailure;
     private long recordsRead;
+
+    private record Stored(String key, Instant appendedAt, byte @Nullable [] value, Function<byte[], Object> decoder) {
+        <V> LogRecord<V> as(Class<V> type) {
+            return new LogRecord<>(type, key, appendedAt, value, decoder);
+        }
+    }
 
     public InMemoryLog(InstantSource clock) {
         this.clock = clock;
@@ -71,8 +78,8 @@ public final class InMemoryLog implements EventLog, OperatorLog {
         return recordsRead;
     }
 
-    public void publish(TopicSpec topic, Object event) {
-        append(topic, new LogRecord(Keys.of(event), clock.instant(), new byte[0], _ -> decode(event)));
+    public <V> void publish(TopicSpec<V> topic, V event) {
+        append(topic, Keys.of(event), new byte[0], _ -> decode(event));
     }
 
     private Object decode(Object event) {
@@ -82,17 +89,19 @@ public final class InMemoryLog implements EventLog, OperatorLog {
         throw new RegistryUnavailableException("no registry");
     }
 
-    public synchronized void append(TopicSpec topic, LogRecord record) {
+    public synchronized void append(TopicSpec<?> topic, String key, byte @Nullable [] value,
+            Function<byte[], Object> decoder) {
         if (writeFailure != null) {
             throw writeFailure;
         }
-        records.computeIfAbsent(topic, _ -> new ArrayList<>()).add(record);
+        records.computeIfAbsent(topic.name(), _ -> new ArrayList<>())
+                .add(new Stored(key, clock.instant(), value, decoder));
     }
 
     public synchronized List<OneTimeOrder> oneTimeOrders() {
-        return records.getOrDefault(topics.oneTimeOrders(), List.of())
+        return records.getOrDefault(topics.oneTimeOrders().name(), List.of())
                 .stream()
-                .flatMap(record -> record.event(OneTimeOrder.class).stream())
+                .flatMap(record -> record.as(OneTimeOrder.class).event().stream())
                 .toList();
     }
 
@@ -104,7 +113,7 @@ public final class InMemoryLog implements EventLog, OperatorLog {
 
     @Override
     public void release(String key) {
-        append(topics.standingOrders(), new LogRecord(key, clock.instant(), null, bytes -> bytes));
+        append(topics.standingOrders(), key, null, bytes -> bytes);
     }
 
     @Override
@@ -124,8 +133,8 @@ public final class InMemoryLog implements EventLog, OperatorLog {
     }
 
     @Override
-    public synchronized void readNew(TopicSpec topic, Map<Integer, Long> positions, long limit,
-            Consumer<LogRecord> listener) {
+    public synchronized <V> void readNew(TopicSpec<V> topic, Map<Integer, Long> positions, long limit,
+            Consumer<LogRecord<V>> listener) {
         var all = read(topic);
         long start = Math.max(positions.getOrDefault(0, 0L), all.size() - limit);
         all.stream().skip(start).forEach(listener);
@@ -134,8 +143,8 @@ public final class InMemoryLog implements EventLog, OperatorLog {
     }
 
     @Override
-    public synchronized long readPeriod(TopicSpec topic, int partition, @Nullable Instant from, @Nullable Instant to,
-            ObjLongConsumer<LogRecord> listener) {
+    public synchronized <V> long readPeriod(TopicSpec<V> topic, int partition, @Nullable Instant from,
+            @Nullable Instant to, ObjLongConsumer<LogRecord<V>> listener) {
         var found = read(topic).stream()
                 .filter(record -> from == null || !record.appendedAt().isBefore(from))
                 .filter(record -> isIn(record, topic, partition))
@@ -147,17 +156,17 @@ public final class InMemoryLog implements EventLog, OperatorLog {
     }
 
     /** Ticks go to every partition. So do tombstones here, which have no event to compute the partition from. */
-    private static boolean isIn(LogRecord record, TopicSpec topic, int partition) {
-        return topic.partitions() == 1 || record.event(Object.class)
+    private static boolean isIn(LogRecord<?> record, TopicSpec<?> topic, int partition) {
+        return topic.partitions() == 1 || record.event()
                 .map(event -> event instanceof Tick || Partitioning.ofEvent(event, topic.partitions()) == partition)
                 .orElse(true);
     }
 
-    private List<LogRecord> read(TopicSpec topic) {
+    private <V> List<LogRecord<V>> read(TopicSpec<V> topic) {
         if (!readable) {
             throw new ReadFailedException("no broker");
         }
-        return records.getOrDefault(topic, List.of());
+        return records.getOrDefault(topic.name(), List.of()).stream().map(record -> record.as(topic.type())).toList();
     }
 
     /** Records that a consumer group has processed its input up to this append time. */
@@ -166,7 +175,7 @@ public final class InMemoryLog implements EventLog, OperatorLog {
     }
 
     @Override
-    public Instant processedUpTo(String group, TopicSpec topic) {
+    public Instant processedUpTo(String group, TopicSpec<?> topic) {
         return Optional.ofNullable(processed.get(group))
                 .orElseThrow(() -> new ReadFailedException("there is no consumer group " + group));
     }

@@ -32,7 +32,7 @@ final class Receipts implements AutoCloseable {
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
     private final DeliveryLoop.Parts parts;
-    private final TopicSpec topic;
+    private final TopicSpec<Delivery> topic;
     private final EventPublisher publisher;
     private final Deserializer<Object> decoder;
     private final Deque<Delivery> unwritten = new ArrayDeque<>();

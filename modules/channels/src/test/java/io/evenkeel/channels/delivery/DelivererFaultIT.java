@@ -220,8 +220,8 @@ final class DelivererFaultIT {
     @Test
     void aNewChannelDoesNotSendOldNotifications() throws Exception {
         var own = new Topics(topics.prefix() + "old.");
-        parts.createTopics(List.of(own.alertDeliveries(), own.deadLetters(),
-                new TopicSpec(own.notifications().name(), 1, Map.of("message.timestamp.type", "CreateTime"))));
+        parts.createTopics(List.of(own.alertDeliveries(), own.deadLetters(), new TopicSpec<>(own.notifications().name(),
+                Notification.class, 1, Map.of("message.timestamp.type", "CreateTime"))));
         try (var producer = new KafkaProducer<>(parts.kafka().producer("old"), new StringSerializer(),
                 parts.serdes().serializer())) {
             long now = System.currentTimeMillis();

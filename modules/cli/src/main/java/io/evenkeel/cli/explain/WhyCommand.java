@@ -12,6 +12,7 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeSearch;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.health.ClusterExplanation;
 import io.evenkeel.core.health.ClusterHealth;
 import io.evenkeel.core.health.EvaluationTime;
@@ -139,7 +140,8 @@ public final class WhyCommand implements Callable<Integer> {
         }
         var out = spec.commandLine().getOut();
         if (output.isJson()) {
-            output.printJson(decisions.isEmpty() ? alerts : decisions);
+            // Jackson writes the field "type" only if it knows the type of the elements.
+            output.printJson(decisions.isEmpty() ? alerts : decisions.toArray(Decision[]::new));
             return;
         }
         alerts.forEach(new AlertReport(out, new Remedy.ExplainIncident(incident), session.fleet().now())::print);

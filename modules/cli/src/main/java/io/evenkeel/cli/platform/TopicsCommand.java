@@ -83,7 +83,7 @@ final class TopicsCommand implements Callable<Integer> {
         }
     }
 
-    private static Map<String, String> states(KafkaSettings kafka, List<TopicSpec> all) throws InterruptedException {
+    private static Map<String, String> states(KafkaSettings kafka, List<TopicSpec<?>> all) throws InterruptedException {
         try (var admin = Admin.create(kafka.admin("evenkeel-cli"))) {
             return TopicReview.of(admin, all);
         } catch (KafkaException failed) {
@@ -92,7 +92,7 @@ final class TopicsCommand implements Callable<Integer> {
         }
     }
 
-    private static Map<String, Object> row(TopicSpec topic, int replicas, Map<String, String> states) {
+    private static Map<String, Object> row(TopicSpec<?> topic, int replicas, Map<String, String> states) {
         var row = new LinkedHashMap<String, Object>();
         row.put("name", topic.name());
         row.put("partitions", topic.partitions());
@@ -105,7 +105,7 @@ final class TopicsCommand implements Callable<Integer> {
         return row;
     }
 
-    private void print(List<TopicSpec> all, int replicas, Map<String, String> states) {
+    private void print(List<TopicSpec<?>> all, int replicas, Map<String, String> states) {
         var out = spec.commandLine().getOut();
         var table = new TextTable("TOPIC", "PARTITIONS", "REPLICAS", "NOW", "SETTINGS");
         all.forEach(topic -> table.row(topic.name(), Integer.toString(topic.partitions()),
@@ -117,7 +117,7 @@ final class TopicsCommand implements Callable<Integer> {
         table.print(out);
     }
 
-    private static String state(TopicSpec topic, Map<String, String> states) {
+    private static String state(TopicSpec<?> topic, Map<String, String> states) {
         var state = states.getOrDefault(topic.name(), "-");
         return state.isEmpty() ? "ok" : state;
     }

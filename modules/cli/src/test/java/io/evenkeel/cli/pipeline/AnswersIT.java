@@ -36,7 +36,11 @@ final class AnswersIT {
     static void start(SharedPipeline pipeline) {
         shared = pipeline;
         agent = new FakeAgent(SharedPipeline.TOPICS,
-                (topic, event) -> pipeline.bench().publisher().send(topic, event).toCompletableFuture().join());
+                (topic, event) -> pipeline.bench()
+                        .publisher()
+                        .send(topic.carrying(Object.class), event)
+                        .toCompletableFuture()
+                        .join());
     }
 
     @Test

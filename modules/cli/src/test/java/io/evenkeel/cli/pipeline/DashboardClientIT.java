@@ -128,7 +128,7 @@ final class DashboardClientIT {
         return new ProbeSource(VANTAGE.name(), VANTAGE.zone(), "test", "boot", ++sequence);
     }
 
-    private static void send(EventPublisher agent, TopicSpec topic, Object event) {
+    private static <V> void send(EventPublisher agent, TopicSpec<V> topic, V event) {
         assertThat(agent.send(topic, event)).succeedsWithin(LIMIT);
     }
 }

@@ -4,7 +4,6 @@ import static io.evenkeel.cli.pipeline.InMemoryPipeline.TOPICS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.evenkeel.core.health.event.NodeTransition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,8 +32,7 @@ final class ExplainTest {
             agent.report(node, healthy);
         }
         pipeline.pass(Duration.ofSeconds(1));
-        assertThat(pipeline.events(TOPICS.nodeTransitions(), NodeTransition.class))
-                .extracting(transition -> transition.to().name())
+        assertThat(pipeline.events(TOPICS.nodeTransitions())).extracting(transition -> transition.to().name())
                 .containsExactly("UP", "DOWN", "UP", "DOWN");
     }
 

@@ -28,12 +28,12 @@ final class FakeAgent {
             new ProbeResult.Timing(Duration.ofMillis(3), Duration.ZERO, Duration.ofSeconds(2));
 
     private final Topics topics;
-    private final BiConsumer<TopicSpec, Object> publisher;
+    private final BiConsumer<TopicSpec<?>, Object> publisher;
     private final Map<NodeId, String> instances = new HashMap<>();
     private long counter;
 
     /** @param publisher returns when the topic has the event */
-    FakeAgent(Topics topics, BiConsumer<TopicSpec, Object> publisher) {
+    FakeAgent(Topics topics, BiConsumer<TopicSpec<?>, Object> publisher) {
         this.topics = topics;
         this.publisher = publisher;
     }

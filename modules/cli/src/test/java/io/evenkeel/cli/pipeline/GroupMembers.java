@@ -20,7 +20,7 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
  * Lists the partitions of each member of a consumer group. A process of Kafka Streams is one member, also after its
  * thread was replaced.
  */
-record GroupMembers(KafkaSettings kafka, String group, TopicSpec topic) {
+record GroupMembers(KafkaSettings kafka, String group, TopicSpec<?> topic) {
 
     /** Partitions by member id. Empty while the group rebalances or does not exist. */
     Map<String, Set<Integer>> partitions() throws InterruptedException {

@@ -149,9 +149,9 @@ final class InMemoryPipeline implements AutoCloseable {
     }
 
     /** All events of a topic, the oldest first. */
-    <T> List<T> events(TopicSpec topic, Class<T> type) {
-        var events = new ArrayList<T>();
-        log.readNew(topic, new HashMap<>(), Long.MAX_VALUE, record -> record.event(type).ifPresent(events::add));
+    <V> List<V> events(TopicSpec<V> topic) {
+        var events = new ArrayList<V>();
+        log.readNew(topic, new HashMap<>(), Long.MAX_VALUE, record -> record.event().ifPresent(events::add));
         return events;
     }
 
@@ -171,7 +171,7 @@ final class InMemoryPipeline implements AutoCloseable {
                 List.of(problems), List.of()));
     }
 
-    void publish(TopicSpec topic, Object event) {
+    void publish(TopicSpec<?> topic, Object event) {
         streams.append(topic, Keys.of(event), event);
         catchUp();
     }
@@ -235,11 +235,13 @@ final class InMemoryPipeline implements AutoCloseable {
         }
     }
 
-    private void act(TopicSpec topic, LogRecord record) {
+    private void act(TopicSpec<?> topic, LogRecord<Object> record) {
         if (topic.equals(TOPICS.standingOrders())) {
-            record.event(StandingOrderRecord.class).ifPresentOrElse(signals::put, () -> signals.release(record.key()));
+            record.event()
+                    .map(StandingOrderRecord.class::cast)
+                    .ifPresentOrElse(signals::put, () -> signals.release(record.key()));
         } else if (topic.equals(TOPICS.actionRequests())) {
-            actions.carryOut(record.event(ActionRequest.class).orElseThrow(), now)
+            actions.carryOut((ActionRequest) record.event().orElseThrow(), now)
                     .forEach(outcome -> streams.append(TOPICS.actionOutcomes(), Keys.of(outcome), outcome));
         }
     }

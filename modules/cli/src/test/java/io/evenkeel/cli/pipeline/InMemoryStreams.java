@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 final class InMemoryStreams implements AutoCloseable {
 
     private final Topics topics = new Topics();
-    private final Map<String, TopicSpec> specs =
+    private final Map<String, TopicSpec<?>> specs =
             Changelogs.withTopics(topics).stream().collect(Collectors.toMap(TopicSpec::name, Function.identity()));
     private final TestRegistry registry = new TestRegistry();
     private final EventSerdes serdes = registry.serdes();
@@ -63,7 +63,7 @@ final class InMemoryStreams implements AutoCloseable {
     private record Driven(TopologyTestDriver driver, Set<String> inputs) {}
 
     /** @param writer a driver consumes its own output by itself */
-    private record Appended(TopicSpec topic, TestRecord<String, byte[]> bytes, LogRecord record,
+    private record Appended(TopicSpec<?> topic, TestRecord<String, byte[]> bytes, LogRecord<Object> record,
             @Nullable Driven writer) {}
 
     InMemoryStreams(Path state, InMemoryLog log, InstantSource clock, PolicySource policies, NotificationPolicy alerts)
@@ -92,17 +92,18 @@ final class InMemoryStreams implements AutoCloseable {
     }
 
     /** @param event null for a tombstone */
-    void append(TopicSpec topic, String key, @Nullable Object event) {
+    void append(TopicSpec<?> topic, String key, @Nullable Object event) {
         byte[] value = event == null ? null : serdes.serializer().serialize(topic.name(), event);
         append(topic, key, value, new RecordHeaders(), null);
     }
 
-    private void append(TopicSpec topic, String key, byte @Nullable [] value, Headers headers,
+    private void append(TopicSpec<?> topic, String key, byte @Nullable [] value, Headers headers,
             @Nullable Driven writer) {
         var now = clock.instant();
-        var record = new LogRecord(key, now, value,
-                bytes -> AppendTime.applied(serdes.deserializer().deserialize(topic.name(), bytes), now));
-        log.append(topic, record);
+        Function<byte[], Object> decoder =
+                bytes -> AppendTime.applied(serdes.deserializer().deserialize(topic.name(), bytes), now);
+        log.append(topic, key, value, decoder);
+        var record = new LogRecord<>(Object.class, key, now, value, decoder);
         backlog.add(new Appended(topic, new TestRecord<>(key, value, headers, now), record, writer));
     }
 
@@ -111,7 +112,7 @@ final class InMemoryStreams implements AutoCloseable {
      *
      * @param consumer also gets each record, and may append more
      */
-    void catchUp(BiConsumer<TopicSpec, LogRecord> consumer) {
+    void catchUp(BiConsumer<TopicSpec<?>, LogRecord<Object>> consumer) {
         for (var next = backlog.poll(); next != null; next = backlog.poll()) {
             assertThat(next.topic()).as("topic of %s", next.bytes()).isNotEqualTo(topics.deadLetters());
             for (var application : applications) {

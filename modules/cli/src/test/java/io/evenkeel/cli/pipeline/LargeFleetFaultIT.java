@@ -157,7 +157,7 @@ final class LargeFleetFaultIT {
         return new ProbeSource(VANTAGE.name(), VANTAGE.zone(), "test", "boot", ++sequence);
     }
 
-    private void send(EventPublisher agent, TopicSpec topic, Object event) {
+    private <V> void send(EventPublisher agent, TopicSpec<V> topic, V event) {
         sent.add(agent.send(topic, event).toCompletableFuture());
     }
 

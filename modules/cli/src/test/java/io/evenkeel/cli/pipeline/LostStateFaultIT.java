@@ -257,7 +257,7 @@ final class LostStateFaultIT {
                 .verdict() == Verdict.ACT;
     }
 
-    private void lose(List<TopicSpec> lost) throws Exception {
+    private void lose(List<TopicSpec<?>> lost) throws Exception {
         long before = starts();
         try (var admin = Admin.create(bench.kafka().admin("test"))) {
             admin.deleteTopics(lost.stream().map(TopicSpec::name).toList()).all().get();
@@ -310,7 +310,7 @@ final class LostStateFaultIT {
                 TIMING);
     }
 
-    private void send(TopicSpec topic, Object event) {
+    private <V> void send(TopicSpec<V> topic, V event) {
         try (var publisher = new EventPublisher(bench.kafka(), "test", bench.serdes().serializer())) {
             publisher.send(topic, event).toCompletableFuture().join();
         }

@@ -28,7 +28,7 @@ final class RecordedEvents<T> implements AutoCloseable {
      */
     record Seen<T>(T event, ConsumerRecord<byte[], byte[]> bytes, long nanos) {}
 
-    RecordedEvents(KafkaSettings kafka, TopicSpec topic, Deserializer<T> decoder) {
+    RecordedEvents(KafkaSettings kafka, TopicSpec<?> topic, Deserializer<T> decoder) {
         this.decoder = decoder;
         consumer = new KafkaConsumer<>(kafka.reader("test"), new ByteArrayDeserializer(), new ByteArrayDeserializer());
         consumer.assign(

@@ -126,7 +126,7 @@ final class StopsTest {
     }
 
     private List<Decision> decisions(String subject) {
-        return pipeline.events(TOPICS.decisions(), Decision.class)
+        return pipeline.events(TOPICS.decisions())
                 .stream()
                 .filter(decision -> decision.subject().equals(subject))
                 .toList();
@@ -158,7 +158,7 @@ final class StopsTest {
     void aBrakeFileStopsTheHostUntilItIsDeleted() throws IOException {
         Files.createFile(pipeline.brakeFile());
         dies("shop", "d0");
-        pipeline.passUntil(() -> assertThat(pipeline.events(TOPICS.actionOutcomes(), ActionOutcome.class))
+        pipeline.passUntil(() -> assertThat(pipeline.events(TOPICS.actionOutcomes()))
                 .anyMatch(outcome -> outcome.status() == ActionOutcome.Status.REFUSED
                         && outcome.request().incident().startsWith("shop/")));
         assertThat(calls("shop", "d0")).isZero();

@@ -103,8 +103,8 @@ final class WhatIfTest {
                 "+1 s | shop/n2 | SUSPECT -> DOWN | 1 of 1 vantages DOWN: CONNECT_REFUSED: assumed",
                 "+300 s | shop/n2 | replace ACT | all 33 gates passed", "SUBJECT | WOULD | VERDICT | WHEN | REASON",
                 "shop/n2 | replace | ACT | +300 s");
-        assertThat(pipeline.events(TOPICS.decisions(), Object.class)).isEmpty();
-        assertThat(pipeline.events(TOPICS.actionRequests(), Object.class)).isEmpty();
+        assertThat(pipeline.events(TOPICS.decisions())).isEmpty();
+        assertThat(pipeline.events(TOPICS.actionRequests())).isEmpty();
     }
 
     @Test

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.cli.Evenkeel;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
-import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.embedded.registry.SchemaRegistry;
 import io.evenkeel.events.kafka.TopicReader;
@@ -198,7 +197,7 @@ final class WriterProcessFaultIT {
         var latest = new ConcurrentHashMap<String, Alert.Status>();
         try (var serdes = new EventSerdes(Map.of("schema.registry.url", registry.url().toString()));
                 var reader = TopicReader.fromBeginning(index.settings().kafka(), "test", serdes.deserializer())) {
-            reader.follow(index.topics.problems(), ProblemReported.class,
+            reader.follow(index.topics.problems(),
                     entry -> latest.put(entry.key(), requireNonNull(entry.value()).status())).start();
             eventually(() -> {
                 assertThat(reader.awaitCaughtUp(Duration.ofSeconds(10))).isTrue();

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param vantages the vantages that probe it; a quorum is a majority of these
  */
 public record NodeTarget(NodeId node, Member member, String incarnation, String url, String zone, List<String> roles,
-        String autoScalingGroup, List<Vantage> vantages, Phase phase) {
+        String autoScalingGroup, List<Vantage> vantages, Phase phase) implements Target {
 
     /** RETIRING and RETIRED nodes cause no alerts. */
     public enum Phase {

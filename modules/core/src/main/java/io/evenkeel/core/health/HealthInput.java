@@ -4,6 +4,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ClusterUuids;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.probe.ProbeResult;
 import java.util.List;
@@ -18,7 +19,8 @@ public sealed interface HealthInput {
      *
      * @param vantages those that probe it
      */
-    record ClusterExpected(ClusterId cluster, List<Vantage> vantages, ClusterUuids uuids) implements HealthInput {
+    record ClusterExpected(ClusterId cluster, List<Vantage> vantages, ClusterUuids uuids)
+            implements HealthInput, Target {
         public ClusterExpected {
             vantages = List.copyOf(vantages);
         }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param topic for dead letters
  */
-public record DeadLetters(TopicSpec topic) {
+public record DeadLetters(TopicSpec<byte[]> topic) {
 
     public static final String TOPIC = "evenkeel.dead-letter.topic";
     public static final String PARTITION = "evenkeel.dead-letter.partition";

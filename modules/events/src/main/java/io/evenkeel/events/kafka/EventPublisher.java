@@ -56,17 +56,17 @@ public final class EventPublisher implements AutoCloseable {
     }
 
     /** Publishes with the key and the partition that belong to the event. */
-    public CompletionStage<RecordMetadata> send(TopicSpec topic, Object event) {
+    public <V> CompletionStage<RecordMetadata> send(TopicSpec<V> topic, V event) {
         return send(topic, Keys.of(event), Partitioning.ofEvent(event, topic.partitions()), event);
     }
 
     /** Deletes a key of a compacted topic. */
-    public CompletionStage<RecordMetadata> sendTombstone(TopicSpec topic, String key, int partition) {
+    public CompletionStage<RecordMetadata> sendTombstone(TopicSpec<?> topic, String key, int partition) {
         return send(topic, key, partition, null);
     }
 
     /** Publishes to any partition, as ticks need. */
-    public CompletionStage<RecordMetadata> send(TopicSpec topic, String key, int partition, @Nullable Object event) {
+    public <V> CompletionStage<RecordMetadata> send(TopicSpec<V> topic, String key, int partition, @Nullable V event) {
         var delivered = new CompletableFuture<RecordMetadata>();
         var used = producer;
         try {
@@ -130,7 +130,8 @@ public final class EventPublisher implements AutoCloseable {
         producer.close(CLOSE_TIMEOUT);
     }
 
-    private void failed(TopicSpec topic, String key, Exception failure, CompletableFuture<RecordMetadata> delivered) {
+    private void failed(TopicSpec<?> topic, String key, Exception failure,
+            CompletableFuture<RecordMetadata> delivered) {
         if (delivered.completeExceptionally(failure)) {
             failures.incrementAndGet();
             LOG.atError()

@@ -56,7 +56,7 @@ public final class TopicBootstrap {
     private TopicBootstrap() {}
 
     /** As below, within two minutes and without progress messages. */
-    public static void ensure(Admin admin, Collection<TopicSpec> topics, short replicationFactor)
+    public static void ensure(Admin admin, Collection<TopicSpec<?>> topics, short replicationFactor)
             throws InterruptedException {
         ensure(admin, topics, replicationFactor, Duration.ofMinutes(2), _ -> {});
     }
@@ -71,7 +71,7 @@ public final class TopicBootstrap {
      * @throws TimeoutException with the last reason to wait
      * @throws KafkaException for errors that no retry resolves. A refused login and a missing right are waited for
      */
-    public static void ensure(Admin admin, Collection<TopicSpec> topics, short replicationFactor, Duration timeout,
+    public static void ensure(Admin admin, Collection<TopicSpec<?>> topics, short replicationFactor, Duration timeout,
             Consumer<String> progress) throws InterruptedException {
         long end = System.nanoTime() + timeout.toNanos();
         String reported = "";
@@ -97,12 +97,13 @@ public final class TopicBootstrap {
         }
     }
 
-    private static List<TopicSpec> missing(Admin admin, Collection<TopicSpec> topics) throws InterruptedException {
+    private static List<TopicSpec<?>> missing(Admin admin, Collection<TopicSpec<?>> topics)
+            throws InterruptedException {
         var described = describe(admin, topics);
         return topics.stream().filter(topic -> !described.containsKey(topic.name())).toList();
     }
 
-    private static Map<String, TopicDescription> describe(Admin admin, Collection<TopicSpec> topics)
+    private static Map<String, TopicDescription> describe(Admin admin, Collection<TopicSpec<?>> topics)
             throws InterruptedException {
         var found = new HashMap<String, TopicDescription>();
         var futures = admin.describeTopics(topics.stream().map(TopicSpec::name).toList()).topicNameValues();
@@ -116,7 +117,7 @@ public final class TopicBootstrap {
         return found;
     }
 
-    private static void create(Admin admin, List<TopicSpec> missing, short replicationFactor)
+    private static void create(Admin admin, List<TopicSpec<?>> missing, short replicationFactor)
             throws InterruptedException {
         if (missing.isEmpty()) {
             return;
@@ -153,7 +154,7 @@ public final class TopicBootstrap {
         }
     }
 
-    private static NewTopic newTopic(TopicSpec topic, short replicationFactor) {
+    private static NewTopic newTopic(TopicSpec<?> topic, short replicationFactor) {
         var configs = new LinkedHashMap<>(topic.configs());
         if (replicationFactor >= 3) {
             configs.putIfAbsent("min.insync.replicas", "2");
@@ -161,7 +162,7 @@ public final class TopicBootstrap {
         return new NewTopic(topic.name(), topic.partitions(), replicationFactor).configs(configs);
     }
 
-    private static void check(Admin admin, Collection<TopicSpec> topics) throws InterruptedException {
+    private static void check(Admin admin, Collection<TopicSpec<?>> topics) throws InterruptedException {
         var described = describe(admin, topics);
         var timestampTypes = timestampTypes(admin, topics);
         for (var topic : topics) {
@@ -187,7 +188,7 @@ public final class TopicBootstrap {
     }
 
     /** Empty without the right to read settings: they are only checked. */
-    private static Map<String, @Nullable String> timestampTypes(Admin admin, Collection<TopicSpec> topics)
+    private static Map<String, @Nullable String> timestampTypes(Admin admin, Collection<TopicSpec<?>> topics)
             throws InterruptedException {
         var resources =
                 topics.stream().map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic.name())).toList();
@@ -205,7 +206,7 @@ public final class TopicBootstrap {
         return types;
     }
 
-    private static void awaitLeaders(Admin admin, Collection<TopicSpec> topics) throws InterruptedException {
+    private static void awaitLeaders(Admin admin, Collection<TopicSpec<?>> topics) throws InterruptedException {
         var partitions = new ArrayList<TopicPartition>();
         for (var topic : topics) {
             for (int partition = 0; partition < topic.partitions(); partition++) {

@@ -105,13 +105,9 @@ public final class TopicReader implements AutoCloseable {
         return new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
-    /**
-     * Adds a topic, before {@link #start}.
-     *
-     * @param type a value of another type is unreadable; {@code Object.class} where a topic has several
-     */
-    public <V> TopicReader follow(TopicSpec topic, Class<V> type, Listener<V> listener) {
-        subscriptions.put(topic.name(), new Subscription<>(type, listener));
+    /** Adds a topic, before {@link #start}. */
+    public <V> TopicReader follow(TopicSpec<V> topic, Listener<V> listener) {
+        subscriptions.put(topic.name(), new Subscription<>(topic.type(), listener));
         for (int partition = 0; partition < topic.partitions(); partition++) {
             positions.put(new TopicPartition(topic.name(), partition), 0L);
         }

@@ -26,7 +26,7 @@ public final class TopicReview {
      *
      * @throws KafkaException when Kafka does not answer or refuses
      */
-    public static Map<String, String> of(Admin admin, Collection<TopicSpec> topics) throws InterruptedException {
+    public static Map<String, String> of(Admin admin, Collection<TopicSpec<?>> topics) throws InterruptedException {
         var existing = existing(admin, topics);
         var resources =
                 existing.keySet().stream().map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name)).toList();
@@ -42,7 +42,7 @@ public final class TopicReview {
         return wrong;
     }
 
-    private static Map<String, TopicDescription> existing(Admin admin, Collection<TopicSpec> topics)
+    private static Map<String, TopicDescription> existing(Admin admin, Collection<TopicSpec<?>> topics)
             throws InterruptedException {
         var found = new HashMap<String, TopicDescription>();
         for (var entry : admin.describeTopics(topics.stream().map(TopicSpec::name).toList())
@@ -57,7 +57,7 @@ public final class TopicReview {
         return found;
     }
 
-    private static String difference(TopicSpec wanted, TopicDescription found, Config config) {
+    private static String difference(TopicSpec<?> wanted, TopicDescription found, Config config) {
         var differences = new ArrayList<String>();
         if (found.partitions().size() != wanted.partitions()) {
             differences.add(found.partitions().size() + " partitions");

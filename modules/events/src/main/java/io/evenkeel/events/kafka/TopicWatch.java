@@ -33,7 +33,7 @@ public final class TopicWatch implements AutoCloseable {
     }
 
     /** The topics that were deleted or recreated since the first call. */
-    public List<String> replaced(Collection<TopicSpec> topics) throws InterruptedException {
+    public List<String> replaced(Collection<TopicSpec<?>> topics) throws InterruptedException {
         var replaced = new ArrayList<String>();
         for (var topic : admin.describeTopics(topics.stream().map(TopicSpec::name).toList())
                 .topicNameValues()
@@ -53,7 +53,7 @@ public final class TopicWatch implements AutoCloseable {
     }
 
     /** The topics whose {@code cleanup.policy} is wrong. */
-    public List<String> losingRecords(Collection<TopicSpec> topics) throws InterruptedException {
+    public List<String> losingRecords(Collection<TopicSpec<?>> topics) throws InterruptedException {
         return TopicReview.of(admin, topics)
                 .entrySet()
                 .stream()
@@ -63,7 +63,7 @@ public final class TopicWatch implements AutoCloseable {
     }
 
     /** Where the oldest open transaction of each partition begins. Readers cannot pass it. */
-    public Map<TopicPartition, Long> openTransactions(Collection<TopicSpec> topics) throws InterruptedException {
+    public Map<TopicPartition, Long> openTransactions(Collection<TopicSpec<?>> topics) throws InterruptedException {
         // In this order, so that a record that is written in between does not look like a transaction.
         var ends = offsets(topics, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
         var stable = offsets(topics, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
@@ -77,7 +77,7 @@ public final class TopicWatch implements AutoCloseable {
      *
      * @return whether the group was lost
      */
-    public boolean resume(String group, TopicSpec changelog, Collection<TopicSpec> inputs, Instant from)
+    public boolean resume(String group, TopicSpec<?> changelog, Collection<TopicSpec<?>> inputs, Instant from)
             throws InterruptedException {
         boolean hasState = offsets(List.of(changelog), OffsetSpec.latest(), IsolationLevel.READ_COMMITTED).values()
                 .stream()
@@ -95,8 +95,8 @@ public final class TopicWatch implements AutoCloseable {
         return true;
     }
 
-    private Map<TopicPartition, Long> offsets(Collection<TopicSpec> topics, OffsetSpec which, IsolationLevel isolation)
-            throws InterruptedException {
+    private Map<TopicPartition, Long> offsets(Collection<TopicSpec<?>> topics, OffsetSpec which,
+            IsolationLevel isolation) throws InterruptedException {
         var asked = new HashMap<TopicPartition, OffsetSpec>();
         topics.forEach(topic -> IntStream.range(0, topic.partitions())
                 .forEach(number -> asked.put(new TopicPartition(topic.name(), number), which)));

@@ -68,7 +68,7 @@ public final class SchemaRegistration {
      *
      * @param progress gets the reason each time a schema is missing or the registry does not answer
      */
-    public void ensure(Collection<TopicSpec> used, Consumer<String> progress) throws InterruptedException {
+    public void ensure(Collection<TopicSpec<?>> used, Consumer<String> progress) throws InterruptedException {
         for (var entry : schemasByTopic().entrySet()) {
             if (used.contains(entry.getKey())) {
                 for (Schema schema : entry.getValue()) {
@@ -111,11 +111,11 @@ public final class SchemaRegistration {
         return texts;
     }
 
-    private static String subject(TopicSpec topic, Schema schema) {
+    private static String subject(TopicSpec<?> topic, Schema schema) {
         return SubjectNames.of(topic.name()).subject(topic.name(), schema.getFullName());
     }
 
-    private void ensure(TopicSpec topic, Schema schema, Consumer<String> progress) throws InterruptedException {
+    private void ensure(TopicSpec<?> topic, Schema schema, Consumer<String> progress) throws InterruptedException {
         String subject = subject(topic, schema);
         while (true) {
             try {
@@ -150,12 +150,12 @@ public final class SchemaRegistration {
         }
     }
 
-    private String compatibility(TopicSpec topic) {
+    private String compatibility(TopicSpec<?> topic) {
         return topic.equals(topics.probeResults()) ? "BACKWARD_TRANSITIVE" : "FULL_TRANSITIVE";
     }
 
-    private Map<TopicSpec, List<Schema>> schemasByTopic() {
-        var schemas = new LinkedHashMap<TopicSpec, List<Schema>>();
+    private Map<TopicSpec<?>, List<Schema>> schemasByTopic() {
+        var schemas = new LinkedHashMap<TopicSpec<?>, List<Schema>>();
         schemas.put(topics.probeResults(), List.of(ProbeResult.SCHEMA$, Tick.SCHEMA$));
         schemas.put(topics.targets(), List.of(Target.SCHEMA$));
         schemas.put(topics.policies(), List.of(Policy.SCHEMA$));

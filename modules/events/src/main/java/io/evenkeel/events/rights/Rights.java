@@ -71,7 +71,7 @@ public final class Rights {
         return new Right(resource, List.of(prefix), true, Set.of(operations));
     }
 
-    private static Right on(List<TopicSpec> topics, AclOperation... operations) {
+    private static Right on(List<TopicSpec<?>> topics, AclOperation... operations) {
         return new Right(TOPIC, topics.stream().map(TopicSpec::name).toList(), false, Set.of(operations));
     }
 }

@@ -32,8 +32,8 @@ class EventPublisherTest {
         var kafka = kafka(true, TEXT);
         try (var publisher = new EventPublisher(() -> kafka)) {
             assertThat(publisher.send(topics.targets(), SampleEvents.target()).toCompletableFuture()).isCompleted();
-            assertThat(publisher.send(topics.probeResults(), "w", 7, new Tick("w", 1)).toCompletableFuture())
-                    .isCompleted();
+            assertThat(publisher.send(topics.probeResults().carrying(Tick.class), "w", 7, new Tick("w", 1))
+                    .toCompletableFuture()).isCompleted();
             assertThat(publisher.sendTombstone(topics.standingOrders(), "hold/a", 0).toCompletableFuture())
                     .isCompleted();
         }

@@ -118,19 +118,23 @@ final class SecuredKafkaFaultIT {
                 var _ = TopicReader
                         .fromBeginning(settings, "test",
                                 (topic, data) -> new StringDeserializer().deserialize(topic, data))
-                        .follow(topics.alerts(), Object.class, entry -> read.add(String.valueOf(entry.value())))
+                        .follow(topics.alerts().carrying(String.class),
+                                entry -> read.add(String.valueOf(entry.value())))
                         .start()) {
             awaitDelivery(publisher, topics.alerts(), read, "first");
 
             kafka.users().setPassword("renewed", "new");
             kafka.restart();
-            assertThat(publisher.send(topics.alerts(), "k", 0, "refused").toCompletableFuture()).failsWithin(SOON);
+            assertThat(publisher.send(topics.alerts().carrying(String.class), "k", 0, "refused").toCompletableFuture())
+                    .failsWithin(SOON);
             Files.writeString(password, "new");
             awaitDelivery(publisher, topics.alerts(), read, "after the password");
 
             kafka.listener().renewCertificate();
             kafka.restart();
-            assertThat(publisher.send(topics.alerts(), "k", 0, "not trusted").toCompletableFuture()).failsWithin(SOON);
+            assertThat(
+                    publisher.send(topics.alerts().carrying(String.class), "k", 0, "not trusted").toCompletableFuture())
+                    .failsWithin(SOON);
             Files.copy(kafka.listener().certificate(), trusted, StandardCopyOption.REPLACE_EXISTING);
             awaitDelivery(publisher, topics.alerts(), read, "after the certificate");
         }
@@ -150,7 +154,7 @@ final class SecuredKafkaFaultIT {
             var settings = new KafkaSettings(two.as("moved", "secret"));
             try (var publisher = new EventPublisher(settings, "test", TEXT);
                     var _ = TopicReader.fromBeginning(settings, "test", (_, data) -> new String(data, UTF_8))
-                            .follow(topic, Object.class, entry -> read.add(String.valueOf(entry.value())))
+                            .follow(topic.carrying(String.class), entry -> read.add(String.valueOf(entry.value())))
                             .start()) {
                 awaitDelivery(publisher, topic, read, "before");
                 for (int broker : List.of(1, 2)) {
@@ -164,9 +168,10 @@ final class SecuredKafkaFaultIT {
         }
     }
 
-    private static void awaitDelivery(EventPublisher publisher, TopicSpec topic, Set<Object> read, String text) {
+    private static void awaitDelivery(EventPublisher publisher, TopicSpec<?> topic, Set<Object> read, String text) {
         await().atMost(SOON).untilAsserted(() -> {
-            assertThat(publisher.send(topic, "k", 0, text).toCompletableFuture()).succeedsWithin(Duration.ofSeconds(5));
+            assertThat(publisher.send(topic.carrying(String.class), "k", 0, text).toCompletableFuture())
+                    .succeedsWithin(Duration.ofSeconds(5));
             assertThat(read).contains(text);
         });
     }

@@ -165,7 +165,7 @@ final class TopicBootstrapFaultIT {
     }
 
     private static List<Future<RecordMetadata>> sendToAll(KafkaProducer<String, String> producer,
-            List<TopicSpec> topics) {
+            List<TopicSpec<?>> topics) {
         var sent = new ArrayList<Future<RecordMetadata>>();
         for (int i = 0; i < 3; i++) {
             for (var topic : topics) {
@@ -177,7 +177,7 @@ final class TopicBootstrapFaultIT {
         return sent;
     }
 
-    private static Config config(Admin admin, TopicSpec topic) throws Exception {
+    private static Config config(Admin admin, TopicSpec<?> topic) throws Exception {
         var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
         return admin.describeConfigs(List.of(resource)).all().get().values().iterator().next();
     }

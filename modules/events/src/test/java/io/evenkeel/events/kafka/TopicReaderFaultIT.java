@@ -40,7 +40,7 @@ final class TopicReaderFaultIT {
             var settings = parts.kafka().transactionalProducer("other", "other");
             try (var other = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
                     var reader = TopicReader.fromBeginning(parts.kafka(), "reader", parts.serdes().deserializer())) {
-                reader.follow(topic, StandingOrder.class, entry -> read.add(entry.value())).start();
+                reader.follow(topic.carrying(StandingOrder.class), entry -> read.add(entry.value())).start();
                 other.initTransactions();
                 other.beginTransaction();
                 var _ = other.send(new ProducerRecord<>(topic.name(), 0, "hold/*#1".getBytes(UTF_8), null));

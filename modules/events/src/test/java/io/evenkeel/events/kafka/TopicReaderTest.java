@@ -92,7 +92,7 @@ class TopicReaderTest {
         EndOffsets endOffsets =
                 (_, _) -> CompletableFuture.completedFuture(Map.of(PARTITION, log.size() + uncommitted));
         return new TopicReader("test", fromEnd, LogConsumer::new, endOffsets, decoder)
-                .follow(new TopicSpec("t", 1, Map.of()), String.class, new Listener())
+                .follow(new TopicSpec<>("t", String.class, 1, Map.of()), new Listener())
                 .start();
     }
 

@@ -83,7 +83,7 @@ public final class RealParts implements AutoCloseable {
     }
 
     /** {@link #close} deletes them. */
-    public void createTopics(Collection<TopicSpec> topics) throws InterruptedException {
+    public void createTopics(Collection<TopicSpec<?>> topics) throws InterruptedException {
         topics.forEach(topic -> created.add(topic.name()));
         try (var admin = Admin.create(kafka.admin("test"))) {
             TopicBootstrap.ensure(admin, topics, (short) 1);
@@ -100,12 +100,12 @@ public final class RealParts implements AutoCloseable {
     }
 
     /** Returns when the broker has it. */
-    public void send(TopicSpec topic, Object event) throws Exception {
+    public <V> void send(TopicSpec<V> topic, V event) throws Exception {
         publisher.send(topic, event).toCompletableFuture().get(30, TimeUnit.SECONDS);
     }
 
     /** All that is committed at this moment, partition by partition. */
-    public List<ConsumerRecord<byte[], byte[]>> read(TopicSpec topic) {
+    public List<ConsumerRecord<byte[], byte[]>> read(TopicSpec<?> topic) {
         var found = new ArrayList<ConsumerRecord<byte[], byte[]>>();
         try (var reader =
                 new KafkaConsumer<>(kafka.reader("reader"), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {

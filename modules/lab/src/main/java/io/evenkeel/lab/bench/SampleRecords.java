@@ -42,7 +42,7 @@ public final class SampleRecords implements AutoCloseable {
         return bytes(TOPICS.probeResults(), event);
     }
 
-    private byte[] bytes(TopicSpec topic, Object event) {
+    private byte[] bytes(TopicSpec<?> topic, Object event) {
         return Objects.requireNonNull(serializer.serialize(topic.name(), event));
     }
 

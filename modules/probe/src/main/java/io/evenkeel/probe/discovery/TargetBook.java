@@ -6,6 +6,7 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
 import io.evenkeel.core.cluster.SharedParts;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.probe.discovery.TargetPlan.Known;
 import io.evenkeel.probe.discovery.TargetPlan.Present;
@@ -25,7 +26,7 @@ public final class TargetBook {
     /** The UUID of a node that has not joined a cluster yet. */
     private static final String NO_CLUSTER = "_na_";
 
-    private record Row(Object value, Instant since) {}
+    private record Row(Target value, Instant since) {}
 
     /** By cluster, since most reads are about one cluster. */
     private final Map<String, Map<String, Row>> clusters = new ConcurrentHashMap<>();
@@ -41,10 +42,10 @@ public final class TargetBook {
     /**
      * Takes a record of the topic.
      *
-     * @param value {@link NodeTarget} or {@link ClusterExpected}; null for a tombstone
+     * @param value null for a tombstone
      * @return an equal value that shares its strings with others. Keep this one to save memory
      */
-    public synchronized @Nullable Object changed(String key, @Nullable Object value, Instant appendedAt) {
+    public synchronized @Nullable Target changed(String key, @Nullable Target value, Instant appendedAt) {
         var rows = clusters.computeIfAbsent(clusterOf(key), _ -> new ConcurrentHashMap<>());
         if (value == null) {
             var gone = rows.remove(key);
@@ -64,7 +65,7 @@ public final class TargetBook {
     }
 
     /** Visits all records of a cluster. */
-    public void forEach(ClusterId cluster, BiConsumer<String, Object> visitor) {
+    public void forEach(ClusterId cluster, BiConsumer<String, Target> visitor) {
         rows(cluster).forEach((key, row) -> visitor.accept(key, row.value()));
     }
 

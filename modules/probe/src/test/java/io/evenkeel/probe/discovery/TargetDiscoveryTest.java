@@ -8,6 +8,7 @@ import io.evenkeel.core.cluster.Member;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
+import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.ScalingInstance;
@@ -48,7 +49,7 @@ final class TargetDiscoveryTest {
             .local(200, "{\"cluster_name\":\"search\",\"nodes\":{\"d\":{\"name\":\"data-1\"}}}");
     private final ProbeHttp http = new ProbeHttp(Credentials.NONE, 2);
     private final TargetBook book = new TargetBook();
-    private final List<Object> written = new ArrayList<>();
+    private final List<Target> written = new ArrayList<>();
     private List<GroupInstance> instances = List.of(new GroupInstance("i-1", "hot", "zone-a", "InService", "Healthy"));
 
     @BeforeEach
@@ -258,7 +259,7 @@ final class TargetDiscoveryTest {
     /** Updates the book at once. In production the topic does so after a moment. */
     private final class BookWriter implements TargetWriter {
         @Override
-        public void put(Object target) {
+        public void put(Target target) {
             written.add(target);
             book.changed(Keys.of(target), target, T0);
         }

@@ -71,7 +71,7 @@ public final class AgentProcess {
     }
 
     /** Waits as long as it takes. */
-    private static void awaitTopics(KafkaSettings kafka, List<TopicSpec> used, EvenkeelConfig config,
+    private static void awaitTopics(KafkaSettings kafka, List<TopicSpec<?>> used, EvenkeelConfig config,
             Readiness readiness) throws InterruptedException {
         try (var admin = Admin.create(kafka.admin("evenkeel-agent-bootstrap"))) {
             TopicBootstrap.ensure(admin, used, (short) config.kafka().replicationFactor(), TopicBootstrap.NO_LIMIT,

@@ -30,10 +30,10 @@ public record Writes(List<QueuedIndex> indices, Map<ClusterId, Target> targets, 
             Optional<ClientCertificate> clientCertificate) {}
 
     /** The topics that exist only for queued indices, without those that another program owns. */
-    public List<TopicSpec> topics(Topics topics) {
+    public List<TopicSpec<?>> topics(Topics topics) {
         return indices.isEmpty()
                 ? List.of()
-                : Stream.concat(Stream.of(topics.writeCheckpoints()),
+                : Stream.<TopicSpec<?>>concat(Stream.of(topics.writeCheckpoints()),
                         indices.stream()
                                 .map(QueuedIndex::topic)
                                 .filter(topic -> topic.name().startsWith(topics.writesPrefix())))

@@ -71,8 +71,8 @@ record WritesReader(Topics topics, List<Cluster> clusters, List<Service> service
         return found.map(service -> {
             var own = topics.writes(service.id(), name, partitions, retention);
             return new QueuedIndex(service.id(), name,
-                    new TopicSpec(topic.orElse(own.name()), partitions, own.configs()), epoch, service.primary(),
-                    service.standby(), maxLag, groups);
+                    new TopicSpec<>(topic.orElse(own.name()), byte[].class, partitions, own.configs()), epoch,
+                    service.primary(), service.standby(), maxLag, groups);
         });
     }
 

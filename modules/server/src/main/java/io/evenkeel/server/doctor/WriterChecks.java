@@ -59,7 +59,7 @@ record WriterChecks(EvenkeelConfig config) {
         }
     }
 
-    private static boolean exists(Admin admin, TopicSpec topic) throws InterruptedException {
+    private static boolean exists(Admin admin, TopicSpec<?> topic) throws InterruptedException {
         return KafkaFailures.await(admin.listTopics().names()).contains(topic.name());
     }
 

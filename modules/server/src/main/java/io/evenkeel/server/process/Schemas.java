@@ -15,7 +15,7 @@ public final class Schemas {
     private Schemas() {}
 
     /** Waits as long as it takes. Meanwhile, the process is not ready. */
-    public static void await(EvenkeelConfig config, EventSerdes serdes, Topics topics, Collection<TopicSpec> used,
+    public static void await(EvenkeelConfig config, EventSerdes serdes, Topics topics, Collection<TopicSpec<?>> used,
             Readiness readiness) throws InterruptedException {
         boolean register = Boolean.parseBoolean(config.registry().settings().get("auto.register.schemas"));
         new SchemaRegistration(serdes.registry(), topics, register).ensure(used, line -> readiness.set(PART, line));

@@ -8,9 +8,9 @@ import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.TopologyDescription;
 
 /** One of the Kafka Streams applications of {@code run}. */
-record Application(String name, Topology topology, TopicSpec changelog) {
+record Application(String name, Topology topology, TopicSpec<?> changelog) {
 
-    List<TopicSpec> inputs(Topics topics) {
+    List<TopicSpec<?>> inputs(Topics topics) {
         var names = topology.describe()
                 .subtopologies()
                 .stream()

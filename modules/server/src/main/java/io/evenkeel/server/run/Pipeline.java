@@ -153,8 +153,7 @@ public final class Pipeline implements AutoCloseable {
         this.watchdog = watchdog;
         var applications = applications(policies, own);
         watchdog.restore(policies.initial(), applications);
-        var ticks = started(new TickWriter(publisher, List.of(topics.probeResults(), topics.decisionInputs()),
-                "run-" + instance, policies::newest));
+        var ticks = started(new TickWriter(publisher, topics.ticks(), "run-" + instance, policies::newest));
         ticks.start();
         applications.forEach(application -> stream(application.name(), application.topology()));
         return new Rules(access, publisher, policies, own, watchdog);
@@ -252,7 +251,7 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /** Waits as long as it takes. */
-    private void awaitRead(TopicSpec topic, Reading reading) throws InterruptedException {
+    private void awaitRead(TopicSpec<?> topic, Reading reading) throws InterruptedException {
         while (!reading.isComplete()) {
             readiness.set(TOPICS, "topic " + topic.name() + " can't be read yet");
             Thread.sleep(PAUSE);

@@ -56,14 +56,14 @@ public final class WriterProcess {
         return MetricsEndpoint.open(config.writes().metrics(), registry, readiness).orElse(null);
     }
 
-    private static AccessWatch watchAccess(WriterSettings settings, List<TopicSpec> topics, Readiness readiness) {
+    private static AccessWatch watchAccess(WriterSettings settings, List<TopicSpec<?>> topics, Readiness readiness) {
         return new AccessWatch(settings.kafka(), Rights.of(Role.WRITER, settings.topics()),
                 topics.stream().map(TopicSpec::name).toList(),
                 settings.ownCopies().stream().map(IndexCopy::group).toList(), readiness).start();
     }
 
     /** Waits as long as it takes. */
-    private static void awaitTopics(WriterSettings settings, List<TopicSpec> topics, short replicas,
+    private static void awaitTopics(WriterSettings settings, List<TopicSpec<?>> topics, short replicas,
             Readiness readiness) throws InterruptedException {
         try (var admin = Admin.create(settings.kafka().admin("evenkeel-writer-bootstrap"))) {
             for (var topic : topics) {

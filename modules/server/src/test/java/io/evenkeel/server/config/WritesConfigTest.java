@@ -50,8 +50,8 @@ final class WritesConfigTest {
 
         var index = writes.indices().getFirst();
         assertThat(index.topic())
-                .isEqualTo(new TopicSpec("evenkeel.writes.search.products", 12, Map.of("cleanup.policy", "delete",
-                        "retention.ms", "604800000", "message.timestamp.type", "LogAppendTime")));
+                .isEqualTo(new TopicSpec<>("evenkeel.writes.search.products", byte[].class, 12, Map.of("cleanup.policy",
+                        "delete", "retention.ms", "604800000", "message.timestamp.type", "LogAppendTime")));
         assertThat(index.version(5)).isEqualTo((1L << 40) + 5);
         assertThat(writes.targets()).containsEntry(PRIMARY, new Writes.Target(List.of(URI.create("http://a")),
                 Login.NONE, Login.NONE, Optional.empty(), Optional.empty()));

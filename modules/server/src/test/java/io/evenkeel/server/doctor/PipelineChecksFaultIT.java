@@ -96,8 +96,8 @@ final class PipelineChecksFaultIT {
     void aWrongClockIsNamedWhileAProcessWritesTheTime() throws Exception {
         var later = Duration.ofMinutes(10);
         assertThat(checks.pipeline(Instant.now().plus(later))).noneMatch(finding -> finding.text().contains("clock"));
-        try (var ticks =
-                new TickWriter(publisher, List.of(TOPICS.decisionInputs()), "run-1", () -> Tick.PolicyPointer.NONE)) {
+        try (var ticks = new TickWriter(publisher, List.of(TOPICS.decisionInputs().carrying(Tick.class)), "run-1",
+                () -> Tick.PolicyPointer.NONE)) {
             ticks.start();
             publisher.send(TOPICS.decisionInputs(), "run-2", 0, new Tick("run-2", 1))
                     .toCompletableFuture()

@@ -10,10 +10,10 @@ import org.apache.kafka.streams.processor.api.Record;
 final class CopyProcessor extends ContextualProcessor<byte[], byte[], byte[], byte[]> {
 
     private final PromptCommits commits;
-    private final TopicSpec progress;
+    private final TopicSpec<?> progress;
 
     /** @param progress the topic that no process waits for; its records come every second */
-    CopyProcessor(PromptCommits commits, TopicSpec progress) {
+    CopyProcessor(PromptCommits commits, TopicSpec<?> progress) {
         this.commits = commits;
         this.progress = progress;
     }

@@ -50,11 +50,11 @@ public final class PolicyTable implements PublishedPolicies, AutoCloseable {
         }
     }
 
-    private PolicyTable(KafkaSettings kafka, String clientId, TopicSpec topic, EventSerdes serdes, PolicySet initial) {
+    private PolicyTable(KafkaSettings kafka, String clientId, TopicSpec<PolicyRecord> topic, EventSerdes serdes,
+            PolicySet initial) {
         this.initial = initial;
         this.topic = topic.name();
-        this.reader = TopicReader.fromBeginning(kafka, clientId, serdes.deserializer())
-                .follow(topic, PolicyRecord.class, this::read);
+        this.reader = TopicReader.fromBeginning(kafka, clientId, serdes.deserializer()).follow(topic, this::read);
     }
 
     /** @param initial used while the topic is empty */

@@ -14,33 +14,34 @@ public final class Changelogs {
 
     private Changelogs() {}
 
-    public static List<TopicSpec> of(Topics topics) {
+    public static List<TopicSpec<?>> of(Topics topics) {
         return List.of(health(topics), decision(topics), alert(topics), notifications(topics));
     }
 
     /** Every topic of an installation. */
-    public static List<TopicSpec> withTopics(Topics topics) {
+    public static List<TopicSpec<?>> withTopics(Topics topics) {
         return Stream.concat(topics.all().stream(), of(topics).stream()).toList();
     }
 
-    public static TopicSpec health(Topics topics) {
+    public static TopicSpec<byte[]> health(Topics topics) {
         return changelog(topics, "health-cluster-health", Topics.SPREAD);
     }
 
-    public static TopicSpec alert(Topics topics) {
+    public static TopicSpec<byte[]> alert(Topics topics) {
         return changelog(topics, "alert-alert-state", 1);
     }
 
-    public static TopicSpec decision(Topics topics) {
+    public static TopicSpec<byte[]> decision(Topics topics) {
         return changelog(topics, "decision-decision-state", 1);
     }
 
-    public static TopicSpec notifications(Topics topics) {
+    public static TopicSpec<byte[]> notifications(Topics topics) {
         return changelog(topics, "alert-notification-state", 1);
     }
 
-    private static TopicSpec changelog(Topics topics, String store, int partitions) {
-        return new TopicSpec(topics.prefix() + store + "-changelog", partitions, Map.of("cleanup.policy", "compact",
-                "message.timestamp.type", "CreateTime", Topics.SEGMENT_MS, Topics.SHORT_SEGMENT));
+    private static TopicSpec<byte[]> changelog(Topics topics, String store, int partitions) {
+        return new TopicSpec<>(topics.prefix() + store + "-changelog", byte[].class, partitions,
+                Map.of("cleanup.policy", "compact", "message.timestamp.type", "CreateTime", Topics.SEGMENT_MS,
+                        Topics.SHORT_SEGMENT));
     }
 }

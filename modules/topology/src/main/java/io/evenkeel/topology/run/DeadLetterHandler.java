@@ -32,7 +32,7 @@ public final class DeadLetterHandler implements ProcessingExceptionHandler {
     private TopologyMeters meters = TopologyMeters.unread();
 
     /** Kafka Streams creates the handler itself, so its parameters have to come as settings. */
-    static Map<String, Object> settings(TopicSpec topic, TopologyMeters meters) {
+    static Map<String, Object> settings(TopicSpec<byte[]> topic, TopologyMeters meters) {
         return Map.of(StreamsConfig.PROCESSING_EXCEPTION_HANDLER_CLASS_CONFIG, DeadLetterHandler.class, TOPIC,
                 topic.name(), METERS, meters);
     }

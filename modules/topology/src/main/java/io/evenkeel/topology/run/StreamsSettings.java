@@ -22,7 +22,7 @@ import org.apache.kafka.streams.StreamsConfig;
  * @param meters count the dead letters
  */
 public record StreamsSettings(String applicationId, String stateFolder, int replicationFactor,
-        Map<String, String> common, TopicSpec deadLetters, TopologyMeters meters) {
+        Map<String, String> common, TopicSpec<byte[]> deadLetters, TopologyMeters meters) {
 
     /**
      * How long a killed process blocks the partitions it wrote to. The broker adds up to

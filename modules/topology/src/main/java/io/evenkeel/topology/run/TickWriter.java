@@ -24,7 +24,7 @@ public final class TickWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TickWriter.class);
 
     private final EventPublisher publisher;
-    private final List<TopicSpec> topics;
+    private final List<TopicSpec<Tick>> topics;
     private final String writer;
     private final Supplier<Tick.PolicyPointer> policy;
     private final AtomicLong sequence = new AtomicLong();
@@ -32,7 +32,7 @@ public final class TickWriter implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("ticks").factory());
 
     /** @param policy the newest policy; each tick refers to it */
-    public TickWriter(EventPublisher publisher, List<TopicSpec> topics, String writer,
+    public TickWriter(EventPublisher publisher, List<TopicSpec<Tick>> topics, String writer,
             Supplier<Tick.PolicyPointer> policy) {
         this.publisher = publisher;
         this.topics = List.copyOf(topics);
@@ -54,7 +54,7 @@ public final class TickWriter implements AutoCloseable {
     }
 
     /** An exception would end the schedule. The publisher logs errors that come later. */
-    private void send(TopicSpec topic, int partition, Tick tick) {
+    private void send(TopicSpec<Tick> topic, int partition, Tick tick) {
         try {
             publisher.send(topic, writer, partition, tick);
         } catch (RuntimeException failed) {

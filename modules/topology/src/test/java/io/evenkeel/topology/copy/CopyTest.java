@@ -93,7 +93,7 @@ final class CopyTest {
         assertThat(commitsAfter(TOPICS.healthProgress())).isFalse();
     }
 
-    private static boolean commitsAfter(TopicSpec source) {
+    private static boolean commitsAfter(TopicSpec<?> source) {
         var context = new MockProcessorContext<byte[], byte[]>();
         context.setRecordMetadata(source.name(), 0, 7);
         context.setCurrentSystemTimeMs(T0.toEpochMilli());

@@ -64,8 +64,8 @@ final class ProgressFaultIT {
             var stops = new AtomicBoolean();
             try (var decision = new StreamsRunner(new DecisionTopology(TOPICS, parts.serdes(), policies()).get(),
                     settings(parts, TOPICS.prefix() + "decision"), _ -> stops.set(true));
-                    var ticks = new TickWriter(parts.publisher(), List.of(TOPICS.decisionInputs()), "run-test",
-                            () -> Tick.PolicyPointer.NONE)) {
+                    var ticks = new TickWriter(parts.publisher(), List.of(TOPICS.decisionInputs().carrying(Tick.class)),
+                            "run-test", () -> Tick.PolicyPointer.NONE)) {
                 decision.start();
                 ticks.start();
                 oneOfTwoNodesIsDown(parts);
@@ -130,7 +130,7 @@ final class ProgressFaultIT {
                 List.of(new Vote("va", "z1", Vote.State.CONFIRMED_DOWN, 3)), List.of(), "r1");
     }
 
-    private static <T> List<T> read(RealParts parts, TopicSpec topic, Class<T> type) {
+    private static <T> List<T> read(RealParts parts, TopicSpec<?> topic, Class<T> type) {
         var events = parts.serdes().deserializer();
         return parts.read(topic)
                 .stream()

@@ -106,7 +106,7 @@ public record RejectedWrites(WriterSettings settings) {
         return header == null || header.value() == null ? "" : new String(header.value(), UTF_8);
     }
 
-    private TopicSpec topic() {
+    private TopicSpec<byte[]> topic() {
         return settings.topics().deadLetters();
     }
 }

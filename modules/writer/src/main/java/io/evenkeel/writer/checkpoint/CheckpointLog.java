@@ -34,15 +34,15 @@ public final class CheckpointLog implements AutoCloseable {
     public record Start(Checkpoint checkpoint, Instant at) {}
 
     private final KafkaSettings kafka;
-    private final TopicSpec topic;
+    private final TopicSpec<Checkpoint> topic;
     private final RecordSender sender;
     private final Map<String, Checkpoint> latest = new ConcurrentHashMap<>();
     private final Map<String, Start> starts = new ConcurrentHashMap<>();
     private @Nullable TopicReader reader;
 
-    CheckpointLog(KafkaSettings kafka, TopicSpec topic, RecordSender sender) {
+    CheckpointLog(KafkaSettings kafka, TopicSpec<byte[]> topic, RecordSender sender) {
         this.kafka = kafka;
-        this.topic = topic;
+        this.topic = topic.carrying(Checkpoint.class);
         this.sender = sender;
     }
 
@@ -56,7 +56,7 @@ public final class CheckpointLog implements AutoCloseable {
 
     private TopicReader follow(TopicReader.Listener<Checkpoint> listener) {
         return TopicReader.fromBeginning(kafka, "evenkeel-checkpoints", (_, json) -> parse(json))
-                .follow(topic, Checkpoint.class, listener)
+                .follow(topic, listener)
                 .start();
     }
 

@@ -48,7 +48,7 @@ public record TopicState(String id, List<Long> starts, Map<Integer, OffsetAndMet
         return new TopicState(topic.topicId().toString(), starts, committed, ends, copy.hasOwnGroup());
     }
 
-    static List<Long> readEnds(Admin admin, TopicSpec topic) throws InterruptedException {
+    static List<Long> readEnds(Admin admin, TopicSpec<?> topic) throws InterruptedException {
         var partitions = IntStream.range(0, topic.partitions())
                 .mapToObj(number -> new TopicPartition(topic.name(), number))
                 .toList();

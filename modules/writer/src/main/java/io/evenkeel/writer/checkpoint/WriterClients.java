@@ -50,7 +50,7 @@ public final class WriterClients implements AutoCloseable {
     }
 
     /** The end offset of each partition. */
-    public List<Long> readEnds(TopicSpec topic) throws InterruptedException {
+    public List<Long> readEnds(TopicSpec<?> topic) throws InterruptedException {
         return TopicState.readEnds(admin, topic);
     }
 

@@ -32,9 +32,9 @@ final class KafkaWorld implements AutoCloseable {
 
     static final Topics TOPICS = new Topics();
     /** The topic of the references, with as many partitions as the topics of HEALTH. */
-    static final TopicSpec REFERENCE = topic("bench-reference");
+    static final TopicSpec<Object> REFERENCE = topic("bench-reference");
     /** The output of {@link PassThrough}. */
-    static final TopicSpec PASSED = topic("bench-passed");
+    static final TopicSpec<Object> PASSED = topic("bench-passed");
 
     /** The JVM options of the launcher: for every server, and for agents. */
     private static final String TRIM = "-XX:TrimNativeHeapInterval=30000";
@@ -48,8 +48,8 @@ final class KafkaWorld implements AutoCloseable {
     private final KafkaSettings kafka;
     private final BenchOptions options;
 
-    private static TopicSpec topic(String name) {
-        return new TopicSpec(name, Topics.SPREAD, Map.of("message.timestamp.type", "LogAppendTime"));
+    private static TopicSpec<Object> topic(String name) {
+        return new TopicSpec<>(name, Object.class, Topics.SPREAD, Map.of("message.timestamp.type", "LogAppendTime"));
     }
 
     private KafkaWorld(BenchOptions options) throws IOException {
@@ -105,9 +105,9 @@ final class KafkaWorld implements AutoCloseable {
     }
 
     /** Reads all committed records of a topic, from its beginning. */
-    TopicReader read(TopicSpec topic, TopicReader.Listener<Object> listener) {
+    <V> TopicReader read(TopicSpec<V> topic, TopicReader.Listener<V> listener) {
         return TopicReader.fromBeginning(kafka, "bench-" + topic.name(), wire.serdes().deserializer())
-                .follow(topic, Object.class, listener)
+                .follow(topic, listener)
                 .start();
     }
 

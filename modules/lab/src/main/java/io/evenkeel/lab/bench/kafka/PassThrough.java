@@ -28,7 +28,7 @@ final class PassThrough {
         return topology;
     }
 
-    private static void sink(Topology topology, String name, TopicSpec topic) {
+    private static void sink(Topology topology, String name, TopicSpec<?> topic) {
         topology.addSink(name, topic.name(), new ByteArraySerializer(), new ByteArraySerializer(), "pass");
     }
 

@@ -55,8 +55,8 @@ public final class TopologyBench implements Bench {
         try (var world = KafkaWorld.start(options);
                 var traffic = world.traffic();
                 var publisher = new EventPublisher(world.kafka(), "bench-ticks", world.wire().serdes().serializer());
-                var ticks = new TickWriter(publisher, List.of(KafkaWorld.TOPICS.probeResults()), "bench",
-                        () -> Tick.PolicyPointer.NONE);
+                var ticks = new TickWriter(publisher, List.of(KafkaWorld.TOPICS.probeResults().carrying(Tick.class)),
+                        "bench", () -> Tick.PolicyPointer.NONE);
                 var health = new OwnStreams(world, "health", health(world), THREADS);
                 var pass = new OwnStreams(world, "pass", PassThrough.topology(), THREADS)) {
             ticks.start();

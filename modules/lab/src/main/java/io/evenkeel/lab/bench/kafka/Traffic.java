@@ -81,12 +81,12 @@ final class Traffic implements AutoCloseable {
     }
 
     /** Sends in batches. */
-    void sendInBulk(TopicSpec topic, Object event) {
+    void sendInBulk(TopicSpec<?> topic, Object event) {
         send(record(topic, event));
     }
 
     /** As above, with the mark to which {@link PassThrough} responds. */
-    void sendMarked(TopicSpec topic, Object event, String mark) {
+    void sendMarked(TopicSpec<?> topic, Object event, String mark) {
         var marked = record(topic, event);
         marked.headers().add(PassThrough.MARK, mark.getBytes(UTF_8));
         send(marked);
@@ -113,7 +113,7 @@ final class Traffic implements AutoCloseable {
         }
     }
 
-    private ProducerRecord<byte[], byte[]> record(TopicSpec topic, Object event) {
+    private ProducerRecord<byte[], byte[]> record(TopicSpec<?> topic, Object event) {
         return new ProducerRecord<>(topic.name(), Partitioning.ofEvent(event, topic.partitions()),
                 Keys.of(event).getBytes(UTF_8), serializer.serialize(topic.name(), event));
     }

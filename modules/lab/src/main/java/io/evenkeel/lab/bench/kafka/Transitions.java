@@ -1,7 +1,6 @@
 package io.evenkeel.lab.bench.kafka;
 
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.events.kafka.TopicReader;
 import java.util.List;
@@ -28,12 +27,13 @@ final class Transitions implements AutoCloseable {
 
     Transitions(KafkaWorld world) {
         reader = world.read(KafkaWorld.TOPICS.nodeTransitions(), entry -> {
-            if (entry.value() instanceof NodeTransition transition) {
-                seen.add(new Seen(transition, System.nanoTime()));
+            if (entry.value() != null) {
+                seen.add(new Seen(entry.value(), System.nanoTime()));
             }
         });
         clusterReader = world.read(KafkaWorld.TOPICS.clusterTransitions(), entry -> {
-            if (entry.value() instanceof ClusterTransition transition) {
+            var transition = entry.value();
+            if (transition != null) {
                 clusters.putIfAbsent(transition.cluster() + " " + transition.to(), System.nanoTime());
             }
         });

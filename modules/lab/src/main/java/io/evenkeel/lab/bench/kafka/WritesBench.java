@@ -94,7 +94,7 @@ public final class WritesBench implements Bench {
     /** One topic with a backlog, and the index of the same name. */
     private record Round(KafkaWorld world, Admin admin, URI cluster, String index, int documents) {
 
-        TopicSpec topic() {
+        TopicSpec<?> topic() {
             return KafkaWorld.TOPICS.writes(new ServiceId("search"), index, PARTITIONS, Duration.ofDays(7));
         }
 
