@@ -1,13 +1,20 @@
 package io.evenkeel.actions;
 
+import io.evenkeel.actions.CallFailure;
+import io.evenkeel.actions.DnsRouting;
+import io.evenkeel.actions.FailoverRehearsal;
+import io.evenkeel.actions.TrafficSwitch;
+import io.evenkeel.admin.OperationState;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.MetricRules;
 import io.evenkeel.core.time.Durations;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code evenkeel switch --direct}: moves traffic with calls to AWS from this process. It needs no Kafka and no {@code
@@ -19,19 +26,19 @@ public record DirectSwitch(FailoverRehearsal rehearsal, ClusterId to, Consumer<S
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration REMIND_AFTER = Duration.ofSeconds(30);
 
-    /** @param name id of the cluster that the name of the service leads to at the end; empty if unknown */
-    public record Result(Status status, String name, String detail) {}
+    /** @param name id of the cluster that the name of the service leads to at the end; null if unknown */
+    public record Result(Status status, @Nullable String name, String detail) {}
 
     public enum Status {
         DONE, REFUSED, OVERDUE
     }
 
     /**
-     * @param name id of the cluster that the name of the service leads to now; empty if unknown
+     * @param name id of the cluster that the name of the service leads to now; null if unknown
      * @param earlierMove how long an earlier move may still take the name away from the target. Zero if none is in
      *     flight
      */
-    public record Plan(DnsRouting route, String name, Duration earlierMove) {}
+    public record Plan(DnsRouting route, @Nullable String name, Duration earlierMove) {}
 
     /** Measures and spends the time of a move. */
     public interface Timer {
@@ -56,7 +63,7 @@ public record DirectSwitch(FailoverRehearsal rehearsal, ClusterId to, Consumer<S
     public Plan plan() throws InterruptedException {
         var route = rehearsal.traffic().route(() -> {});
         String name = rehearsal.followed(route);
-        out.accept("The name of " + service() + " leads to " + (name.isEmpty() ? "no known cluster" : name) + ".");
+        out.accept("The name of " + service() + " leads to " + (name == null ? "no known cluster" : name) + ".");
         Stream.concat(route.problems().stream(), rehearsal.search(to).stream())
                 .forEach(problem -> out.accept("Warning: " + problem));
         out.accept(
@@ -64,7 +71,7 @@ public record DirectSwitch(FailoverRehearsal rehearsal, ClusterId to, Consumer<S
         return new Plan(route, name, earlierMove(route, name));
     }
 
-    private Duration earlierMove(DnsRouting route, String name) {
+    private Duration earlierMove(DnsRouting route, @Nullable String name) {
         var rules = MetricRules.of(rehearsal.service(), route.metric(), name, Instant.now())
                 .filter(metric -> metric.isLeaving(to));
         rules.ifPresent(_ -> out
@@ -86,7 +93,7 @@ public record DirectSwitch(FailoverRehearsal rehearsal, ClusterId to, Consumer<S
             if (elapsed.compareTo(callAt) >= 0 && (metric != null || !accepted)) {
                 var result = rehearsal.traffic().switchTo(to);
                 if (refusal(result).isPresent()) {
-                    return new Result(Status.REFUSED, "", "AWS refuses: " + refusal(result).get());
+                    return new Result(Status.REFUSED, null, "AWS refuses: " + refusal(result).get());
                 }
                 if (result instanceof CallFailure failure) {
                     step(elapsed, "the call failed, and is repeated: " + failure.detail());
@@ -97,8 +104,8 @@ public record DirectSwitch(FailoverRehearsal rehearsal, ClusterId to, Consumer<S
                 callAt = elapsed.plus(metric != null && accepted ? metric.publishEvery() : POLL);
             }
             String name = rehearsal.followed(plan.route());
-            hasLeft |= !name.isEmpty() && !name.equals(to.value());
-            if (accepted && name.equals(to.value()) && (hasLeft || elapsed.compareTo(plan.earlierMove()) >= 0)) {
+            hasLeft |= name != null && !name.equals(to.value());
+            if (accepted && to.value().equals(name) && (hasLeft || elapsed.compareTo(plan.earlierMove()) >= 0)) {
                 return new Result(Status.DONE, name, "Done: the name leads to " + to + ". Evenkeel follows.");
             }
             if (elapsed.compareTo(within) >= 0) {
@@ -106,7 +113,10 @@ public record DirectSwitch(FailoverRehearsal rehearsal, ClusterId to, Consumer<S
                         + Durations.text(within) + ". Check the records and their health checks in Route 53.");
             }
             if (elapsed.compareTo(remindAt) >= 0) {
-                step(elapsed, name.equals(to.value()) ? "waiting for the earlier move" : "the name has not moved yet");
+                step(elapsed,
+                        Objects.equals(name, to.value())
+                                ? "waiting for the earlier move"
+                                : "the name has not moved yet");
                 remindAt = elapsed.plus(REMIND_AFTER);
             }
             timer.sleep(POLL);

@@ -9,21 +9,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * What Route 53 says about the traffic of a service, and whether a failover can change it.
  *
- * @param leadsTo id of the cluster that gets the traffic; empty when unknown
- * @param name the DNS name that clients use; empty when it is not configured
+ * @param leadsTo id of the cluster that gets the traffic; null when unknown
+ * @param name the DNS name that clients use; null when it is not configured
  * @param targets addresses or names that Route 53 answers with for each cluster; a cluster whose targets are unknown is
  *     missing
  * @param problems one line each
  * @param notChecked what only a change would prove, one line each
  * @param wasRead false if the problem is that Route 53 could not be read
- * @param metric null unless a metric moves the traffic. Then {@code leadsTo} is empty: {@code MetricRules} say that
+ * @param metric null unless a metric moves the traffic. Then {@code leadsTo} is null: {@code MetricRules} say that
  */
-public record DnsRouting(String leadsTo, String name, Map<ClusterId, List<String>> targets, List<String> problems,
-        List<String> notChecked, boolean wasRead, @Nullable MetricHistory metric) {
+public record DnsRouting(@Nullable String leadsTo, @Nullable String name, Map<ClusterId, List<String>> targets,
+        List<String> problems, List<String> notChecked, boolean wasRead, @Nullable MetricHistory metric) {
 
     /** Of records that were read. */
-    public DnsRouting(String leadsTo, String name, Map<ClusterId, List<String>> targets, List<String> problems,
-            List<String> notChecked) {
+    public DnsRouting(@Nullable String leadsTo, @Nullable String name, Map<ClusterId, List<String>> targets,
+            List<String> problems, List<String> notChecked) {
         this(leadsTo, name, targets, problems, notChecked, true, null);
     }
 
@@ -34,11 +34,11 @@ public record DnsRouting(String leadsTo, String name, Map<ClusterId, List<String
     }
 
     /** Route 53 could not be read. */
-    public static DnsRouting unknown(String name, CallFailure failure) {
+    public static DnsRouting unknown(@Nullable String name, CallFailure failure) {
         return unknown(name, Map.of(), "Route 53 cannot be read: " + failure.detail());
     }
 
-    public static DnsRouting unknown(String name, Map<ClusterId, List<String>> targets, String problem) {
-        return new DnsRouting("", name, targets, List.of(problem), List.of(), false, null);
+    public static DnsRouting unknown(@Nullable String name, Map<ClusterId, List<String>> targets, String problem) {
+        return new DnsRouting(null, name, targets, List.of(problem), List.of(), false, null);
     }
 }

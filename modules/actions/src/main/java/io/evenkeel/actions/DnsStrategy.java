@@ -6,6 +6,7 @@ import io.evenkeel.core.decision.policy.MetricPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** How Route 53 moves the traffic of a service. */
 public sealed interface DnsStrategy {
@@ -19,17 +20,17 @@ public sealed interface DnsStrategy {
      *     primary exactly while it is down
      * @param primary the cluster of the PRIMARY record
      * @param standby the cluster of the SECONDARY record
-     * @param hostedZoneId id of the zone with these records, to check them; empty when it is not known
-     * @param recordName their name; empty when it is not known
+     * @param hostedZoneId id of the zone with these records, to check them; null when it is not known
+     * @param recordName their name; null when it is not known
      */
-    record HealthCheck(String healthCheckId, ClusterId primary, ClusterId standby, String hostedZoneId,
-            String recordName) implements DnsStrategy {
+    record HealthCheck(String healthCheckId, ClusterId primary, ClusterId standby, @Nullable String hostedZoneId,
+            @Nullable String recordName) implements DnsStrategy {
         public HealthCheck {
             if (healthCheckId.isBlank()) {
                 throw new IllegalArgumentException("dns.healthCheckId must not be empty");
             }
             healthCheckId = bare(healthCheckId);
-            hostedZoneId = bare(hostedZoneId);
+            hostedZoneId = hostedZoneId == null ? null : bare(hostedZoneId);
         }
     }
 

@@ -10,8 +10,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads everything that a failover of a service needs, and changes nothing.
@@ -32,14 +34,14 @@ public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLook
         var notChecked = new ArrayList<>(route.notChecked());
         String name = route.leadsTo();
         boolean searchable = false;
-        if (route.name().isEmpty()) {
+        if (route.name() == null) {
             notChecked.add("where the name of the service leads, because dns.recordName is not set");
         } else if (!route.targets().isEmpty()) {
             var answer = addresses(route.name(), problems);
-            name = followed(route, answer, problems);
-            searchable = !name.isEmpty() && searchByName(new ClusterId(name), route.name(), answer, problems);
+            name = followed(route, route.name(), answer, problems);
+            searchable = name != null && searchByName(new ClusterId(name), route.name(), answer, problems);
         }
-        if (!name.equals(service.standby().value())) {
+        if (!Objects.equals(name, service.standby().value())) {
             search(service.standby()).forEach(problem -> problems.add("the standby cannot take over: " + problem));
         }
         String record =
@@ -49,21 +51,21 @@ public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLook
         return new Result(check, route.wasRead() ? List.of() : route.problems());
     }
 
-    /** The id of the cluster that the name leads to now; empty if that is not known. */
-    public String followed(DnsRouting route) {
+    /** The id of the cluster that the name leads to now; null if that is not known. */
+    public @Nullable String followed(DnsRouting route) {
         var ignored = new ArrayList<String>();
-        return route.name().isEmpty() ? "" : followed(route, addresses(route.name(), ignored), ignored);
+        return route.name() == null ? null : followed(route, route.name(), addresses(route.name(), ignored), ignored);
     }
 
     /** Empty if the service has no metric, or it could not be read. */
-    Optional<MetricRules> metric(DnsRouting route, String name) {
+    Optional<MetricRules> metric(DnsRouting route, @Nullable String name) {
         return MetricRules.of(service, route.metric(), name, Instant.now());
     }
 
-    /** The cluster that the name leads to; empty when it is none of the two, or both. */
-    private String followed(DnsRouting route, Set<String> answer, List<String> problems) {
+    /** The cluster that the name leads to; null when it is none of the two, or both. */
+    private @Nullable String followed(DnsRouting route, String recordName, Set<String> answer, List<String> problems) {
         if (answer.isEmpty()) {
-            return "";
+            return null;
         }
         var reached = route.targets()
                 .entrySet()
@@ -79,10 +81,10 @@ public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLook
             return reached.getFirst();
         }
         problems.add(reached.isEmpty()
-                ? elsewhere(route.name(), answer)
-                : route.name() + " leads to " + String.join(" and ", reached) + " at once: " + String.join(", ", answer)
+                ? elsewhere(recordName, answer)
+                : recordName + " leads to " + String.join(" and ", reached) + " at once: " + String.join(", ", answer)
                         + ". The resolver ignores the failover routing of Route 53");
-        return "";
+        return null;
     }
 
     /** A failure is a problem of the name only if the cluster itself works. */

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.ExtendedResolver;
 import org.xbill.DNS.Lookup;
 import org.xbill.DNS.Name;
@@ -15,9 +16,9 @@ import org.xbill.DNS.Type;
 /**
  * Looks up the addresses of names without a cache.
  *
- * @param resolver {@code host:port} of a name server; empty for those of the host
+ * @param resolver {@code host:port} of a name server; null for those of the host
  */
-public record NameLookup(String resolver) {
+public record NameLookup(@Nullable String resolver) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
@@ -54,7 +55,7 @@ public record NameLookup(String resolver) {
     }
 
     private Resolver server() throws IOException {
-        if (resolver.isEmpty()) {
+        if (resolver == null) {
             return new ExtendedResolver();
         }
         int colon = resolver.lastIndexOf(':');

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The pre-flight check: reads the cluster again right before a call, and asks DECISION's gates on facts about the
@@ -64,7 +65,7 @@ public final class PreflightCheck {
                 var standby = probe.search(over.to(), half);
                 var answers = new ArrayList<>(Gates.preflight(active, standby, use));
                 loss.join().ifPresent(why -> answers.add(GateAnswer.no(GateName.CATCH_UP, why)));
-                yield result(request, answers, active.trouble().isEmpty() ? standby.trouble() : active.trouble());
+                yield result(request, answers, active.trouble() == null ? standby.trouble() : active.trouble());
             }
         };
     }
@@ -75,18 +76,18 @@ public final class PreflightCheck {
                 .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private static Preflight result(ActionRequest request, List<GateAnswer> all, String trouble) {
+    private static Preflight result(ActionRequest request, List<GateAnswer> all, @Nullable String trouble) {
         var answers = all.stream().filter(answer -> !request.waives(answer.gate())).toList();
-        String because = trouble.isEmpty() ? "" : "; " + trouble;
+        String because = trouble == null ? "" : "; " + trouble;
         var blocking = answers.stream().filter(answer -> !answer.isYes()).findFirst();
         if (blocking.isPresent()) {
-            return new Preflight(blocking.map(answer -> answer.gate() + ": " + answer.detail() + because), "");
+            return new Preflight(blocking.map(answer -> answer.gate() + ": " + answer.detail() + because), null);
         }
         String skipped = answers.stream()
                 .filter(GateAnswer::isSkipped)
                 .map(answer -> answer.gate().label())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return new Preflight(Optional.empty(), skipped.isEmpty() ? "" : "skipped, no data: " + skipped + because);
+        return new Preflight(Optional.empty(), skipped.isEmpty() ? null : "skipped, no data: " + skipped + because);
     }
 }

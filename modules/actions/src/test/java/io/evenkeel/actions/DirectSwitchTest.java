@@ -2,6 +2,10 @@ package io.evenkeel.actions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.actions.DnsRouting;
+import io.evenkeel.actions.FailoverRehearsal;
+import io.evenkeel.actions.NameLookup;
+import io.evenkeel.actions.TrafficSwitch;
 import io.evenkeel.actions.testing.InMemoryPreflight;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
@@ -105,7 +109,7 @@ final class DirectSwitchTest {
         public DnsRouting route(Runnable turn) {
             var current = List.of(Instant.now().plus(LIMIT));
             var history = value == 0 ? MetricHistory.of(current, List.of()) : MetricHistory.of(List.of(), current);
-            return new DnsRouting("", "search.lab", ADDRESSES, List.of(), List.of(), true, history);
+            return new DnsRouting(null, "search.lab", ADDRESSES, List.of(), List.of(), true, history);
         }
 
         @Override

@@ -70,7 +70,7 @@ class PreflightCheckTest {
                 new Blocking("foreign-operation: data-2 has a shutdown registered in Elasticsearch: RESTART, upgrade",
                         seen -> seen.shutdowns(Map.of("data-2", new Shutdown("RESTART", "upgrade")))),
                 new Blocking("foreign-operation: es-data has ReplaceUnhealthy suspended",
-                        seen -> seen.group(ScalingGroup.complete(List.of(), List.of("ReplaceUnhealthy"), ""))),
+                        seen -> seen.group(ScalingGroup.complete(List.of(), List.of("ReplaceUnhealthy"), null))),
                 new Blocking("foreign-operation: es-data has an instance refresh: InProgress",
                         seen -> seen.group(ScalingGroup.complete(List.of(), List.of(), "InProgress"))),
                 new Blocking("evidence: the node answers now", seen -> seen.node(new Outcome.Success())),

@@ -91,7 +91,7 @@ public final class TargetOrders {
         var known = fleet.clusterTarget(cluster)
                 .orElseThrow(() -> new OrderRefusedException("no agent has found a cluster '" + cluster
                         + "'. Check the name, and the agents: " + CommandLine.of(new Remedy.Diagnose())));
-        if (known.uuids().found().isEmpty()) {
+        if (known.uuids().found() == null) {
             return Optional.empty();
         }
         var changes = new ArrayList<Target>(retiredNodes(known.cluster()));

@@ -3,6 +3,7 @@ package io.evenkeel.channels;
 import io.evenkeel.core.notification.Notification;
 import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Sends notifications to people or their tools. Used by one thread at a time. */
 public interface Channel extends AutoCloseable {
@@ -16,8 +17,8 @@ public interface Channel extends AutoCloseable {
     /** The answer of the receiver. */
     sealed interface Receipt {
 
-        /** @param id assigned by the receiver; empty if it assigns none */
-        record Accepted(String id) implements Receipt {}
+        /** @param id assigned by the receiver; null if it assigns none */
+        record Accepted(@Nullable String id) implements Receipt {}
 
         /**
          * Rate limit, server error, no answer, or a wrong key. The notification may have arrived anyway.

@@ -83,7 +83,7 @@ class SecretsStaySecretTest {
 
     private static List<Channel> channels(String url) {
         var secretUrl = Receiver.secret(url + "/hook/" + KEY);
-        var aws = new AwsChannels.Settings(Duration.ofSeconds(5), Optional.of(URI.create(url)), "");
+        var aws = new AwsChannels.Settings(Duration.ofSeconds(5), Optional.of(URI.create(url)), null);
         return List.of(new PagerDutyChannel(URI.create(url), Receiver.secret(KEY), Receiver.poster()),
                 new SlackChannel(secretUrl, Receiver.poster()),
                 new WebhookChannel(secretUrl, Receiver.secret(KEY), Receiver.poster(),

@@ -40,6 +40,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -93,7 +94,8 @@ class PrintedCommandsTest {
             var alerts = PartsUnderTest.super.alert(state, policy, input, now);
             alerts.forEach(alert -> {
                 incidents.add(alert.key());
-                print(alert.title() + "\n" + String.join("\n", alert.lines()) + "\n" + alert.command());
+                print(alert.title() + "\n" + String.join("\n", alert.lines()) + "\n"
+                        + Objects.requireNonNullElse(alert.command(), ""));
             });
             return alerts;
         }

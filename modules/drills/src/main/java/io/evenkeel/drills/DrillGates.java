@@ -21,9 +21,9 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Decides whether a drill may start, and what it breaks. It changes nothing. */
 public record DrillGates(Drill drill, Fault fault, Site site, AdminSession session, Author author) {
@@ -40,10 +40,10 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
     }
 
     /**
-     * @param node its name or node id, also as {@code CLUSTER/NODE}; empty for any data node that the cluster can lose
+     * @param node its name or node id, also as {@code CLUSTER/NODE}; null for any data node that the cluster can lose
      * @param ownRun the id of the run that asks; empty before it has one
      */
-    public Answer check(String node, String ownRun) {
+    public Answer check(@Nullable String node, String ownRun) {
         var forbidden = whyForbidden();
         if (forbidden.isPresent()) {
             return new Answer.Refused(forbidden.get(), true);
@@ -113,7 +113,7 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
                 .toList();
     }
 
-    private Answer affordable(ClusterId active, String node) {
+    private Answer affordable(ClusterId active, @Nullable String node) {
         var present = session.fleet().decision();
         var whole = new Answer.Allowed(new DrillRun.Target(fault.scope(), active));
         return switch (fault.scope()) {
@@ -145,12 +145,12 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
                         + (check.problems().isEmpty() ? check.decision().reason() : check.problems().getFirst()));
     }
 
-    private Answer chooseNode(DecisionSnapshot present, ClusterId cluster, String wanted) {
+    private Answer chooseNode(DecisionSnapshot present, ClusterId cluster, @Nullable String wanted) {
         var candidates = dataNodes(cluster);
         if (candidates.isEmpty()) {
             return new Answer.Refused(cluster + " has no data node", true);
         }
-        if (!wanted.isEmpty()) {
+        if (wanted != null) {
             try {
                 var node = Subject.parse(wanted) instanceof Subject.Node named && named.cluster().equals(cluster)
                         ? named
@@ -165,7 +165,7 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
             var obstacle = whyNotReplaced(present, target);
             if (obstacle.isEmpty()) {
                 return new Answer.Allowed(new DrillRun.Target(DrillRun.Scope.NODE, cluster, target.node().name(),
-                        target.incarnation(), Objects.requireNonNullElse(URI.create(target.url()).getHost(), "")));
+                        target.incarnation(), target.isWatched() ? URI.create(target.watchedUrl()).getHost() : null));
             }
             obstacles.add(cluster + " could not afford to lose " + target.node().name() + ": " + obstacle.get());
         }
@@ -192,7 +192,7 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
                 .filter(each -> each.subject().equals(name))
                 .findFirst()
                 .orElseThrow();
-        return outlook.verdict().equals(Verdict.ACT.name())
+        return Verdict.ACT.name().equals(outlook.verdict())
                 ? present.obstacles().stream().findFirst()
                 : Optional.of("Evenkeel would not replace it: " + outlook.stoppedBy());
     }

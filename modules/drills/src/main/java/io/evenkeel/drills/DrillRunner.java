@@ -88,7 +88,7 @@ public final class DrillRunner {
         var startedAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         abortAt = startedAt.plus(drill.abort().after());
         record = new RunRecord(session, new DrillRun(UUID.randomUUID().toString().substring(0, 8), drill.name(),
-                gates.author().name(), site.service().id(), target, DrillRun.Status.RUNNING, "", startedAt));
+                gates.author().name(), site.service().id(), target, DrillRun.Status.RUNNING, null, startedAt));
         clients = new DrillClients(site, target.cluster(), this::await);
         moves = new TrafficMoves(gates, this::await, this::watch);
         measurement = new Measurement(gates, record.run(), clients.all());
@@ -174,7 +174,7 @@ public final class DrillRunner {
         var fault = gates.fault();
         record.lookForEnd();
         watch();
-        var storedAt = record.change(run -> run.withUndo(fault instanceof Fault.Shell ? drill.fault() : ""));
+        var storedAt = record.change(run -> run.withUndo(fault instanceof Fault.Shell ? drill.fault() : null));
         measurement.faultBegins(storedAt, stages.reached().size());
         stages.restartClock();
         stages.reach("fault: " + drill.fault(), target.toString());
@@ -183,10 +183,11 @@ public final class DrillRunner {
                 ShellCommand.run(shell.run(), record.run(), this::watch);
                 stages.reach("its command has ended", "");
             }
-            case Fault.Termination _ ->
-                site.terminate().apply(target.cluster(), target.instance()).ifPresent(failure -> {
-                    throw new StageFailure("AWS has not terminated " + target.instance() + ": " + failure.detail());
-                });
+            case Fault.Termination _ -> site.terminate()
+                    .apply(target.cluster(), Objects.requireNonNull(target.instance()))
+                    .ifPresent(failure -> {
+                        throw new StageFailure("AWS has not terminated " + target.instance() + ": " + failure.detail());
+                    });
             case Fault.HealthCheck _ -> moves.bypass(other(), () -> whyNotOn(other()));
             case Fault.Switchover _ -> moves.switchTo(other());
         }
@@ -242,9 +243,9 @@ public final class DrillRunner {
     }
 
     private void undo() throws InterruptedException {
-        if (!record.run().undo().isEmpty() && gates.fault() instanceof Fault.Shell shell) {
+        if (record.run().undo() != null && gates.fault() instanceof Fault.Shell shell) {
             ShellCommand.run(shell.undo(), record.run(), () -> {});
-            store(run -> run.withUndo(""));
+            store(run -> run.withUndo(null));
             stages.reach("the fault is undone", "");
         }
     }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 
 /** Runs a command of a {@link Fault.Shell}. Its variables name the target. */
 public final class ShellCommand {
@@ -29,8 +30,10 @@ public final class ShellCommand {
         var builder = new ProcessBuilder("sh", "-c", command).redirectErrorStream(true)
                 .redirectInput(Redirect.from(Path.of("/dev/null").toFile()));
         builder.environment()
-                .putAll(Map.of("DRILL_ID", run.id(), "CLUSTER_ID", target.cluster().value(), "NODE_NAME", target.node(),
-                        "NODE_HOST", target.host(), "INSTANCE_ID", target.instance()));
+                .putAll(Map.of("DRILL_ID", run.id(), "CLUSTER_ID", target.cluster().value(), "NODE_NAME",
+                        Objects.requireNonNullElse(target.node(), ""), "NODE_HOST",
+                        Objects.requireNonNullElse(target.host(), ""), "INSTANCE_ID",
+                        Objects.requireNonNullElse(target.instance(), "")));
         try {
             // A file, because a child in the background would keep a pipe open.
             var output = Files.createTempFile("evenkeel-drill-", ".log");

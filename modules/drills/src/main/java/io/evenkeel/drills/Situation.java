@@ -42,7 +42,7 @@ record Situation(DataAge age, Optional<ClusterId> active, List<ClusterRow> clust
         var names = Site.names(service);
         var alerts = fleet.rankedAlerts()
                 .stream()
-                .filter(firing -> firing.suppressed().isEmpty() || isFailure(firing.alert()))
+                .filter(firing -> firing.suppressed() == null || isFailure(firing.alert()))
                 .map(FiringAlert::alert)
                 .filter(alert -> alert.severity() != Alert.Severity.INFO)
                 .filter(alert -> Stream.of(Labels.CLUSTER, Labels.SERVICE)
@@ -114,7 +114,7 @@ record Situation(DataAge age, Optional<ClusterId> active, List<ClusterRow> clust
     /** Whether Evenkeel has noticed that this target has failed. */
     boolean hasDetected(DrillRun.Target target) {
         var row = cluster(target.cluster());
-        return target.node().isEmpty()
+        return target.node() == null
                 ? row.state() == ClusterState.FAILED || !active.equals(Optional.of(target.cluster()))
                 : row.nodes()
                         .stream()

@@ -30,8 +30,8 @@ class SituationTest {
 
     private Optional<String> realFailure(String node) {
         var run = new DrillRun("3f9a", "stop-node", "ann", SEARCH.id(),
-                new DrillRun.Target(DrillRun.Scope.NODE, PRIMARY, node, "i-1", "10.0.0.1"), DrillRun.Status.RUNNING, "",
-                NOW);
+                new DrillRun.Target(DrillRun.Scope.NODE, PRIMARY, node, "i-1", "10.0.0.1"), DrillRun.Status.RUNNING,
+                null, NOW);
         return Situation.read(log.view("primary", "standby"), SEARCH).realFailure(run);
     }
 

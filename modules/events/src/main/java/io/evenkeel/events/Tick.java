@@ -2,6 +2,7 @@ package io.evenkeel.events;
 
 import io.evenkeel.core.time.Instants;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives rules the current time. Each {@code run} process appends one to every partition of {@code probe-results} and
@@ -10,9 +11,9 @@ import java.time.Instant;
  * @param writer the process that wrote it, for information only
  * @param sequence counts up from 1 within a writer
  * @param policy the newest policy that the writer knows
- * @param repeat id of a cluster whose states HEALTH must publish again; usually empty
+ * @param repeat id of a cluster whose states HEALTH must publish again; usually null
  */
-public record Tick(String writer, long sequence, PolicyPointer policy, String repeat) {
+public record Tick(String writer, long sequence, PolicyPointer policy, @Nullable String repeat) {
 
     /**
      * Refers to a policy. Because ticks carry it, a replay applies each policy from the same record on. The policy with
@@ -33,7 +34,7 @@ public record Tick(String writer, long sequence, PolicyPointer policy, String re
 
     /** A usual tick. */
     public Tick(String writer, long sequence, PolicyPointer policy) {
-        this(writer, sequence, policy, "");
+        this(writer, sequence, policy, null);
     }
 
     /** From a writer that knows no policy. */

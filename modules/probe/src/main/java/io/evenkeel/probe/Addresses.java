@@ -25,7 +25,7 @@ final class Addresses {
                 .stream()
                 .filter(node -> node.phase() == Phase.EXPECTED && node.isWatched())
                 .sorted(Comparator.comparing(Addresses::dedicatedMaster).thenComparing(NodeTarget::node))
-                .map(NodeTarget::url)
+                .map(NodeTarget::watchedUrl)
                 .toList();
     }
 

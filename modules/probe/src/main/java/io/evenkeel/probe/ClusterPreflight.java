@@ -13,7 +13,6 @@ import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.probe.cluster.ClusterProbe;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
-import io.evenkeel.probe.discovery.StaticNode;
 import io.evenkeel.probe.discovery.TargetBook;
 import io.evenkeel.probe.facts.FactReader;
 import io.evenkeel.probe.http.ClusterIdentity;
@@ -121,8 +120,8 @@ final class ClusterPreflight implements AutoCloseable {
 
     /** The name has no scheme, port and path, so they come from the endpoint, or else from the first configured URL. */
     Optional<String> searchByName(String name, Set<String> addresses, Duration timeout) {
-        var model = URI
-                .create(settings.endpoint().isEmpty() ? settings.discovery().urls().getFirst() : settings.endpoint());
+        var model =
+                URI.create(settings.endpoint() == null ? settings.discovery().urls().getFirst() : settings.endpoint());
         String url = model.getScheme() + "://" + name + (model.getPort() < 0 ? "" : ":" + model.getPort())
                 + model.getRawPath();
         try (var probe = new ClusterProbe(http.resolvingTo(addresses), known)) {
@@ -141,13 +140,12 @@ final class ClusterPreflight implements AutoCloseable {
                 book.nodes(settings.cluster())
                         .stream()
                         .filter(target -> target.node().equals(node))
-                        .map(target -> target.url()),
+                        .flatMap(target -> Stream.ofNullable(target.url())),
                 settings.discovery()
                         .nodes()
                         .stream()
                         .filter(listed -> NodeId.of(node.cluster(), listed.name()).equals(node))
-                        .map(StaticNode::url))
-                .filter(url -> !url.isEmpty())
+                        .flatMap(fixed -> Stream.ofNullable(fixed.url())))
                 .findFirst();
     }
 
@@ -170,7 +168,8 @@ final class ClusterPreflight implements AutoCloseable {
                 Stream.concat(settings.discovery().autoScalingGroups().stream(), Stream.of(group)).distinct().toList();
         var read = reader(names, settings.pace().timeout()).read(List.of())
                 .orElseGet(() -> ClusterFacts.none(settings.cluster()));
-        return new ParallelReads.Part<>(Optional.of(read), String.join("; ", read.problems().values()));
+        return new ParallelReads.Part<>(Optional.of(read),
+                read.problems().isEmpty() ? null : String.join("; ", read.problems().values()));
     }
 
     /** Waits for the Auto Scaling groups. Without them, their gates have no data and decide. */
@@ -202,7 +201,7 @@ final class ClusterPreflight implements AutoCloseable {
                     if (read.value().isPresent()) {
                         return read;
                     }
-                    details.add(read.problem());
+                    Optional.ofNullable(read.problem()).ifPresent(details::add);
                 }
             }
         }
@@ -234,7 +233,7 @@ final class ClusterPreflight implements AutoCloseable {
         missing.removeAll(read.get().ages().keySet());
         missing.remove(FactGroup.SCALING);
         return new ParallelReads.Part<>(read, missing.isEmpty()
-                ? ""
+                ? null
                 : url + " did not return " + missing.stream().map(FactGroup::name).collect(Collectors.joining(", ")));
     }
 

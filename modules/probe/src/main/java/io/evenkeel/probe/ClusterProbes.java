@@ -113,8 +113,9 @@ final class ClusterProbes implements AutoCloseable {
     }
 
     /** Starts, changes or ends the probes of a target. RETIRING nodes are probed until they are gone. */
-    void changed(String key, @Nullable Target target) {
-        int cost = target instanceof NodeTarget node && node.url().startsWith("https:") ? ProbeSchedule.HANDSHAKE : 1;
+    void changed(String key, @Nullable Target target) { int cost = target instanceof NodeTarget node && node.isWatched() && node.watchedUrl().startsWith("https:")
+                ? ProbeSchedule.HANDSHAKE
+                : 1;
         changed(key, target, (name, interval, probe) -> schedule.put(name, interval, cost, probe));
     }
 
@@ -185,7 +186,7 @@ final class ClusterProbes implements AutoCloseable {
     }
 
     private Outcome send(NodeProbe probe, NodeTarget node) {
-        return probe.probe(node.url(), node.node().name(), settings.clusterName(), settings.pace().timeout());
+        return probe.probe(node.watchedUrl(), node.node().name(), settings.clusterName(), settings.pace().timeout());
     }
 
     private void probeCluster(Duration late) {

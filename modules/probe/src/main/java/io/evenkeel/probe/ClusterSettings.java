@@ -6,6 +6,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.probe.discovery.DiscoverySettings;
 import io.evenkeel.probe.http.Credentials;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settings for one cluster.
@@ -16,10 +17,11 @@ import java.util.List;
  * @param pace of its probes
  * @param vantages all vantages that should probe it. This agent's may be missing
  * @param services those whose primary it is
- * @param endpoint URL of the load balancer that its clients use; empty if there is none
+ * @param endpoint URL of the load balancer that its clients use; null if there is none
  */
 public record ClusterSettings(ClusterId cluster, String clusterName, DiscoverySettings discovery, String canaryIndex,
-        ProbePace pace, List<Vantage> vantages, Credentials credentials, List<Service> services, String endpoint) {
+        ProbePace pace, List<Vantage> vantages, Credentials credentials, List<Service> services,
+        @Nullable String endpoint) {
 
     public ClusterSettings {
         vantages = List.copyOf(vantages);
@@ -35,6 +37,6 @@ public record ClusterSettings(ClusterId cluster, String clusterName, DiscoverySe
     /** Without a service and an endpoint. */
     public ClusterSettings(ClusterId cluster, String clusterName, DiscoverySettings discovery, String canaryIndex,
             ProbePace pace, List<Vantage> vantages, Credentials credentials) {
-        this(cluster, clusterName, discovery, canaryIndex, pace, vantages, credentials, List.of(), "");
+        this(cluster, clusterName, discovery, canaryIndex, pace, vantages, credentials, List.of(), null);
     }
 }

@@ -11,8 +11,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Runs several reads in parallel with one deadline. Closing cancels those that still run. For one thread. */
 final class ParallelReads implements AutoCloseable {
@@ -25,12 +25,12 @@ final class ParallelReads implements AutoCloseable {
     /**
      * The result of one read.
      *
-     * @param problem one line for people; empty when everything was read
+     * @param problem one line for people; null when everything was read
      */
-    record Part<T>(Optional<T> value, String problem) {
+    record Part<T>(Optional<T> value, @Nullable String problem) {
 
         static <T> Part<T> of(T value) {
-            return new Part<>(Optional.of(value), "");
+            return new Part<>(Optional.of(value), null);
         }
 
         static <T> Part<T> failed(String problem) {
@@ -64,11 +64,10 @@ final class ParallelReads implements AutoCloseable {
         }
     }
 
-    static String problems(Part<?>... parts) {
-        return OneLine.line(Stream.of(parts)
-                .map(Part::problem)
-                .filter(problem -> !problem.isEmpty())
-                .collect(Collectors.joining("; ")));
+    /** In one line; null if there are none. */
+    static @Nullable String problems(Part<?>... parts) {
+        var problems = Stream.of(parts).flatMap(part -> Stream.ofNullable(part.problem())).toList();
+        return problems.isEmpty() ? null : OneLine.line(String.join("; ", problems));
     }
 
     @Override

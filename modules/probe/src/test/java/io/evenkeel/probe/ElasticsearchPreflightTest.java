@@ -66,7 +66,7 @@ class ElasticsearchPreflightTest {
 
         @Override
         public States states(List<String> names) {
-            return new States(answer.apply(names), "");
+            return new States(answer.apply(names), null);
         }
     }
 
@@ -91,7 +91,7 @@ class ElasticsearchPreflightTest {
         target("d1", DEAD_URL);
         target("d2", other.url());
         var seen = look(clusters(ElasticsearchPreflightTest::atRest, List.of()));
-        assertThat(seen.trouble()).isEmpty();
+        assertThat(seen.trouble()).isNull();
         assertThat(seen.facts().ages()).containsOnlyKeys(FactGroup.values());
         assertThat(seen.facts().membership().members()).containsExactly("d2", "m1");
         assertThat(seen.facts().allocation()).isEqualTo(new Allocation(0, 0, 4, 3));
@@ -230,7 +230,7 @@ class ElasticsearchPreflightTest {
 
     private static SortedMap<String, ScalingGroup> atRest(List<String> names) {
         var states = new TreeMap<String, ScalingGroup>();
-        names.forEach(name -> states.put(name, ScalingGroup.complete(List.of("i-1"), List.of(), "")));
+        names.forEach(name -> states.put(name, ScalingGroup.complete(List.of("i-1"), List.of(), null)));
         return states;
     }
 

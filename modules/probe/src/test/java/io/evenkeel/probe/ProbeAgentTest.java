@@ -181,7 +181,7 @@ final class ProbeAgentTest {
         await().untilAsserted(() -> assertThat(agent.status().targets()).isEqualTo(2));
         var target = bus.node();
 
-        bus.put(new NodeTarget(new NodeId(new ClusterId("search-2"), "n1"), "e", node.url(), "", target.roles(), "",
+        bus.put(new NodeTarget(new NodeId(new ClusterId("search-2"), "n1"), "e", node.url(), "", target.roles(), null,
                 List.of(VANTAGE), Phase.EXPECTED));
 
         assertThat(agent.status().targets()).isEqualTo(2);

@@ -159,6 +159,6 @@ final class ProbesFaultIT {
 
     private static NodeTarget target(ElasticsearchNode node) {
         return new NodeTarget(new NodeId(new ClusterId("it"), "n1"), "i-1", node.url().toString(), "zone-a", List.of(),
-                "", List.of(), Phase.EXPECTED);
+                null, List.of(), Phase.EXPECTED);
     }
 }

@@ -178,8 +178,8 @@ final class ResultReporterTest {
     }
 
     private static NodeTarget target(String cluster, String node) {
-        return new NodeTarget(new NodeId(new ClusterId(cluster), node), "i-1", "http://127.0.0.1:1", "", List.of(), "",
-                List.of(VANTAGE), Phase.EXPECTED);
+        return new NodeTarget(new NodeId(new ClusterId(cluster), node), "i-1", "http://127.0.0.1:1", "", List.of(),
+                null, List.of(VANTAGE), Phase.EXPECTED);
     }
 
     private static ClusterSettings cluster(String id) {

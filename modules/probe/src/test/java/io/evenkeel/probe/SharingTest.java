@@ -159,7 +159,7 @@ final class SharingTest {
 
     private List<NodeTarget> targets() {
         return IntStream.range(0, 40)
-                .mapToObj(i -> new NodeTarget(new NodeId(CLUSTER, "n" + i), "e", node.url(), "", List.of("data"), "",
+                .mapToObj(i -> new NodeTarget(new NodeId(CLUSTER, "n" + i), "e", node.url(), "", List.of("data"), null,
                         List.of(VANTAGE), Phase.EXPECTED))
                 .toList();
     }

@@ -51,7 +51,7 @@ class AlertTopologyTest {
             driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(119));
             driver.write(TOPICS.decisionInputs(), new Tick("run", 2), T0.plusSeconds(120));
             driver.write(TOPICS.alertDeliveries(),
-                    new Delivery("i", 1, "chat", "chat", Delivery.Outcome.FAILING, 7, "", "503", T0),
+                    new Delivery("i", 1, "chat", "chat", Delivery.Outcome.FAILING, 7, null, "503", T0),
                     T0.plusSeconds(121));
             driver.write(TOPICS.decisionInputs(), new Tick("run", 3), T0.plusSeconds(122));
             driver.write(TOPICS.decisionInputs(), new Tick("run", 4), T0.plusSeconds(242));

@@ -45,6 +45,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -172,7 +173,7 @@ class DecisionTopologyTest {
     void aServiceHasNoStateUntilACheckShowsItsSideAndThenItIsRepeated() throws Exception {
         try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, SOURCE).get())) {
             driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0);
-            driver.write(TOPICS.decisionInputs(), checked(""), T0.plusSeconds(1));
+            driver.write(TOPICS.decisionInputs(), checked(null), T0.plusSeconds(1));
             assertThat(driver.read(TOPICS.serviceStates(), ServiceStatus.class)).isEmpty();
             driver.write(TOPICS.decisionInputs(), checked("standby"), T0.plusSeconds(2));
             driver.write(TOPICS.decisionInputs(), new Tick("run", 2), T0.plusSeconds(3));
@@ -182,7 +183,7 @@ class DecisionTopologyTest {
         }
     }
 
-    private static TrafficCheck checked(String side) {
+    private static TrafficCheck checked(@Nullable String side) {
         return new TrafficCheck(new ServiceId("search"), Duration.ZERO, side, side, true, List.of(), List.of());
     }
 

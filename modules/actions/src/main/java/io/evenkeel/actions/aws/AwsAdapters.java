@@ -52,8 +52,7 @@ public final class AwsAdapters implements AutoCloseable {
         this.settings = settings;
         http = UrlConnectionHttpClient.create(
                 target -> EnvironmentProxy.OWN.open(target, settings.attemptTimeout(), settings.attemptTimeout()));
-        sts = Optional.of(settings.place().role())
-                .filter(arn -> !arn.isEmpty())
+        sts = Optional.ofNullable(settings.place().role())
                 .map(_ -> settings.build(StsClient.builder(), http, Optional.empty()));
         role = sts.map(client -> StsAssumeRoleCredentialsProvider.builder()
                 .stsClient(client)
@@ -149,7 +148,7 @@ public final class AwsAdapters implements AutoCloseable {
                 Optional<? extends AwsCredentialsProvider> credentials) {
             UnaryOperator<B> endpointed = b -> endpoint.map(b::endpointOverride).orElse(b);
             credentials.ifPresent(builder::credentialsProvider);
-            if (!place.region().isEmpty()) {
+            if (place.region() != null) {
                 builder.region(Region.of(place.region()));
             }
             return endpointed.apply(builder.httpClient(shared).overrideConfiguration(overrides())).build();

@@ -15,6 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
 import software.amazon.awssdk.services.autoscaling.model.Activity;
@@ -80,9 +81,9 @@ public final class AwsAutoScalingGroups {
     /**
      * The groups by name, and what could not be read about them.
      *
-     * @param problem one line for people, such as a missing right; empty when everything was read
+     * @param problem one line for people, such as a missing right; null when everything was read
      */
-    public record States(SortedMap<String, ScalingGroup> groups, String problem) {}
+    public record States(SortedMap<String, ScalingGroup> groups, @Nullable String problem) {}
 
     /**
      * Reads the groups, their instances, and the operations in progress.
@@ -104,7 +105,7 @@ public final class AwsAutoScalingGroups {
         found.forEach((name, group) -> states.put(name, state(group, seen, problems)));
         // Only to report a missing right.
         found.values().forEach(group -> warmPool(group, problems));
-        return new States(states, String.join("; ", problems));
+        return new States(states, problems.isEmpty() ? null : String.join("; ", problems));
     }
 
     /** A group does not list the instances of its warm pool. Without the right to read it, the others still count. */
@@ -169,25 +170,25 @@ public final class AwsAutoScalingGroups {
         }
         var state = new ScalingGroup(group.desiredCapacity(), instances,
                 group.suspendedProcesses().stream().map(SuspendedProcess::processName).toList(),
-                refresh(group.autoScalingGroupName()), "");
+                refresh(group.autoScalingGroupName()), null);
         return state.inService() < state.desired()
                 ? state.withLaunchFailure(launchFailure(group.autoScalingGroupName(), problems))
                 : state;
     }
 
     /** AWS lists the newest refresh first. */
-    private String refresh(String group) {
+    private @Nullable String refresh(String group) {
         return client.describeInstanceRefreshes(request -> request.autoScalingGroupName(group).maxRecords(1))
                 .instanceRefreshes()
                 .stream()
                 .map(InstanceRefresh::statusAsString)
                 .filter(status -> !FINAL.contains(status))
                 .findFirst()
-                .orElse("");
+                .orElse(null);
     }
 
     /** AWS lists the newest activity first. The gate needs only the numbers, so a missing right is no failure. */
-    private String launchFailure(String group, List<String> problems) {
+    private @Nullable String launchFailure(String group, List<String> problems) {
         try {
             return client
                     .describeScalingActivities(request -> request.autoScalingGroupName(group).maxRecords(ACTIVITIES))
@@ -198,10 +199,10 @@ public final class AwsAutoScalingGroups {
                     .findFirst()
                     .filter(activity -> activity.statusCode() != ScalingActivityStatusCode.SUCCESSFUL)
                     .map(Activity::statusMessage)
-                    .orElse("");
+                    .orElse(null);
         } catch (SdkException refused) {
             problems.add("autoscaling:DescribeScalingActivities: " + CallFailures.text(refused));
-            return "";
+            return null;
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.function.DoublePredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.cloudwatch.CloudWatchClient;
 import software.amazon.awssdk.services.cloudwatch.model.Dimension;
@@ -34,8 +35,8 @@ final class CloudWatchAlarmSwitch implements TrafficSwitch {
     private final DnsStrategy.CloudWatchAlarm strategy;
     private final MetricPolicy policy;
     private final Dimension dimension;
-    /** Of the newest call that published a value; empty if it worked. */
-    private volatile String publishError = "";
+    /** Of the newest call that published a value; null if it worked. */
+    private volatile @Nullable String publishError;
 
     CloudWatchAlarmSwitch(CloudWatchClient client, DnsStrategy.CloudWatchAlarm strategy) {
         this.client = client;
@@ -48,7 +49,7 @@ final class CloudWatchAlarmSwitch implements TrafficSwitch {
     public Position position(ClusterId to) {
         try {
             var history = read();
-            if (new MetricRules(strategy.service(), policy, history, "", Instant.now()).isSilent()) {
+            if (new MetricRules(strategy.service(), policy, history, null, Instant.now()).isSilent()) {
                 return new Position.Elsewhere(METRIC + " has no current value");
             }
             int value = history.endsWithZero() ? 0 : 1;
@@ -71,7 +72,7 @@ final class CloudWatchAlarmSwitch implements TrafficSwitch {
                 .build();
         try {
             client.putMetricData(request -> request.namespace(NAMESPACE).metricData(datum));
-            publishError = "";
+            publishError = null;
             var service = strategy.service();
             return new Switching.Switched(CommandLine.of(new Remedy.SwitchDirectly(service.id(), service.other(to))));
         } catch (SdkException e) {
@@ -85,8 +86,8 @@ final class CloudWatchAlarmSwitch implements TrafficSwitch {
     @Override
     public DnsRouting route(Runnable turn) {
         try {
-            var problems = Stream.of(publishError).filter(error -> !error.isEmpty()).toList();
-            return new DnsRouting("", strategy.recordName(), strategy.values(), problems,
+            var problems = Optional.ofNullable(publishError).stream().toList();
+            return new DnsRouting(null, strategy.recordName(), strategy.values(), problems,
                     List.of("whether the health checks of the records follow " + METRIC), true, read());
         } catch (SdkException e) {
             return DnsRouting.unknown(strategy.recordName(), strategy.values(),

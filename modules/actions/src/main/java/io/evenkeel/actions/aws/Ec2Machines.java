@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.Filter;
@@ -29,9 +30,9 @@ final class Ec2Machines {
         this.client = client;
     }
 
-    /** @param address private address; empty when there is none any more */
-    record Seen(Machine state, String address) {
-        static final Seen UNKNOWN = new Seen(Machine.UNKNOWN, "");
+    /** @param address private address; null when there is none any more */
+    record Seen(Machine state, @Nullable String address) {
+        static final Seen UNKNOWN = new Seen(Machine.UNKNOWN, null);
     }
 
     /** By instance id. Adds to the problems what could not be read; then some states are missing. */
@@ -40,7 +41,7 @@ final class Ec2Machines {
         try {
             instances(instanceIds).forEach(instance -> seen.put(instance.instanceId(),
                     new Seen(ENDED.contains(instance.state().name()) ? Machine.ENDED : Machine.RUNNING,
-                            instance.privateIpAddress() == null ? "" : instance.privateIpAddress())));
+                            instance.privateIpAddress() == null ? null : instance.privateIpAddress())));
         } catch (SdkException refused) {
             problems.add("ec2:DescribeInstances: " + CallFailures.text(refused));
             return seen;

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -37,7 +38,7 @@ final class FailoverRecords {
     }
 
     boolean areKnown() {
-        return !strategy.hostedZoneId().isEmpty() && !strategy.recordName().isEmpty();
+        return strategy.hostedZoneId() != null && strategy.recordName() != null;
     }
 
     void read(List<String> problems) {
@@ -48,7 +49,7 @@ final class FailoverRecords {
                 .resourceRecordSets()
                 .stream()
                 .filter(record -> ADDRESSES.contains(record.type())
-                        && absolute(record.name()).equals(absolute(strategy.recordName())))
+                        && absolute(record.name()).equals(absolute(Objects.requireNonNull(strategy.recordName()))))
                 .toList();
         for (var record : records) {
             if (record.failover() == ResourceRecordSetFailover.PRIMARY) {

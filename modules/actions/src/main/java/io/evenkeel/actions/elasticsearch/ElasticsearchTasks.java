@@ -13,6 +13,7 @@ import io.evenkeel.core.facts.QueueProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -81,7 +82,7 @@ public final class ElasticsearchTasks implements ClusterTasks {
     }
 
     private static AllocationExclusion node(ClusterSession session, ClusterTask task) {
-        return new AllocationExclusion(session, task.nodeId());
+        return new AllocationExclusion(session, Objects.requireNonNull(task.nodeId()));
     }
 
     private CallResult readCaughtUp(ClusterSession to, ClusterTask task, DecisionPolicy.Service service)

@@ -81,7 +81,7 @@ final class ActionProcess {
                 .filter(name -> name.startsWith(SERVICE))
                 .forEach(name -> traffic.put(new ServiceId(name.substring(SERVICE.length())),
                         aws.trafficSwitch(new DnsStrategy.HealthCheck(settings.getProperty(name), PRIMARY,
-                                new ClusterId("standby"), "", ""))));
+                                new ClusterId("standby"), null, null))));
         return traffic;
     }
 

@@ -80,7 +80,7 @@ class GroupCasesTest {
         var dead = Optional.<Outcome>of(new Outcome.Failure(FailureReason.CONNECT_REFUSED, "refused"));
         return Gates
                 .preflight(new ReplaceInstance(new NodeId(CLUSTER, "d1"), "data", instance),
-                        new NodePreflight(facts, dead, ""), SafetyPolicy.defaults().facts())
+                        new NodePreflight(facts, dead, null), SafetyPolicy.defaults().facts())
                 .stream()
                 .filter(answer -> !answer.isYes())
                 .toList();
@@ -218,14 +218,14 @@ class GroupCasesTest {
         group(1, "");
         var found = adapters.autoScalingGroups().states(List.of("tag:cluster=search"));
         assertThat(found.groups()).containsOnlyKeys("data");
-        assertThat(found.problem()).isEmpty();
+        assertThat(found.problem()).isNull();
     }
 
     @Test
     void anInstanceIsFoundInItsRegionAndNeverGoneBecauseItIsNotListed() throws Exception {
         var ids = group(1, "eu-west-1");
         assertThat(adapters.instanceHealth().read(ids.getFirst())).isEqualTo(new PreState.Unlisted("us-east-1"));
-        var there = adapters.in(new AwsPlace("eu-west-1", ""));
+        var there = adapters.in(new AwsPlace("eu-west-1", null));
         assertThat(there.instanceHealth().read(ids.getFirst())).isEqualTo(new PreState.Healthy("data"));
         assertThat(there.autoScalingGroups().ended("data", ids)).isEmpty();
         client.close();

@@ -207,7 +207,7 @@ class TrafficCasesTest {
         adapters.trafficSwitch(byCheck(id)).switchTo(STANDBY);
 
         await().untilAsserted(() -> assertThat(rehearse(byCheck(id)).searchable()).isTrue());
-        assertThat(rehearse(new DnsStrategy.HealthCheck(id, PRIMARY, STANDBY, "", "")).searchable()).isFalse();
+        assertThat(rehearse(new DnsStrategy.HealthCheck(id, PRIMARY, STANDBY, null, null)).searchable()).isFalse();
     }
 
     /** external-dns marks its records with TXT records of the same name and routing. */
@@ -264,7 +264,7 @@ class TrafficCasesTest {
         }, 0)) {
             assertThat(rehearse(byCheck(id), resolver)).satisfies(check -> {
                 assertThat(check.problems()).singleElement().asString().contains("primary and standby at once");
-                assertThat(check.name()).isEmpty();
+                assertThat(check.name()).isNull();
             });
         }
     }

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Shows a dead node that its cluster can spare, and a healthy standby, unless a test changes it. */
 public final class InMemoryPreflight implements PreflightProbe {
@@ -37,14 +38,14 @@ public final class InMemoryPreflight implements PreflightProbe {
     private Allocation allocation = new Allocation(0, 0, 0, 0);
     private Map<String, Shutdown> shutdowns = Map.of();
     private Map<String, NodeDisk> disks = Map.of("data-2", new NodeDisk(1, 1L << 40));
-    private ScalingGroup group = ScalingGroup.complete(List.of(), List.of(), "");
+    private ScalingGroup group = ScalingGroup.complete(List.of(), List.of(), null);
     private Optional<Outcome> node =
             Optional.of(new Outcome.Failure(FailureReason.CONNECT_REFUSED, "connection refused"));
     private Optional<ClusterView> standby =
             Optional.of(new ClusterView(1, 1, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, ""));
     private Optional<ClusterView> active = Optional
             .of(new ClusterView(1, 0, Proof.GONE, ClusterView.Colour.UNKNOWN, ClusterView.Master.UNKNOWN, "refused"));
-    private String trouble = "";
+    private @Nullable String trouble;
     private Runnable afterCheck = () -> {};
     private int checks;
 

@@ -40,7 +40,7 @@ public final class InMemoryTrafficSwitch implements TrafficSwitch {
     @Override
     public synchronized DnsRouting route(Runnable turn) {
         turn.run();
-        return new DnsRouting(at.value(), "", Map.of(), List.of(), List.of());
+        return new DnsRouting(at.value(), null, Map.of(), List.of(), List.of());
     }
 
     @Override

@@ -32,7 +32,7 @@ public record ActionRow(String incident, String title, List<String> subjects, In
         String step = (operation.progress().reportedOverdue() ? "OVERDUE: " : "") + operation.step().text();
         String finding = operation.progress().finding();
         return of(operation.cause().incident(), operation.command(), operation.progress().startedAt(),
-                finding.isEmpty() ? step : step + "; " + finding);
+                finding == null ? step : step + "; " + finding);
     }
 
     private static ActionRow of(String incident, Command command, Instant at, String step) {

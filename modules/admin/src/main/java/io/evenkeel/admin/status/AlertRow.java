@@ -5,26 +5,27 @@ import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.notification.FiringAlert;
 import java.time.Instant;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An alert that fires.
  *
- * @param cluster empty if it is not about one cluster
- * @param acknowledgedBy empty if no person has acknowledged it
- * @param suppressed why it is not sent; empty if it is sent
+ * @param cluster null if it is not about one cluster
+ * @param acknowledgedBy null if no person has acknowledged it
+ * @param suppressed why it is not sent; null if it is sent
  * @param command to type next
  */
-public record AlertRow(String incident, Alert.Severity severity, String title, String cluster, Instant since,
-        String acknowledgedBy, String suppressed, String command) {
+public record AlertRow(String incident, Alert.Severity severity, String title, @Nullable String cluster, Instant since,
+        @Nullable String acknowledgedBy, @Nullable String suppressed, String command) {
     static AlertRow of(FiringAlert firing, Map<String, String> acknowledgements) {
         var alert = firing.alert();
 
-        return new AlertRow(alert.key(), alert.severity(), alert.title(), alert.label(Labels.CLUSTER), alert.since(),
-                acknowledgements.getOrDefault(alert.key(), ""), firing.suppressed(), alert.nextCommand());
+        return new AlertRow(alert.key(), alert.severity(), alert.title(), alert.labels().get(Labels.CLUSTER),
+                alert.since(), acknowledgements.get(alert.key()), firing.suppressed(), alert.nextCommand());
     }
 
     /** An acknowledged incident still does: a person is working on it. */
     boolean needsAttention() {
-        return suppressed.isEmpty() && severity != Alert.Severity.INFO;
+        return suppressed == null && severity != Alert.Severity.INFO;
     }
 }

@@ -9,6 +9,7 @@ import io.evenkeel.core.whatif.DecisionSnapshot;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -64,8 +65,8 @@ public record FleetStatus(DataAge age, String policy, List<AlertRow> alerts, Lis
         var names = new HashSet<>(List.of(cluster, StandingOrder.EVERYTHING));
         itsServices.forEach(service -> names.add(service.name()));
         return Optional.of(new FleetStatus(age, policy,
-                filter(alerts, alert -> alert.cluster().isEmpty() || alert.cluster().equals(cluster)), itsServices,
-                filter(queues, queue -> queue.cluster().equals(cluster)),
+                filter(alerts, alert -> alert.cluster() == null || Objects.equals(alert.cluster(), cluster)),
+                itsServices, filter(queues, queue -> queue.cluster().equals(cluster)),
                 filter(inProgress, action -> action.subjects().contains(cluster)),
                 filter(orders, order -> mayCover(order, names)), row,
                 lastAction != null && lastAction.subjects().contains(cluster) ? lastAction : null));

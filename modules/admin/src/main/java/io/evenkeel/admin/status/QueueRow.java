@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param documents writes that the cluster has not applied; null if that is unknown
  * @param seconds age of the oldest of them; null if that is unknown
- * @param problem why the index needs a restore or can't be checked, or what it has rejected; otherwise empty
+ * @param problem why the index needs a restore or can't be checked, or what it has rejected; otherwise null
  */
 public record QueueRow(String service, String cluster, String index, @Nullable Long documents, @Nullable Long seconds,
-        boolean needsRestore, String problem) {
+        boolean needsRestore, @Nullable String problem) {
 
     static List<QueueRow> list(DecisionSnapshot decision) {
         var rows = new ArrayList<QueueRow>();
@@ -40,6 +40,6 @@ public record QueueRow(String service, String cluster, String index, @Nullable L
         var backlog = reading.backlog();
         return new QueueRow(service.value(), cluster.value(), queue.index(), backlog == null ? null : backlog.writes(),
                 known.lag().map(Duration::toSeconds).orElse(null), reading.needsRestore(),
-                reading.problem().isEmpty() ? known.describeRejected().orElse("") : reading.problem());
+                reading.problem() == null ? known.describeRejected().orElse(null) : reading.problem());
     }
 }

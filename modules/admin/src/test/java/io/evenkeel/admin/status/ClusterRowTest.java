@@ -15,7 +15,7 @@ class ClusterRowTest {
     private static final ClusterId PRIMARY = new ClusterId("primary");
 
     private static NodeTarget master(String name, NodeTarget.Phase phase) {
-        return new NodeTarget(new NodeId(PRIMARY, name), "i-1", "", "a", List.of("master"), "", List.of(), phase);
+        return new NodeTarget(new NodeId(PRIMARY, name), "i-1", null, "a", List.of("master"), null, List.of(), phase);
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
@@ -36,9 +37,9 @@ public final class AwsChannels {
      * Settings of all AWS channels.
      *
      * @param endpoint empty for the choice of the SDK
-     * @param role ARN of the IAM role to assume; empty for the credentials that the SDK finds
+     * @param role ARN of the IAM role to assume; null for the credentials that the SDK finds
      */
-    public record Settings(Duration callTimeout, Optional<URI> endpoint, String role) {
+    public record Settings(Duration callTimeout, Optional<URI> endpoint, @Nullable String role) {
         public Settings {
             if (!callTimeout.isPositive()) {
                 throw new IllegalArgumentException("aws call timeout must be over 0, was " + callTimeout);
@@ -113,9 +114,9 @@ public final class AwsChannels {
                 .build();
         UnaryOperator<B> placed = b -> region.isEmpty() ? b : b.region(Region.of(region));
         UnaryOperator<B> endpointed = b -> settings.endpoint().map(b::endpointOverride).orElse(b);
-        if (!settings.role().isEmpty()) {
+        if (settings.role() != null) {
             var sts = build(StsClient.builder(), http, region,
-                    new Settings(settings.callTimeout(), settings.endpoint(), ""));
+                    new Settings(settings.callTimeout(), settings.endpoint(), null));
             builder.credentialsProvider(StsAssumeRoleCredentialsProvider.builder()
                     .stsClient(sts)
                     .refreshRequest(request -> request.roleArn(settings.role()).roleSessionName("evenkeel"))

@@ -20,7 +20,7 @@ public final class NodeHealthMetric implements AutoCloseable {
     /** IAM limits PutMetricData only by namespace. With the namespace Evenkeel, every node could move traffic. */
     private static final String NAMESPACE = "Evenkeel/Nodes";
     private static final AwsChannels.Settings SETTINGS =
-            new AwsChannels.Settings(Duration.ofSeconds(10), Optional.empty(), "");
+            new AwsChannels.Settings(Duration.ofSeconds(10), Optional.empty(), null);
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeHealthMetric.class);
 

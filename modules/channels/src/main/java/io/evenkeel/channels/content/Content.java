@@ -92,7 +92,7 @@ public record Content(String headline, String summary, List<String> commands, Li
         }
         notification.labels()
                 .forEach((name, value) -> facts.add(new Fact(TextLimits.oneLine(name), TextLimits.oneLine(value))));
-        if (!notification.acknowledgedBy().isEmpty()) {
+        if (notification.acknowledgedBy() != null) {
             facts.add(new Fact("acknowledged by", TextLimits.oneLine(notification.acknowledgedBy())));
         }
         if (incident) {

@@ -87,7 +87,7 @@ public final class NotificationJson {
                 .put("since", time(alert.since()))
                 .put("at", time(alert.at()));
         json.set("labels", labels(alert.labels()));
-        json.put("command", TextLimits.cut(alert.command(), lineLength));
+        json.put("command", alert.command() == null ? null : TextLimits.cut(alert.command(), lineLength));
         var array = json.putArray("lines");
         alert.lines()
                 .stream()

@@ -9,6 +9,7 @@ import io.evenkeel.core.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The commands to type next, the most useful first. The operator only adds a reason. */
 final class SuggestedCommands {
@@ -20,11 +21,10 @@ final class SuggestedCommands {
         if (notification.kind().isIncident() && notification.firing() > 0) {
             notification.alerts()
                     .stream()
-                    .map(Alert::command)
-                    .filter(command -> !command.isEmpty())
+                    .flatMap(alert -> Stream.ofNullable(alert.command()))
                     .findFirst()
                     .ifPresent(commands::add);
-            if (notification.acknowledgedBy().isEmpty()) {
+            if (notification.acknowledgedBy() == null) {
                 commands.add(CommandLine.of(new Remedy.Acknowledge(notification.incident())));
             }
             silenceable(notification).ifPresent(subject -> commands.add(CommandLine.of(new Remedy.Silence(subject))));

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what one channel sends next, without I/O and without a clock. Every notification ends with one receipt:
@@ -96,7 +97,7 @@ final class ChannelQueue {
             case Receipt.Rejected(var detail) -> {
                 succeeded(channel);
                 queued.refusedBy(channel);
-                yield isOwn ? Optional.of(end(queued, channel, Outcome.REJECTED, "", detail, now)) : Optional.empty();
+                yield isOwn ? Optional.of(end(queued, channel, Outcome.REJECTED, null, detail, now)) : Optional.empty();
             }
             case Receipt.RetryLater(var detail, var retryAfter) -> {
                 channel.failed(attempt.at(), now, detail, retryAfter, random.nextDouble());
@@ -121,7 +122,7 @@ final class ChannelQueue {
             if (each.notification().kind() == Notification.Kind.HEARTBEAT
                     && each.notification().at().plus(HEARTBEAT_AGE).isBefore(now)) {
                 receipts.add(
-                        end(each, own(), Outcome.EXPIRED, "", "older than " + HEARTBEAT_AGE.toSeconds() + " s", now));
+                        end(each, own(), Outcome.EXPIRED, null, "older than " + HEARTBEAT_AGE.toSeconds() + " s", now));
             }
         }
     }
@@ -131,7 +132,7 @@ final class ChannelQueue {
         for (var each : List.copyOf(queue).reversed()) {
             var newer = newest.putIfAbsent(each.notification().incident(), each);
             if (newer != null && each.isReplacedBy(newer)) {
-                receipts.add(end(each, own(), Outcome.SUPERSEDED, "", "by #" + newer.notification().sequence(), now));
+                receipts.add(end(each, own(), Outcome.SUPERSEDED, null, "by #" + newer.notification().sequence(), now));
             }
         }
     }
@@ -174,17 +175,17 @@ final class ChannelQueue {
                 channels.stream().skip(1).allMatch(channel -> channel.isFailing() || head.isRefusedBy(channel));
         if (!isFailingReported && own().isGivenUp(now) && noneTakesOver) {
             isFailingReported = true;
-            receipts.add(receipt(head, own(), Outcome.FAILING, "", own().lastFailure(), now));
+            receipts.add(receipt(head, own(), Outcome.FAILING, null, own().lastFailure(), now));
         }
     }
 
-    private Delivery end(QueuedNotification queued, ChannelState via, Outcome outcome, String receiptId, String detail,
-            Instant now) {
+    private Delivery end(QueuedNotification queued, ChannelState via, Outcome outcome, @Nullable String receiptId,
+            String detail, Instant now) {
         queue.remove(queued);
         return receipt(queued, via, outcome, receiptId, detail, now);
     }
 
-    private Delivery receipt(QueuedNotification queued, ChannelState via, Outcome outcome, String receiptId,
+    private Delivery receipt(QueuedNotification queued, ChannelState via, Outcome outcome, @Nullable String receiptId,
             String detail, Instant now) {
         return new Delivery(queued.notification().incident(), queued.notification().sequence(), own().name(),
                 via.name(), outcome, queued.attempts(), receiptId, detail, now);

@@ -11,10 +11,10 @@ final class ChannelState {
     private final String name;
     private final RateLimit rate;
     private final Duration fallbackAfter;
-    private Instant lastSeen = Instant.EPOCH;
+    private @Nullable Instant lastSeen;
     /** Each attempt moves this on by the interval of the rate limit. The channel may run ahead of it by the burst. */
-    private Instant rateUsedUntil = Instant.EPOCH;
-    private Instant retryAt = Instant.EPOCH;
+    private @Nullable Instant rateUsedUntil;
+    private @Nullable Instant retryAt;
     private @Nullable Instant failingSince;
     private int failures;
     private String lastFailure = "";
@@ -36,10 +36,10 @@ final class ChannelState {
 
     /** If the clock was set back, all times move with it. Otherwise nothing would be sent until it catches up. */
     void observe(Instant now) {
-        if (now.isBefore(lastSeen)) {
+        if (lastSeen != null && now.isBefore(lastSeen)) {
             var back = Duration.between(now, lastSeen);
-            rateUsedUntil = rateUsedUntil.minus(back);
-            retryAt = retryAt.minus(back);
+            rateUsedUntil = rateUsedUntil == null ? null : rateUsedUntil.minus(back);
+            retryAt = retryAt == null ? null : retryAt.minus(back);
             failingSince = failingSince == null ? null : failingSince.minus(back);
         }
         lastSeen = now;
@@ -47,8 +47,9 @@ final class ChannelState {
 
     /** Whether rate limit and backoff allow an attempt. */
     boolean isReady(Instant now) {
-        return !rateUsedUntil.minus(rate.interval().multipliedBy(rate.burst() - 1L)).isAfter(now)
-                && !retryAt.isAfter(now);
+        var burst = rate.interval().multipliedBy(rate.burst() - 1L);
+        boolean withinRate = rateUsedUntil == null || !rateUsedUntil.minus(burst).isAfter(now);
+        return withinRate && (retryAt == null || !retryAt.isAfter(now));
     }
 
     boolean isFailing() {
@@ -61,13 +62,14 @@ final class ChannelState {
     }
 
     void used(Instant now) {
-        rateUsedUntil = (rateUsedUntil.isAfter(now) ? rateUsedUntil : now).plus(rate.interval());
+        rateUsedUntil =
+                (rateUsedUntil != null && rateUsedUntil.isAfter(now) ? rateUsedUntil : now).plus(rate.interval());
     }
 
     void succeeded() {
         failingSince = null;
         failures = 0;
-        retryAt = Instant.EPOCH;
+        retryAt = null;
     }
 
     /**

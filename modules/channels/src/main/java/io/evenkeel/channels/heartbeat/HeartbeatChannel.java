@@ -40,7 +40,7 @@ public final class HeartbeatChannel implements Channel {
     }
 
     private static Receipt receipt(HttpAnswer answer) {
-        return answer.isSuccess() ? new Receipt.Accepted("") : answer.retryLater();
+        return answer.isSuccess() ? new Receipt.Accepted(null) : answer.retryLater();
     }
 
     @Override

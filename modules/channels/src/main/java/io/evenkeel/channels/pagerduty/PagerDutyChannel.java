@@ -14,6 +14,7 @@ import io.evenkeel.core.notification.Notification;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Events API v2, {@code POST /v2/enqueue}. PagerDuty accepts with 202 and rejects with 400; 429 and 5xx ask for a retry
@@ -75,11 +76,12 @@ public final class PagerDutyChannel implements Channel {
         };
     }
 
-    private static String dedupKey(String body) {
+    private static @Nullable String dedupKey(String body) {
         try {
-            return TextLimits.cut(TextLimits.oneLine(JSON.readTree(body).path("dedup_key").asText()), MAX_ID);
+            String key = TextLimits.oneLine(JSON.readTree(body).path("dedup_key").asText());
+            return key.isEmpty() ? null : TextLimits.cut(key, MAX_ID);
         } catch (JsonProcessingException _) {
-            return "";
+            return null;
         }
     }
 

@@ -37,7 +37,7 @@ public final class SlackChannel implements Channel {
 
     private static Receipt receipt(HttpAnswer answer) {
         return switch (answer.status()) {
-            case 200 -> answer.body().strip().equals("ok") ? new Receipt.Accepted("") : answer.retryLater();
+            case 200 -> answer.body().strip().equals("ok") ? new Receipt.Accepted(null) : answer.retryLater();
             case 400 -> answer.body().contains("user_not_found") ? answer.retryLater() : answer.rejected();
             case 413 -> answer.rejected();
             default -> answer.retryLater();

@@ -66,7 +66,7 @@ public final class WebhookChannel implements Channel {
 
     private static Receipt receipt(HttpAnswer answer) {
         if (answer.isSuccess()) {
-            return new Receipt.Accepted("");
+            return new Receipt.Accepted(null);
         }
         return switch (answer.status()) {
             case 400, 413, 415, 422 -> answer.rejected();

@@ -50,7 +50,7 @@ class AwsChannelsTest {
     }
 
     private static AwsChannels.Settings at(String url, Duration callTimeout) {
-        return new AwsChannels.Settings(callTimeout, Optional.of(URI.create(url)), "");
+        return new AwsChannels.Settings(callTimeout, Optional.of(URI.create(url)), null);
     }
 
     private static Channel sns(String url) {

@@ -50,7 +50,7 @@ class CloudWatchChannelTest {
 
     private static Channel channel(String url, String region, Duration callTimeout) {
         return AwsChannels.cloudWatch(METRIC, region,
-                new AwsChannels.Settings(callTimeout, Optional.of(URI.create(url)), ""));
+                new AwsChannels.Settings(callTimeout, Optional.of(URI.create(url)), null));
     }
 
     private static Receipt put(Answer answer) {

@@ -75,7 +75,7 @@ final class DelivererFaultIT {
 
     private static Notification notification(String incident, int sequence, Severity severity, String... channels) {
         return new Notification(incident, sequence, sequence == 1 ? Kind.FIRING : Kind.UPDATED, severity,
-                List.of(channels), new TreeMap<>(), incident, List.of(), 1, 0, "", List.of(), Instant.now(),
+                List.of(channels), new TreeMap<>(), incident, List.of(), 1, 0, null, List.of(), Instant.now(),
                 Instant.now());
     }
 

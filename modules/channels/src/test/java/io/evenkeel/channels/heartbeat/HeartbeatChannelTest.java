@@ -38,7 +38,7 @@ class HeartbeatChannelTest implements HttpContract {
         try (var server = Receiver.answering(204, "");
                 var channel =
                         new HeartbeatChannel(Receiver.secret(server.url("/ping?id=1")), method, Receiver.poster())) {
-            assertThat(channel.send(notification())).isEqualTo(new Receipt.Accepted(""));
+            assertThat(channel.send(notification())).isEqualTo(new Receipt.Accepted(null));
             assertThat(server.requests()).singleElement().satisfies(request -> {
                 assertThat(request.method() + " " + request.path()).isEqualTo(method + " /ping?id=1");
                 assertThat(request.body()).isEmpty();

@@ -54,7 +54,7 @@ final class EnvironmentProxyTest {
             try (var poster = new HttpPoster(Duration.ofSeconds(10), InstantSource.system(),
                     new EnvironmentProxy(environment::get))) {
                 var call = HttpCall.bare("GET", "https://pager.invalid/", List.of());
-                assertThat(poster.send(() -> call, _ -> new Receipt.Accepted("")))
+                assertThat(poster.send(() -> call, _ -> new Receipt.Accepted(null)))
                         .isInstanceOf(Receipt.RetryLater.class);
             }
             assertThat(asked).succeedsWithin(Duration.ofSeconds(10)).isEqualTo("CONNECT pager.invalid:443 HTTP/1.1");

@@ -13,7 +13,7 @@ class PagerDutyEventTest {
 
     private static List<String> events(Notification.Kind kind, int page) {
         var notification = new Notification("primary@1", 5, page, kind, Alert.Severity.PAGE, List.of("pager"),
-                new TreeMap<>(), "search is down", List.of(), 0, 0, "", List.of(), Instant.EPOCH, Instant.EPOCH);
+                new TreeMap<>(), "search is down", List.of(), 0, 0, null, List.of(), Instant.EPOCH, Instant.EPOCH);
         return PagerDutyEvent.of(notification).stream().map(event -> event.path("dedup_key").asText()).toList();
     }
 

@@ -46,7 +46,7 @@ class SlackChannelTest implements HttpContract {
 
     private JsonNode taken(Notification notification) throws Exception {
         try (var server = new Receiver(SlackServer::answer); var channel = channel(server.url(""), Receiver.poster())) {
-            assertThat(channel.send(notification)).isEqualTo(new Receipt.Accepted(""));
+            assertThat(channel.send(notification)).isEqualTo(new Receipt.Accepted(null));
             assertThat(server.requests().getFirst().path()).isEqualTo(PATH);
             return JSON.readTree(server.requests().getFirst().text());
         }
@@ -71,7 +71,7 @@ class SlackChannelTest implements HttpContract {
         var messages = JSON.createArrayNode();
         for (var alerts : all.alerts().stream().gather(Gatherers.windowFixed(Notification.MAX_ALERTS)).toList()) {
             messages.add(taken(new Notification(all.incident(), 1, all.kind(), all.severity(), all.channels(),
-                    all.labels(), all.title(), alerts, alerts.size(), 0, "", all.links(), all.since(), all.at())));
+                    all.labels(), all.title(), alerts, alerts.size(), 0, null, all.links(), all.since(), all.at())));
         }
         Golden.checkJson("slack/every-name.json", messages);
     }

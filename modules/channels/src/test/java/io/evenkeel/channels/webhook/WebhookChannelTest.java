@@ -61,7 +61,7 @@ class WebhookChannelTest implements HttpContract {
     private Request taken(Notification notification) {
         try (var server = new Receiver(WebhookChannelTest::verifying);
                 var channel = channel(server.url(""), Receiver.poster())) {
-            assertThat(channel.send(notification)).isEqualTo(new Receipt.Accepted(""));
+            assertThat(channel.send(notification)).isEqualTo(new Receipt.Accepted(null));
             return server.requests().getFirst();
         }
     }

@@ -48,7 +48,7 @@ public final class NodeHealthCommand implements Callable<Integer> {
             description = "the same from a secret in AWS Secrets Manager")
     private @Nullable String loginSecret;
     @Option(names = "--user", paramLabel = "NAME", description = "log in as this user, instead of with an API key")
-    private String user = "";
+    private @Nullable String user;
     @Option(names = "--cloudwatch", paramLabel = "CLUSTER/ID",
             description = "publish NodeHealthy to CloudWatch every 30 s, for this cluster and EC2 instance id")
     private @Nullable String cloudWatch;
@@ -75,7 +75,7 @@ public final class NodeHealthCommand implements Callable<Integer> {
         Optional<Secret> secret = Optional.ofNullable(loginFile)
                 .map(Secrets::ofFile)
                 .or(() -> Optional.ofNullable(loginSecret).map(id -> new SecretsManager().secret(id)));
-        if (secret.isEmpty() && !user.isEmpty()) {
+        if (secret.isEmpty() && user != null) {
             throw new ParameterException(spec.commandLine(), "--user needs --login-file or --login-secret");
         }
         return secret.<Login>map(found -> new ClusterLogin(user, found)).orElse(Login.NONE);

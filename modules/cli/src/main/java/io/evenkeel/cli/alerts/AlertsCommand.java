@@ -60,7 +60,7 @@ public final class AlertsCommand implements Callable<Integer> {
         for (var each : firing) {
             var alert = each.alert();
             table.row(alert.severity().label(), ReportTimes.relative(alert.since(), now), alert.label(Labels.NAME),
-                    alert.title(), alert.key(), each.suppressed().isEmpty() ? "-" : each.suppressed());
+                    alert.title(), alert.key(), each.suppressed() == null ? "-" : each.suppressed());
         }
         table.print(out);
         out.println("\nFor details and your next step: " + CommandLine.of(firing.getFirst().alert().explanation()));

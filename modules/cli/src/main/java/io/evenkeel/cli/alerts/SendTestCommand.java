@@ -58,7 +58,7 @@ final class SendTestCommand implements Callable<Integer> {
         var now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         var kind = to.takesHeartbeatsOnly() ? Notification.Kind.HEARTBEAT : Notification.Kind.TEST;
         return new Notification("test@" + now.toEpochMilli(), 1, kind, Alert.Severity.INFO, List.of(channel),
-                new TreeMap<>(), "Test of channel " + channel + ": nothing is wrong", List.of(), 0, 0, "", List.of(),
+                new TreeMap<>(), "Test of channel " + channel + ": nothing is wrong", List.of(), 0, 0, null, List.of(),
                 now, now);
     }
 
@@ -68,7 +68,7 @@ final class SendTestCommand implements Callable<Integer> {
         int code = switch (receipt) {
             case Receipt.Accepted(var id) -> {
                 report.put("outcome", "accepted");
-                report.put("detail", id.isEmpty() ? "" : "receipt " + id);
+                report.put("detail", id == null ? "" : "receipt " + id);
                 yield 0;
             }
             case Receipt.RetryLater(var detail, var wait) -> {

@@ -20,7 +20,7 @@ record DrillPlan(DrillGates gates, DrillRun.Target target) {
                 ("Drill " + drill.name() + " on " + gates.site().service().id() + ". " + drill.description()).strip(),
                 ""));
         lines.add(line("Target",
-                target + (target.node().isEmpty() ? "" : ", instance " + target.instance() + " at " + target.host())));
+                target + (target.node() == null ? "" : ", instance " + target.instance() + " at " + target.host())));
         lines.addAll(fault());
         gates.site()
                 .clients()

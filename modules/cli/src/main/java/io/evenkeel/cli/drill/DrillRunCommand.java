@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,7 +52,7 @@ final class DrillRunCommand implements Callable<Integer> {
 
     @Option(names = "--node", paramLabel = "[CLUSTER/]NODE",
             description = "default: a data node that the active cluster can afford to lose")
-    private String node = "";
+    private @Nullable String node;
 
     @Option(names = "--compare", paramLabel = "DNS_NAME",
             description = "also measure a client of this other name for the same clusters")

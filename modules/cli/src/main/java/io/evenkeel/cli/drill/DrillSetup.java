@@ -116,7 +116,7 @@ final class DrillSetup implements AutoCloseable {
             case EvenkeelConfig.Dns.HealthCheck dns -> dns.recordName();
             case EvenkeelConfig.Dns.CloudWatchAlarm dns -> dns.recordName();
         };
-        if (name.isEmpty()) {
+        if (name == null) {
             throw refused("the clients of a drill need the name of " + service.id() + ". Set its dns.recordName");
         }
         return FailoverRehearsal.hostOf(name);

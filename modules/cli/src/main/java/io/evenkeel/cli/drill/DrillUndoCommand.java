@@ -34,11 +34,9 @@ final class DrillUndoCommand implements Callable<Integer> {
             var open = session.fleet().drills().stream().filter(DrillRun::isOpen).toList();
             for (var run : open) {
                 undo(read, run);
-                session.orders().store(run.withUndo("").withStatus(DrillRun.Status.ABORTED));
+                session.orders().store(run.withUndo(null).withStatus(DrillRun.Status.ABORTED));
                 out.println(TextTable.printable("The drill " + run.drill() + " of " + run.by() + " has ended"
-                        + (run.undo().isEmpty()
-                                ? "."
-                                : ", and " + run.undo() + " of " + run.target() + " is undone.")));
+                        + (run.undo() == null ? "." : ", and " + run.undo() + " of " + run.target() + " is undone.")));
                 if (session.fleet()
                         .service(run.service())
                         .filter(status -> !status.active().equals(run.target().cluster()))
@@ -54,7 +52,7 @@ final class DrillUndoCommand implements Callable<Integer> {
     }
 
     private void undo(EvenkeelConfig read, DrillRun run) throws InterruptedException {
-        if (run.undo().isEmpty()) {
+        if (run.undo() == null) {
             return;
         }
         if (!(read.drills().faults().get(run.undo()) instanceof Fault.Shell shell)) {

@@ -22,8 +22,7 @@ public record GateTable(List<GateAnswer> gates) {
                 case YES, SKIPPED -> "passes";
                 case WAIT -> "waits";
                 case NO -> "blocks";
-            }, gate.nextCheckAt().equals(Instant.EPOCH) ? "" : ReportTimes.relative(gate.nextCheckAt(), now),
-                    gate.detail());
+            }, gate.nextCheckAt() == null ? "" : ReportTimes.relative(gate.nextCheckAt(), now), gate.detail());
         }
         out.println();
         table.print(out);

@@ -32,10 +32,10 @@ record NodeReport(PrintWriter out, Instant now) {
                     + (cause.confirmed() ? ", confirmed" : "") + "; may lead to: " + cause.mayFollow());
         }
         var member = why.target().member();
-        if (!why.target().isWatched()) {
+        if (!why.target().isWatched() && member.problem() != null) {
             line("not watched", member.problem());
         }
-        line("node", "id " + (member.id().isEmpty() ? "unknown" : member.id()) + ", node.name " + member.name());
+        line("node", "id " + (member.id() == null ? "unknown" : member.id()) + ", node.name " + member.name());
         line("votes needed", why.quorum() + " of " + why.views().size() + " vantages"
                 + (why.zonesNeeded() > 1 ? " from " + why.zonesNeeded() + " zones" : ""));
         line("recovery", "after " + why.policy().recoveryThreshold() + " successes in a row, and "

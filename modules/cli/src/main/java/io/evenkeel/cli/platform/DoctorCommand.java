@@ -60,7 +60,7 @@ public final class DoctorCommand implements Callable<Integer> {
                             : wrong.size() + " of " + findings.size());
             for (var finding : wrong) {
                 out.println("      " + finding.text());
-                if (!finding.fix().isEmpty()) {
+                if (finding.fix() != null) {
                     out.println("      fix: " + finding.fix());
                 }
             }

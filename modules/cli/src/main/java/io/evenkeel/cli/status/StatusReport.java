@@ -100,7 +100,7 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
         int width = incidents.stream().mapToInt(each -> each.title().length()).max().orElse(0);
         for (var incident : incidents) {
             String title = incident.title() + " ".repeat(width - incident.title().length());
-            String owner = incident.acknowledgedBy().isEmpty()
+            String owner = incident.acknowledgedBy() == null
                     ? "not acknowledged"
                     : "acknowledged by " + incident.acknowledgedBy();
             out.println(TextTable.printable("  %s  %s  %-6s  %s".formatted(incident.severity().label(), title,
@@ -142,7 +142,7 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
             String state = queue.needsRestore() ? "needs restore: " + queue.problem() : queue.problem();
             table.row(queue.cluster() + "/" + queue.index(),
                     queue.documents() == null ? "unknown" : queue.documents() + " documents, " + queue.seconds() + " s",
-                    state.isEmpty() ? "intact" : state);
+                    state == null ? "intact" : state);
         }
         printTable(table);
     }

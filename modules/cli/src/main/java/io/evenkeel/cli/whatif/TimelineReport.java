@@ -9,6 +9,7 @@ import io.evenkeel.core.whatif.Timeline.Decided;
 import io.evenkeel.core.whatif.Timeline.Moved;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -51,8 +52,8 @@ record TimelineReport(PrintWriter out, AsOf asOf) {
     private void outlooks(Timeline timeline) {
         var table = new TextTable("SUBJECT", "WOULD", "VERDICT", "WHEN", "REASON");
         timeline.outlooks()
-                .forEach(line -> table.row(line.subject(), line.would(), line.verdict(), time(line.after()),
-                        line.stoppedBy()));
+                .forEach(line -> table.row(line.subject(), line.would(), Objects.requireNonNullElse(line.verdict(), ""),
+                        time(line.after()), Objects.requireNonNullElse(line.stoppedBy(), "")));
         table.print(out);
     }
 

@@ -53,9 +53,9 @@ class UnwatchedNodeTest {
 
     @Test
     void itIsAnAlertAndWhySaysSo() {
-        apply(new HealthInput.ClusterExpected(CLUSTER, VANTAGES, new ClusterUuids("", "")));
+        apply(new HealthInput.ClusterExpected(CLUSTER, VANTAGES, new ClusterUuids(null, null)));
         apply(new HealthInput.NodeExpected(new NodeTarget(new NodeId(CLUSTER, "d1"), new Member("a1", "d1", PROBLEM),
-                "i-1", "", "z1", List.of("data"), "", VANTAGES, NodeTarget.Phase.EXPECTED)));
+                "i-1", null, "z1", List.of("data"), null, VANTAGES, NodeTarget.Phase.EXPECTED)));
         now = now.plus(Duration.ofMinutes(2));
         apply(new HealthInput.Ticked());
 

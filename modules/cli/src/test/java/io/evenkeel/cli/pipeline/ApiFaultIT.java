@@ -86,7 +86,7 @@ final class ApiFaultIT {
         await().atMost(LIMIT).untilAsserted(() -> assertThat(hook.taken("loud")).startsWith("FIRING 1"));
         var listed = firing("loud");
         assertThat(listed).hasSize(1);
-        assertThat(listed.get(0).path("suppressed").asText()).isEmpty();
+        assertThat(listed.get(0).path("suppressed").isNull()).isTrue();
         assertThat(new ObjectMapper().readTree(call(0, "alerts", "--output", "json", "--config", config)))
                 .as("the same as on the command line")
                 .contains(listed.get(0));
@@ -125,7 +125,7 @@ final class ApiFaultIT {
                 .untilAsserted(() -> assertThat(hook.taken("quiet")).noneMatch(told -> told.startsWith("FIRING")));
         assertThat(api.delete(200, SILENCES + "?subject=cluster%3Dquiet").path("by").asText()).isEqualTo("ann");
         await().atMost(LIMIT).untilAsserted(() -> assertThat(hook.taken("quiet")).startsWith("FIRING 1"));
-        assertThat(firing("quiet").findValuesAsText("suppressed")).containsExactly("");
+        assertThat(firing("quiet").findValues("suppressed")).singleElement().matches(JsonNode::isNull);
         api.delete(404, SILENCES + "?subject=cluster%3Dquiet");
         assertThat(api.post(400, SILENCES, "{\"subject\": \"quite\", \"reason\": \"r\"}").path("error").asText())
                 .contains("there is no cluster 'quite'");

@@ -167,7 +167,7 @@ final class InMemoryPipeline implements AutoCloseable {
 
     /** Publishes what a rehearsal has found: traffic is at the primary. Until then a service has no state. */
     void checkTraffic(String service, String primary, String... problems) {
-        publish(TOPICS.decisionInputs(), new TrafficCheck(new ServiceId(service), Duration.ZERO, primary, "", false,
+        publish(TOPICS.decisionInputs(), new TrafficCheck(new ServiceId(service), Duration.ZERO, primary, null, false,
                 List.of(problems), List.of()));
     }
 

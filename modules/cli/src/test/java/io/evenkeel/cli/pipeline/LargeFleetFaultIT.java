@@ -137,7 +137,7 @@ final class LargeFleetFaultIT {
         var nodes = nodes(cluster);
         nodes.forEach(node -> send(agent, TOPICS.targets(),
                 new NodeTarget(node, "i-" + node, "http://127.0.0.1:1",
-                        "us-east-1" + "abc".charAt(nodes.indexOf(node) % 3), List.of("data"), "", List.of(VANTAGE),
+                        "us-east-1" + "abc".charAt(nodes.indexOf(node) % 3), List.of("data"), null, List.of(VANTAGE),
                         NodeTarget.Phase.EXPECTED)));
         awaitSent();
     }

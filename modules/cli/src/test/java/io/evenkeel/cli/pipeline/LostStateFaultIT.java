@@ -97,7 +97,7 @@ final class LostStateFaultIT {
         CLUSTERS.forEach(
                 id -> send(topics.targets(), new HealthInput.ClusterExpected(new ClusterId(id), List.of(VANTAGE))));
         CLUSTERS.forEach(id -> send(topics.targets(), new NodeTarget(node(id), "i-" + id, "http://127.0.0.1:1",
-                "zone-a", List.of("data"), "", List.of(VANTAGE), NodeTarget.Phase.EXPECTED)));
+                "zone-a", List.of("data"), null, List.of(VANTAGE), NodeTarget.Phase.EXPECTED)));
         var start = Instant.now();
         // A target counts as lost only once HEALTH is past it.
         until(fleet -> isReady(fleet)

@@ -47,7 +47,7 @@ final class NodeReports {
 
     /** The same, with the vantages that probe it. */
     void expect(Vantage vantage) throws Exception {
-        var target = new NodeTarget(node, INCARNATION, "http://127.0.0.1:1", "zone-1", List.of("data"), "",
+        var target = new NodeTarget(node, INCARNATION, "http://127.0.0.1:1", "zone-1", List.of("data"), null,
                 List.of(vantage), NodeTarget.Phase.EXPECTED);
         publisher.send(topics.targets(), target).toCompletableFuture().get(30, TimeUnit.SECONDS);
     }

@@ -114,7 +114,7 @@ final class OrdersIT {
     void anAcceptedClusterReplacesTheOldOneAndItsNodes() throws Exception {
         var restored = new ClusterId("restored");
         var node = new NodeTarget(new NodeId(restored, "n1"), "i-1", "http://127.0.0.1:1", "zone-a", List.of("data"),
-                "", List.of(), Phase.EXPECTED);
+                null, List.of(), Phase.EXPECTED);
         try (var publisher = new EventPublisher(bench.kafka(), "accept", bench.serdes().serializer());
                 var session = AdminSessions.open(ConfigFile.read(file))) {
             publisher.send(TOPICS.targets(), node).toCompletableFuture().get(30, TimeUnit.SECONDS);
@@ -125,7 +125,7 @@ final class OrdersIT {
             assertThat(call(0, "target", "accept", "restored", "--config", file.toString())).contains("UUID new");
 
             assertThat(session.fleet().clusterTarget("restored"))
-                    .contains(new ClusterExpected(restored, List.of(), new ClusterUuids("new", "")));
+                    .contains(new ClusterExpected(restored, List.of(), new ClusterUuids("new", null)));
             assertThat(session.fleet().nodeTargets()).contains(node.withPhase(Phase.RETIRED));
             assertThat(call(1, "target", "accept", "restored", "--config", file.toString()))
                     .contains("nothing to accept");
@@ -162,7 +162,7 @@ final class OrdersIT {
         try (var publisher = new EventPublisher(bench.kafka(), "retire", bench.serdes().serializer())) {
             publisher
                     .send(TOPICS.targets(),
-                            new ClusterExpected(gone, List.of(NodeReports.VANTAGE), new ClusterUuids("uuid", "")))
+                            new ClusterExpected(gone, List.of(NodeReports.VANTAGE), new ClusterUuids("uuid", null)))
                     .toCompletableFuture()
                     .get(30, TimeUnit.SECONDS);
         }

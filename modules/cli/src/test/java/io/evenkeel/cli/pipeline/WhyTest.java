@@ -57,7 +57,7 @@ final class WhyTest {
             assertThat(pipeline.call(0, command)).contains("Is 'evenkeel run' running?");
         }
         var second = new Notification(SampleAlerts.INCIDENT + "+2", 1, Notification.Kind.FIRING, Alert.Severity.PAGE,
-                List.of("pager"), new TreeMap<>(), "title", List.of(SampleAlerts.failed()), 1, 0, "", List.of(),
+                List.of("pager"), new TreeMap<>(), "title", List.of(SampleAlerts.failed()), 1, 0, null, List.of(),
                 SampleAlerts.T0, SampleAlerts.T0);
         pipeline.publish(TOPICS.notifications(), second);
         assertThat(pipeline.call(0, "why " + second.incident())).startsWith(SampleAlerts.failed().title());

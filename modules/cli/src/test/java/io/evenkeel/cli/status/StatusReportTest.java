@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -59,7 +60,7 @@ class StatusReportTest {
         return StatusReport.render(status(), StatusReport.Detail.PROBLEMS);
     }
 
-    private void failSearch(String suppressed) {
+    private void failSearch(@Nullable String suppressed) {
         var waiting = new Failover(Readiness.BLOCKED, "search-b healthy for 21 s of 60 s", NOW.plusSeconds(39));
         services.add(new ServiceRow("search", "search-a", "search-b", true, ClusterState.FAILED, waiting, null));
         clusters.add(cluster("search-a", ClusterState.FAILED, NodeState.DOWN));
@@ -89,7 +90,7 @@ class StatusReportTest {
 
     @Test
     void theLagOfEachQueuedIndexIsShownAndUnknownIsNotZero() {
-        queues.add(new QueueRow("logs", "logs-a", "products", 1200L, 14L, false, ""));
+        queues.add(new QueueRow("logs", "logs-a", "products", 1200L, 14L, false, null));
         queues.add(new QueueRow("logs", "logs-b", "products", 0L, 0L, true, "a new history"));
         queues.add(new QueueRow("logs", "logs-b", "users", null, null, false, "Kafka does not answer"));
 
@@ -103,8 +104,9 @@ class StatusReportTest {
 
     @Test
     void onlyWhatIsNotNormalIsListed() {
-        failSearch("");
-        alerts.add(new AlertRow("search-a/n1@1", Alert.Severity.WARN, "", "search-a", FAILED_AT, "", "explained", ""));
+        failSearch(null);
+        alerts.add(
+                new AlertRow("search-a/n1@1", Alert.Severity.WARN, "", "search-a", FAILED_AT, null, "explained", ""));
         inProgress.add(new ActionRow("", "replace logs-a/n2", List.of("logs-a"), NOW.minusSeconds(14), "requested"));
         orders.add(OrderRow.of(new StandingOrder.Hold(
                 new StandingOrder.Terms("1", "logs-b", "ann", "upgrade", NOW, new Expiry.At(NOW.plusSeconds(600))),
@@ -138,7 +140,7 @@ class StatusReportTest {
 
     @Test
     void oldDataComesFirst() {
-        failSearch("");
+        failSearch(null);
         asOf = NOW.minusSeconds(280);
 
         assertThat(text()).startsWith("UNKNOWN: no data since 10:28:02 UTC (4 min ago).");
@@ -160,7 +162,7 @@ class StatusReportTest {
 
     @Test
     void theStatusOfOneClusterIgnoresTheOthers() {
-        failSearch("");
+        failSearch(null);
 
         assertThat(status().narrowTo("logs-a").orElseThrow().headline().verdict()).isEqualTo(Headline.Verdict.OK);
         assertThat(status().narrowTo("search-a").orElseThrow().incidents()).hasSize(1);

@@ -43,8 +43,8 @@ final class WatchTest {
                        "red": {"shards": {"0": [{"state": "UNASSIGNED", "node": null}]}}}}}"""));
 
     private static NodeTarget node(String name, String zone, String role) {
-        return new NodeTarget(new NodeId(new ClusterId("primary"), name), new Member(name, name, ""), "ephemeral",
-                "https://" + name + ":9200", zone, List.of(role), "", List.of(), NodeTarget.Phase.EXPECTED);
+        return new NodeTarget(new NodeId(new ClusterId("primary"), name), new Member(name, name, null), "ephemeral",
+                "https://" + name + ":9200", zone, List.of(role), null, List.of(), NodeTarget.Phase.EXPECTED);
     }
 
     private static Findings findings(List<NodeTarget> targets, Optional<ClusterLayout> layout) {

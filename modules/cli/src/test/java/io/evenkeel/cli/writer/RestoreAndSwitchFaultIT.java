@@ -179,7 +179,7 @@ final class RestoreAndSwitchFaultIT {
         String restore = "restore standby --replay-only --yes";
         try (var _ = new OtherConsumer(index)) {
             index.assertApplied(STANDBY);
-            assertThat(index.read(STANDBY).problem()).isEmpty();
+            assertThat(index.read(STANDBY).problem()).isNull();
 
             index.call(STANDBY, "DELETE", "", "");
             index.create(STANDBY);

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt at a claimed request, as a state machine. It says which step comes next; the caller does the step and
@@ -36,7 +37,7 @@ public final class ActionAttempt {
     private final DoubleSupplier random;
     private Duration nextPause = FIRST_PAUSE;
     private boolean callMayHaveTakenEffect;
-    private String skipped = "";
+    private @Nullable String skipped;
 
     /** What the caller does next. */
     public enum Step {
@@ -53,10 +54,10 @@ public final class ActionAttempt {
         record Do(Step step, Duration pause) implements Next {}
 
         /** As in {@link ActionOutcome}. */
-        record End(Status status, String detail, String undo) implements Next {
+        record End(Status status, String detail, @Nullable String undo) implements Next {
 
             public End(Status status, String detail) {
-                this(status, detail, "");
+                this(status, detail, null);
             }
 
             public End {
@@ -71,10 +72,10 @@ public final class ActionAttempt {
      * Result of a pre-flight check.
      *
      * @param refusal the gate that blocks, and its numbers; empty when all pass
-     * @param skipped gates without data, one line for people; empty when there are none
+     * @param skipped gates without data, one line for people; null when there are none
      */
-    public record Preflight(Optional<String> refusal, String skipped) {
-        public static final Preflight PASSED = new Preflight(Optional.empty(), "");
+    public record Preflight(Optional<String> refusal, @Nullable String skipped) {
+        public static final Preflight PASSED = new Preflight(Optional.empty(), null);
     }
 
     /**
@@ -94,7 +95,7 @@ public final class ActionAttempt {
             case CallResult.Done(var detail, _) ->
                 end(callMayHaveTakenEffect ? Status.SUCCEEDED : Status.ALREADY_DONE, detail);
             case CallResult.NotDone _ -> {
-                skipped = "";
+                skipped = null;
                 yield unlessRefused(Step.PREFLIGHT, sinceClaim);
             }
             case CallResult.Blocked(var detail) -> endWithoutEffect(Status.REFUSED, detail);
@@ -167,7 +168,7 @@ public final class ActionAttempt {
     }
 
     private String withSkipped(String detail) {
-        return skipped.isEmpty() ? detail : detail + "; " + skipped;
+        return skipped == null ? detail : detail + "; " + skipped;
     }
 
     private static Next now(Step step) {

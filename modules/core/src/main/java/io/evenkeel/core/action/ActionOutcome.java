@@ -1,6 +1,7 @@
 package io.evenkeel.core.action;
 
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * State of a request. The newest outcome of a request id counts.
@@ -11,15 +12,15 @@ import java.time.Instant;
  * @param leaseExpiresAt no other process acts before this (broker time)
  * @param at broker time when it was written, by the newest tick of the owner
  * @param detail one line for people: what was done, the gate that blocked and its numbers, or the error
- * @param undo the AWS command that reverses the change; empty if there is none
+ * @param undo the AWS command that reverses the change; null if there is none
  */
 public record ActionOutcome(ActionRequest request, Status status, String owner, int attempt, Instant leaseExpiresAt,
-        Instant at, String detail, String undo) {
+        Instant at, String detail, @Nullable String undo) {
 
     /** Without a command that reverses it. */
     public ActionOutcome(ActionRequest request, Status status, String owner, int attempt, Instant leaseExpiresAt,
             Instant at, String detail) {
-        this(request, status, owner, attempt, leaseExpiresAt, at, detail, "");
+        this(request, status, owner, attempt, leaseExpiresAt, at, detail, null);
     }
 
     /** STARTED is a claim. All others are final. */

@@ -1,5 +1,7 @@
 package io.evenkeel.core.action;
 
+import org.jspecify.annotations.Nullable;
+
 /** What a read or a call found, of AWS or of Elasticsearch. Details are one line for people. */
 public sealed interface CallResult {
 
@@ -8,12 +10,12 @@ public sealed interface CallResult {
     /**
      * The wanted state is there. After a call: AWS accepted it.
      *
-     * @param undo the command that reverses the call; empty if there is none
+     * @param undo the command that reverses the call; null if there is none
      */
-    record Done(String detail, String undo) implements CallResult {
+    record Done(String detail, @Nullable String undo) implements CallResult {
 
         public Done(String detail) {
-            this(detail, "");
+            this(detail, null);
         }
     }
 

@@ -124,9 +124,9 @@ public sealed interface Command {
      * A step in Elasticsearch that prepares a change, or cleans up after it.
      *
      * @param change the replacement or the move of traffic that it belongs to
-     * @param nodeId Elasticsearch's id of the node that is replaced; empty for a move
+     * @param nodeId Elasticsearch's id of the node that is replaced; null for a move
      */
-    record ClusterTask(Kind kind, Command change, String nodeId) implements Command {
+    record ClusterTask(Kind kind, Command change, @Nullable String nodeId) implements Command {
 
         public enum Kind {
             /** On the cluster that traffic leaves. */
@@ -143,7 +143,7 @@ public sealed interface Command {
         }
 
         public ClusterTask(Kind kind, FailOver move) {
-            this(kind, move, "");
+            this(kind, move, null);
         }
 
         /** The cluster that it changes, or waits for. */

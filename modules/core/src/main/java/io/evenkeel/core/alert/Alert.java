@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that an operator should know.
@@ -20,12 +21,13 @@ import java.util.TreeMap;
  * @param labels what routes, silences and inhibition match, see {@link Labels}
  * @param title what is broken, in one line of at most 100 characters (the limit of SNS for a subject)
  * @param lines newest first: what Evenkeel does about it or why it does nothing, then what was seen
- * @param command to type next; empty if there is none
+ * @param command to type next; null if there is none
  * @param since when the problem began
  * @param at append time of the record that caused this alert
  */
 public record Alert(String key, int sequence, Status status, Severity severity, String subject,
-        SortedMap<String, String> labels, String title, List<String> lines, String command, Instant since, Instant at) {
+        SortedMap<String, String> labels, String title, List<String> lines, @Nullable String command, Instant since,
+        Instant at) {
 
     /** Pages first, then the oldest first. */
     public static final Comparator<Alert> MOST_URGENT_FIRST =
@@ -55,12 +57,6 @@ public record Alert(String key, int sequence, Status status, Severity severity, 
         lines = List.copyOf(lines);
     }
 
-    /** An alert that was never published, to see which route it would take. */
-    public static Alert example(AlertName name, Severity severity, String cluster) {
-        return new Alert("example@0", 1, Status.FIRING, severity, cluster, Labels.of(name, Labels.CLUSTER, cluster), "",
-                List.of(), "", Instant.EPOCH, Instant.EPOCH);
-    }
-
     /** Makes a text fit as a title: one line, and cut if it is too long. */
     public static String fittingTitle(String text) {
         String line = text.replace('\n', ' ').replace('\r', ' ');
@@ -69,7 +65,7 @@ public record Alert(String key, int sequence, Status status, Severity severity, 
 
     /** What to type next. Each alert has an explanation, even if it names no command. */
     public String nextCommand() {
-        return command.isEmpty() ? CommandLine.of(explanation()) : command;
+        return command == null ? CommandLine.of(explanation()) : command;
     }
 
     public Remedy explanation() {

@@ -4,9 +4,10 @@ import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What an operator reads in an alert: title, lines and command, as in {@link Alert}. */
-record AlertText(String title, List<String> lines, String command) {
+record AlertText(String title, List<String> lines, @Nullable String command) {
 
     private static final int MAX_LINES = 12;
 

@@ -17,6 +17,7 @@ import io.evenkeel.core.health.event.ClusterTransition;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +68,7 @@ final class ClusterAlerts {
         switch (decision.verdict()) {
             case ACT, DRY_RUN, WAIT, REFUSE -> {
                 var known = state.decisions().get(key);
-                state.decisions().put(key, KnownDecision.of(decision, known == null ? "" : known.attempt()));
+                state.decisions().put(key, KnownDecision.of(decision, known == null ? null : known.attempt()));
             }
             case CLOSED -> state.decisions().remove(key);
 
@@ -87,7 +88,8 @@ final class ClusterAlerts {
     void on(TrafficCheck check) {
         var status = state.services().get(check.service().value());
         var move = state.moves().get(check.service().value());
-        if (status != null && move != null && check.searchable() && check.name().equals(status.active().value())) {
+        if (status != null && move != null && check.searchable()
+                && Objects.equals(check.name(), status.active().value())) {
             state.moves().put(check.service().value(), new KnownMove(move.at(), true));
             updateBothSides(status);
         }

@@ -1,6 +1,7 @@
 package io.evenkeel.core.alert;
 
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The receipt of a channel for a notification. The newest for an incident, sequence and channel counts.
@@ -10,12 +11,12 @@ import java.time.Instant;
  * @param channel that the notification was for
  * @param via channel that delivered it: another one after a fallback
  * @param attempt 1 for the first
- * @param receipt id that the receiver returned; empty if it returns none
+ * @param receipt id that the receiver returned; null if it returns none
  * @param detail answer of the receiver in one line, without secrets
  * @param at by the clock of the process that delivers
  */
 public record Delivery(String incident, int sequence, String channel, String via, Outcome outcome, int attempt,
-        String receipt, String detail, Instant at) {
+        @Nullable String receipt, String detail, Instant at) {
 
     public enum Outcome {
         /** The receiver accepted it. */

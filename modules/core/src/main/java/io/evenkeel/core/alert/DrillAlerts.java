@@ -6,6 +6,7 @@ import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -39,7 +40,8 @@ public final class DrillAlerts {
         return switch (target.scope()) {
             // One dead data node is no page, unless something has gone wrong.
             case NODE -> inCluster && (severity != Alert.Severity.PAGE || named.test(AlertName.NODE_UNREACHABLE))
-                    && (target.node().equals(labels.get(Labels.NODE)) || named.test(AlertName.CLUSTER_DEGRADED));
+                    && (Objects.equals(target.node(), labels.get(Labels.NODE))
+                            || named.test(AlertName.CLUSTER_DEGRADED));
             case SWITCH -> ofMove;
             case DNS -> ofMove || (concerned && named.test(AlertName.WRITES_SPLIT));
             case CLUSTER -> concerned || named.test(AlertName.ZONE_IMPAIRED);
@@ -94,7 +96,7 @@ public final class DrillAlerts {
         var text =
                 AlertText.of("The drill " + run.drill() + " was interrupted. " + run.target() + " may still be broken",
                         new Remedy.UndoDrill(),
-                        run.undo().isEmpty()
+                        run.undo() == null
                                 ? "It has no fault to undo. Check where the traffic of " + run.service() + " goes"
                                 : "Its fault " + run.undo() + " is not undone",
                         "Started by " + run.by());

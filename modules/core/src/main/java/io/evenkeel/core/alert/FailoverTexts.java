@@ -26,7 +26,7 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, List
         }
         var decision = use.decision().get();
         var lines = new ArrayList<String>();
-        if (!decision.attempt().isEmpty()) {
+        if (decision.attempt() != null) {
             lines.add(decision.attempt());
         }
         if (decision.verdict() == Verdict.ACT) {

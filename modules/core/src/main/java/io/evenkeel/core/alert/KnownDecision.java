@@ -8,16 +8,18 @@ import io.evenkeel.core.text.Times;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What was decided last about a replacement or a failover, and what came of the last attempt.
  *
  * @param blocks the gates that did not pass
- * @param attempt what an operator should know about the last attempt; empty if there was none
+ * @param attempt what an operator should know about the last attempt; null if there was none
  */
-public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> blocks, String attempt) {
+public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> blocks, @Nullable String attempt) {
 
     /** Their time is up to a person. */
     private static final Set<GateName> ORDERS = Set.of(GateName.BRAKE, GateName.HOLD);
@@ -29,7 +31,7 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
         blocks = List.copyOf(blocks);
     }
 
-    static KnownDecision of(ActionVerdict decision, String attempt) {
+    static KnownDecision of(ActionVerdict decision, @Nullable String attempt) {
         var blocks = decision.gates().stream().filter(gate -> !gate.isYes()).toList();
         boolean isUnexplained = blocks.isEmpty() && decision.verdict() != Verdict.ACT;
         return new KnownDecision(decision.incident(), decision.verdict(),
@@ -54,7 +56,7 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
 
     /** When the action follows, if no block lasts: such as {@code at 20:37 UTC}. */
     String when(Instant now) {
-        return notBefore().equals(Instant.EPOCH) ? "soon" : "at " + Times.minute(notBefore(), now);
+        return notBefore().map(time -> "at " + Times.minute(time, now)).orElse("soon");
     }
 
     /** The same decision, blocked by something that only a {@code run} process knows. */
@@ -69,16 +71,14 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
     }
 
     private static boolean isTimed(GateAnswer block) {
-        return block.answer() == GateAnswer.Answer.WAIT && block.nextCheckAt().isAfter(Instant.EPOCH)
-                && !isOrder(block);
+        return block.answer() == GateAnswer.Answer.WAIT && block.nextCheckAt() != null && !isOrder(block);
     }
 
-    /** When time alone has ended all blocks that it can end; {@link Instant#EPOCH} if there are none. */
-    private Instant notBefore() {
+    /** When time alone has ended all blocks that it can end; empty if there are none. */
+    private Optional<Instant> notBefore() {
         return blocks.stream()
                 .filter(KnownDecision::isTimed)
-                .map(GateAnswer::nextCheckAt)
-                .max(Comparator.naturalOrder())
-                .orElse(Instant.EPOCH);
+                .flatMap(block -> Stream.ofNullable(block.nextCheckAt()))
+                .max(Comparator.naturalOrder());
     }
 }

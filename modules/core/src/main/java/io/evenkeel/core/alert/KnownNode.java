@@ -24,8 +24,7 @@ public record KnownNode(NodeId node, String zone, boolean masterEligible, NodeSt
                 transition.to(), transition.at(),
                 transition.to() == NodeState.DOWN && transition.cause().mayFollow() == Consequence.REPLACE,
                 transition.firstFailureAt(), IncidentId.of(transition).toString(), transition.reason(),
-                transition.voters(), transition.target().isWatched(),
-                !transition.target().autoScalingGroup().isEmpty());
+                transition.voters(), transition.target().isWatched(), transition.target().autoScalingGroup() != null);
     }
 
     KnownNode with(Voters next) {

@@ -149,7 +149,7 @@ final class NodeAlerts {
             case ACT, DRY_RUN, WAIT, REFUSE -> {
                 if (state.nodes().contains(subject)) {
                     var known = state.decisions().get(subject);
-                    state.decisions().put(subject, KnownDecision.of(decision, known == null ? "" : known.attempt()));
+                    state.decisions().put(subject, KnownDecision.of(decision, known == null ? null : known.attempt()));
                 }
             }
             case CLOSED -> state.decisions().remove(subject);

@@ -55,7 +55,7 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
             return AlertText.of(node.node() + " is down", node.reason());
         }
         var lines = new ArrayList<String>();
-        if (!decision.attempt().isEmpty()) {
+        if (decision.attempt() != null) {
             lines.add(decision.attempt());
         }
         var lasting = decision.lasting();

@@ -3,6 +3,7 @@ package io.evenkeel.core.alert;
 import io.evenkeel.core.alert.Alert.Status;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * An alert that is not resolved yet.
@@ -28,12 +29,12 @@ public record OpenAlert(Alert alert) {
     boolean says(Problem problem) {
         return alert.severity() == problem.severity() && alert.labels().equals(problem.labels())
                 && alert.title().equals(problem.text().title()) && alert.lines().equals(problem.text().lines())
-                && alert.command().equals(problem.text().command());
+                && Objects.equals(alert.command(), problem.text().command());
     }
 
     /** There is nothing left to do, so there are no instructions. */
     Alert resolved(String line, Instant now) {
         return new Alert(alert.key(), alert.sequence() + 1, Status.RESOLVED, alert.severity(), alert.subject(),
-                alert.labels(), alert.title(), List.of(line), "", alert.since(), now);
+                alert.labels(), alert.title(), List.of(line), null, alert.since(), now);
     }
 }

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  *     resolve the alert of the old one
  * @param labels for routes and silences, such as {@link Labels#CLUSTER}
  * @param title what is broken; or, if it is resolved, why
- * @param command to type next; empty if there is none
+ * @param command to type next; null if there is none
  */
 public record ProblemReported(AlertName name, String source, Status status, Severity severity,
-        Map<String, String> labels, String title, List<String> lines, String command) {
+        Map<String, String> labels, String title, List<String> lines, @Nullable String command) {
 
     public ProblemReported {
         labels = Map.copyOf(labels);
@@ -31,11 +31,11 @@ public record ProblemReported(AlertName name, String source, Status status, Seve
     public static ProblemReported firing(AlertName name, String source, Severity severity, String title,
             List<String> lines, @Nullable Remedy next) {
         return new ProblemReported(name, source, Status.FIRING, severity, Map.of(), title, lines,
-                next == null ? "" : CommandLine.of(next));
+                next == null ? null : CommandLine.of(next));
     }
 
     public static ProblemReported resolved(AlertName name, String source, String reason) {
-        return new ProblemReported(name, source, Status.RESOLVED, Severity.INFO, Map.of(), reason, List.of(), "");
+        return new ProblemReported(name, source, Status.RESOLVED, Severity.INFO, Map.of(), reason, List.of(), null);
     }
 
     public ProblemReported withLabel(String label, String value) {

@@ -13,6 +13,7 @@ import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.VantageState;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The alerts about a failover that clients have not followed, that would not work, or that is left to Route 53. */
@@ -62,7 +63,7 @@ final class TrafficAlerts {
                         it -> it.state() == VantageState.SILENT && Regions.ofZone(it.vantage().zone()).equals(region));
         if (primary != null && primary.state() == ClusterState.FAILED) {
             step.resolve(subject, "See the alert about " + service.primary());
-        } else if (hasLostAgent && check.name().equals(service.primary().value()) && !check.searchable()) {
+        } else if (hasLostAgent && Objects.equals(check.name(), service.primary().value()) && !check.searchable()) {
             step.report(new Problem(subject, new IncidentId(subject, step.now()).toString(), Severity.PAGE,
                     Labels.of(AlertName.REGION_UNREACHABLE, Labels.SERVICE, service.id().value()),
                     AlertTexts.regionUnreachable(service), step.now()));

@@ -1,5 +1,6 @@
 package io.evenkeel.core.alert;
 
+import org.jspecify.annotations.Nullable;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
@@ -11,9 +12,9 @@ import java.util.List;
 /** The problems that a writer reports about a queued index in one cluster. */
 public record WriterProblems(ServiceId service, ClusterId cluster, String index) {
 
-    /** @param reason empty if the problem has ended */
-    public ProblemReported report(AlertName name, String reason) {
-        if (reason.isEmpty()) {
+    /** @param reason null if the problem has ended */
+    public ProblemReported report(AlertName name, @Nullable String reason) {
+        if (reason == null) {
             return ProblemReported.resolved(name, source(),
                     name == AlertName.WRITES_REJECTED ? "no new dead letters" : "writes are applied");
         }

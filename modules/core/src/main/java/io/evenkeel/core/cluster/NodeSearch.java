@@ -1,6 +1,7 @@
 package io.evenkeel.core.cluster;
 
 import java.util.Collection;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -19,7 +20,7 @@ public final class NodeSearch {
     public static NodeTarget find(Subject.Node node, Collection<NodeTarget> targets) {
         var cluster = node.cluster();
         String text = node.name();
-        var identified = targets.stream().filter(target -> target.member().id().equals(text)).findFirst();
+        var identified = targets.stream().filter(target -> Objects.equals(target.member().id(), text)).findFirst();
         if (identified.isPresent()) {
             return identified.get();
         }
@@ -31,9 +32,9 @@ public final class NodeSearch {
             case 0 -> throw new IllegalArgumentException(
                     "there is no node '" + text + "' in " + cluster + ". There are: " + list(targets, _ -> true));
             case 1 -> named.getFirst();
-            default -> throw new IllegalArgumentException(named.size() + " nodes of " + cluster + " have the name '"
-                    + text + "'. Use the node id of one of these: "
-                    + list(named, target -> target.member().id().isEmpty()));
+            default ->
+                throw new IllegalArgumentException(named.size() + " nodes of " + cluster + " have the name '" + text
+                        + "'. Use the node id of one of these: " + list(named, target -> target.member().id() == null));
         };
     }
 

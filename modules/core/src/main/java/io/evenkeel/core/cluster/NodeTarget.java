@@ -1,22 +1,23 @@
 package io.evenkeel.core.cluster;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node that should run.
  *
  * @param member how Elasticsearch identifies it
  * @param incarnation EC2 instance id, or the ephemeral id of Elasticsearch if there is no instance
- * @param url for probes, {@code http(s)://host:port}; empty while it can't be probed
+ * @param url for probes, {@code http(s)://host:port}; null while it can't be probed
  * @param zone Availability Zone; empty if unknown
  * @param roles Elasticsearch's role names ({@code data}, {@code ingest}, {@code master}, ...), sorted, each once
- * @param autoScalingGroup empty if there is none
+ * @param autoScalingGroup null if there is none
  * @param vantages the vantages that probe it; a quorum is a majority of these
  */
-public record NodeTarget(NodeId node, Member member, String incarnation, String url, String zone, List<String> roles,
-        String autoScalingGroup, List<Vantage> vantages, Phase phase) implements Target {
-
+public record NodeTarget(NodeId node, Member member, String incarnation, @Nullable String url, String zone,
+        List<String> roles, @Nullable String autoScalingGroup, List<Vantage> vantages, Phase phase) implements Target {
     /** RETIRING and RETIRED nodes cause no alerts. */
     public enum Phase {
         EXPECTED, RETIRING, RETIRED
@@ -29,14 +30,19 @@ public record NodeTarget(NodeId node, Member member, String incarnation, String 
     }
 
     /** A node with a name of its own. */
-    public NodeTarget(NodeId node, String incarnation, String url, String zone, List<String> roles,
-            String autoScalingGroup, List<Vantage> vantages, Phase phase) {
+    public NodeTarget(NodeId node, String incarnation, @Nullable String url, String zone, List<String> roles,
+            @Nullable String autoScalingGroup, List<Vantage> vantages, Phase phase) {
         this(node, Member.named(node.name()), incarnation, url, zone, roles, autoScalingGroup, vantages, phase);
     }
 
     /** Whether agents probe it. */
     public boolean isWatched() {
-        return !url.isEmpty();
+        return url != null;
+    }
+
+    /** The URL of a node that {@linkplain #isWatched agents probe}. */
+    public String watchedUrl() {
+        return Objects.requireNonNull(url, () -> node + " has no address");
     }
 
     private static boolean isSorted(List<String> roles) {
@@ -84,10 +90,11 @@ public record NodeTarget(NodeId node, Member member, String incarnation, String 
     /** An equal target that shares objects with others, to save memory. */
     public NodeTarget sharing(SharedParts parts) {
         var named = member.name().equals(node.name())
-                ? new Member(member.id(), node.name(), parts.same(member.problem()))
+                ? new Member(member.id(), node.name(), member.problem() == null ? null : parts.same(member.problem()))
                 : member;
         return new NodeTarget(new NodeId(parts.same(node.cluster()), node.name()), named, incarnation, url,
-                parts.same(zone), parts.same(roles), parts.same(autoScalingGroup), parts.same(vantages), phase);
+                parts.same(zone), parts.same(roles), autoScalingGroup == null ? null : parts.same(autoScalingGroup),
+                parts.same(vantages), phase);
     }
 
     public NodeTarget withPhase(Phase next) {

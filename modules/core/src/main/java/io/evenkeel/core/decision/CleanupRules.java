@@ -101,7 +101,7 @@ final class CleanupRules {
         } else if (progress.isPastDeadline(step.now()) && !progress.reportedOverdue()) {
             step.state().put(cleanup.with(progress.overdue()));
             step.report(cleanup, OperationProgress.Status.OVERDUE,
-                    progress.finding().isEmpty() ? "no process has carried it out" : progress.finding());
+                    progress.finding() == null ? "no process has carried it out" : progress.finding());
         }
     }
 

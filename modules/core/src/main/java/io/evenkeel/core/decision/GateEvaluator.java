@@ -95,7 +95,7 @@ final class GateEvaluator {
         }
         step.state().put(fault.judged(verdict, blocking));
         var next = deciding.nextCheckAt();
-        boolean expires = next.isAfter(step.now()) && next.isBefore(Instant.MAX);
+        boolean expires = next != null && next.isAfter(step.now());
         publish(context, verdict, deciding.gate() + ": " + deciding.detail(), answers, null, expires ? next : null);
     }
 

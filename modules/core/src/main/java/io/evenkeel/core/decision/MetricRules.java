@@ -8,6 +8,7 @@ import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.facts.MetricHistory;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -46,9 +47,10 @@ import org.jspecify.annotations.Nullable;
  * otherwise                                                               nothing
  * </pre>
  *
- * @param name id of the cluster that the name of the service leads to; empty if unknown
+ * @param name id of the cluster that the name of the service leads to; null if unknown
  */
-public record MetricRules(Service service, MetricPolicy policy, MetricHistory history, String name, Instant now) {
+public record MetricRules(Service service, MetricPolicy policy, MetricHistory history, @Nullable String name,
+        Instant now) {
     /** What the metric says now. It is silent if its newest value is older than {@code silentAfter}. */
     private enum Signal {
         ZERO,
@@ -91,7 +93,8 @@ public record MetricRules(Service service, MetricPolicy policy, MetricHistory hi
     public record Known(ServiceStatus status, Instant at) {}
 
     /** Empty if the service has no metric, or there is no history because it could not be read. */
-    public static Optional<MetricRules> of(Service service, @Nullable MetricHistory history, String name, Instant now) {
+    public static Optional<MetricRules> of(Service service, @Nullable MetricHistory history, @Nullable String name,
+            Instant now) {
         var policy = service.metric();
         return policy == null || history == null
                 ? Optional.empty()
@@ -245,7 +248,7 @@ public record MetricRules(Service service, MetricPolicy policy, MetricHistory hi
     }
 
     private boolean leadsTo(ClusterId cluster) {
-        return name.equals(cluster.value());
+        return Objects.equals(name, cluster.value());
     }
 
     /** @param from null for something that has never happened, which is never recent */

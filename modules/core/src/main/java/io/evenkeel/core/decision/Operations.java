@@ -116,7 +116,7 @@ final class Operations {
         if (progress.isPastDeadline(step.now())) {
             long seconds = Duration.between(progress.startedAt(), step.now()).toSeconds();
             return Optional.of("timed out after " + seconds + " s: "
-                    + (progress.finding().isEmpty() ? progress.step().text() : progress.finding()));
+                    + (progress.finding() == null ? progress.step().text() : progress.finding()));
         }
         return Gates
                 .onOrders(operation.command(), operation.cause().mandate(), step.state().standingOrders().values(),

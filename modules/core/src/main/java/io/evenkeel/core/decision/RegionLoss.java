@@ -6,6 +6,7 @@ import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -31,10 +32,10 @@ public record RegionLoss(Service service, ClusterId active, List<Vantage> vantag
 
     /** The loss of the Region that the configuration names for the active cluster. */
     public static RegionLoss ofActive(Service service, ClusterId active, List<Vantage> vantages) {
-        String region = service.region(active);
+        String region = Objects.requireNonNull(service.region(active));
         return new RegionLoss(service, active, vantages, region,
                 Stream.of(service.primary(), service.standby())
-                        .filter(cluster -> service.region(cluster).equals(region))
+                        .filter(cluster -> region.equals(service.region(cluster)))
                         .toList());
     }
 

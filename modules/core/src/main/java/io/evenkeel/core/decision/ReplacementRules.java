@@ -16,6 +16,7 @@ import io.evenkeel.core.health.event.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The steps of a replacement.
@@ -43,11 +44,12 @@ final class ReplacementRules {
     }
 
     Replacement start(String id, OperationCause cause, GateContext.NodeAction context) {
-        return start(id, cause, context, Progress.start(OperationStep.MARKING_UNHEALTHY, step.now(), overdueAt()), "");
+        return start(id, cause, context, Progress.start(OperationStep.MARKING_UNHEALTHY, step.now(), overdueAt()),
+                null);
     }
 
     private Replacement start(String id, OperationCause cause, GateContext.NodeAction context, Progress progress,
-            String drainedNodeId) {
+            @Nullable String drainedNodeId) {
         var excused = context.excused();
         var replacement = new Replacement(id, cause, context.command(), progress,
                 context.cluster().dataNodesExpected() - excused.size(), excused, drainedNodeId);
@@ -156,7 +158,7 @@ final class ReplacementRules {
     /** A lifecycle hook may keep a terminating instance alive. Shards must not return to it. */
     private boolean mustStayExcluded(Replacement replacement) {
         var instance = step.state().facts(replacement.cluster()).facts().instance(replacement.command().instanceId());
-        return !replacement.drainedNodeId().isEmpty() && instance.filter(old -> !old.stays()).isPresent();
+        return replacement.drainedNodeId() != null && instance.filter(old -> !old.stays()).isPresent();
     }
 
     private static boolean isAccepted(Replacement replacement) {
@@ -173,12 +175,12 @@ final class ReplacementRules {
             return;
         }
         var progress = replacement.progress().at(observedStep(replacement), replacement.progress().deadline());
-        String failure = progress.step() == OperationStep.LAUNCHING ? launchFailure(replacement) : "";
-        boolean overdue = progress.isPastDeadline(step.now()) || !failure.isEmpty();
+        String failure = progress.step() == OperationStep.LAUNCHING ? launchFailure(replacement) : null;
+        boolean overdue = progress.isPastDeadline(step.now()) || failure != null;
         var next = replacement.with(overdue ? progress.overdue() : progress);
         if (!next.equals(replacement)) {
             step.state().put(next);
-            report(next, failure.isEmpty() ? next.step().text() : "AWS cannot launch a new instance: " + failure);
+            report(next, failure == null ? next.step().text() : "AWS cannot launch a new instance: " + failure);
         }
     }
 
@@ -214,10 +216,10 @@ final class ReplacementRules {
         return joining ? OperationStep.JOINING : OperationStep.LAUNCHING;
     }
 
-    private String launchFailure(Replacement replacement) {
+    private @Nullable String launchFailure(Replacement replacement) {
         var groups = step.state().facts(replacement.cluster()).facts().scalingGroups();
         var group = groups.get(replacement.command().autoScalingGroup());
-        return group == null ? "" : group.launchFailure();
+        return group == null ? null : group.launchFailure();
     }
 
     /**
@@ -245,7 +247,7 @@ final class ReplacementRules {
         } else if (isOrdered(replacement)) {
             step.report(replacement, OperationProgress.Status.GIVEN_UP, "given up. " + reason);
         }
-        if (!replacement.drainedNodeId().isEmpty()) {
+        if (replacement.drainedNodeId() != null) {
             new CleanupRules(step).removeExclusion(replacement);
         }
     }

@@ -67,7 +67,7 @@ final class ServiceRules {
 
     private void start(Service service, ClusterId active, long previousVersion, String reason) {
         publish(new FailoverTransition(service.id(), active, new ServicePhase.Stable(), step.now(),
-                step.nextVersion(previousVersion), previousVersion, "", reason), null);
+                step.nextVersion(previousVersion), previousVersion, null, reason), null);
     }
 
     /** Returns the change that moves traffic. Its epoch fences the requests of earlier switches. */

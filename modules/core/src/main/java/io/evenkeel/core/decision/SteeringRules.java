@@ -62,7 +62,7 @@ final class SteeringRules {
         }
         if (!Gates.isArmed(move)) {
             return new Steering(Mode.DRY_RUN, service.hasFallback(),
-                    service.hasFallback() ? "Evenkeel is in dry run" : "");
+                    service.hasFallback() ? "Evenkeel is in dry run" : null);
         }
         if (active.equals(service.standby()) || !service.hasFallback()) {
             return unlessSilent(Mode.ACTIVE, service);
@@ -101,7 +101,7 @@ final class SteeringRules {
                     : primary.cluster() + " has failed, and Evenkeel is too far behind to act");
         }
         boolean callsFail = fault(service).map(Fault::requests)
-                .filter(requests -> requests.failed() > 0 || requests.delay().requests() > 0)
+                .filter(requests -> requests.failed() > 0 || requests.delay() != null)
                 .isPresent();
         return callsFail ? Optional.of("the failover has not worked") : Optional.empty();
     }
@@ -119,11 +119,11 @@ final class SteeringRules {
     private Steering unlessSilent(Mode mode, Service service) {
         var traffic = step.state().traffic().get(service.id().value());
         boolean silent = traffic == null
-                || MetricRules.of(service, traffic.check().metric(), "", traffic.at().minus(traffic.check().age()))
+                || MetricRules.of(service, traffic.check().metric(), null, traffic.at().minus(traffic.check().age()))
                         .map(MetricRules::isSilent)
                         .orElse(true);
         return service.hasFallback() && silent
                 ? new Steering(mode, true, "the metric UsePrimary has no current value")
-                : new Steering(mode, false, "");
+                : new Steering(mode, false, null);
     }
 }

@@ -15,6 +15,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -104,13 +105,13 @@ final class SwitchRules {
     private void readAgain(Switch move, String finding) {
         var progress = move.progress();
         step.repeat(
-                progress.finding().isEmpty() ? move.with(progress.at(move.step(), step.now().plus(READ_WITHIN))) : move,
+                progress.finding() == null ? move.with(progress.at(move.step(), step.now().plus(READ_WITHIN))) : move,
                 PAUSE, finding);
     }
 
     /** Without a working login, the clean-up would fail too, and page about a block that does not exist. */
     private void forgetBlockThatWasNeverSet(Switch move, ActionOutcome outcome) {
-        boolean firstAttempt = outcome.attempt() == 1 && move.progress().finding().isEmpty();
+        boolean firstAttempt = outcome.attempt() == 1 && move.progress().finding() == null;
         if (move.step() == OperationStep.BLOCKING_WRITES && outcome.status() == Status.REFUSED && firstAttempt) {
             step.state().writeBlocks().removeIf(block -> block.incident().equals(move.cause().incident()));
         }
@@ -186,7 +187,7 @@ final class SwitchRules {
         if (!traffic.check().problems().isEmpty()) {
             return String.join("; ", traffic.check().problems());
         }
-        return traffic.check().name().equals(move.command().to().value())
+        return Objects.equals(traffic.check().name(), move.command().to().value())
                 ? "no search through the name has worked. It needs dns.recordName and a cluster that serves"
                 : "the name still leads to the other cluster. Check its TTL and the resolver";
     }

@@ -15,6 +15,7 @@ import io.evenkeel.core.decision.state.ServiceSituation;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +74,7 @@ final class TrafficChecks {
     }
 
     private void confirm(TrafficCheck check, ClusterId active) {
-        if (check.name().equals(active.value()) && check.searchable()) {
+        if (Objects.equals(check.name(), active.value()) && check.searchable()) {
             switches.complete(check.service(), "clients reach " + active);
         }
     }
@@ -89,7 +90,7 @@ final class TrafficChecks {
     private void reportChangedBack(ServiceSituation known, ClusterSituation failed) {
         var status = known.status();
         var command = new Command.FailOver(status.service(), failed.cluster(), status.active(), status.version());
-        var move = switches.of(status.service()).orElseGet(() -> external(known.incident(), command));
+        var move = switches.of(status.service()).orElseGet(() -> external(incident(known), command));
         if (move.step() != OperationStep.CHANGED_BACK) {
             var next = move.with(move.progress().at(OperationStep.CHANGED_BACK, step.now()).overdue());
             step.state().put(next);
@@ -104,15 +105,21 @@ final class TrafficChecks {
         var status = known.status();
         var metric = service.metric();
         if (metric != null && status.active().equals(service.standby())
-                && check.name().equals(service.primary().value()) && switches.of(service.id()).isEmpty()
+                && Objects.equals(check.name(), service.primary().value()) && switches.of(service.id()).isEmpty()
                 && step.now().isAfter(status.since().plus(metric.followedWithin()))) {
-            var move = external(known.incident(),
+            var move = external(incident(known),
                     new Command.FailOver(service.id(), service.primary(), service.standby(), status.version()));
             var next = move.with(move.progress().at(OperationStep.CHANGED_BACK, step.now()).overdue());
             step.state().put(next);
             step.report(next, OperationProgress.Status.OVERDUE, "the name leads to " + service.primary() + ", although "
                     + service.standby() + " is active. Check that the PRIMARY record follows the metric UsePrimary");
         }
+    }
+
+    /** A service that was first seen on this cluster has no incident yet. */
+    private String incident(ServiceSituation known) {
+        return Objects.requireNonNullElse(known.incident(),
+                new IncidentId(known.status().service().value(), step.now()).toString());
     }
 
     private Switch external(String incident, Command.FailOver command) {

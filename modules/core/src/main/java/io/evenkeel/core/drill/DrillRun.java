@@ -6,21 +6,22 @@ import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a drill. Its process publishes it before each step that matters, and repeats it as a sign of life.
  *
  * @param drill the name of the drill
  * @param by name of the person
- * @param undo the fault whose undo command must still run; empty if there is none. The command itself stays in the
+ * @param undo the fault whose undo command must still run; null if there is none. The command itself stays in the
  *     configuration file, so that a record cannot make a machine run anything else
  * @param startedAt by the clock of the drill's machine
  */
-public record DrillRun(String id, String drill, String by, ServiceId service, Target target, Status status, String undo,
-        Instant startedAt) {
+public record DrillRun(String id, String drill, String by, ServiceId service, Target target, Status status,
+        @Nullable String undo, Instant startedAt) {
 
     public static final Duration REPEATED_EVERY = Duration.ofSeconds(5);
     /** After this silence, its process counts as dead. */
@@ -54,16 +55,17 @@ public record DrillRun(String id, String drill, String by, ServiceId service, Ta
 
     /**
      * @param cluster the active one at the start
-     * @param node its name; like {@code instance} and {@code host}, it is empty unless the scope is NODE
+     * @param node its name; like {@code instance} and {@code host}, it is null unless the scope is NODE
      */
-    public record Target(Scope scope, ClusterId cluster, String node, String instance, String host) {
+    public record Target(Scope scope, ClusterId cluster, @Nullable String node, @Nullable String instance,
+            @Nullable String host) {
 
         /** They become variables of a shell command, and other programs have published them. */
         private static final Pattern HARMLESS = Pattern.compile("([A-Za-z0-9_\\[][A-Za-z0-9_.:\\]-]*)?");
 
         public Target {
-            for (String name : List.of(node, instance, host)) {
-                if (!HARMLESS.matcher(name).matches()) {
+            for (String name : Arrays.asList(node, instance, host)) {
+                if (name != null && !HARMLESS.matcher(name).matches()) {
                     throw new IllegalArgumentException(
                             "a drill needs names of letters, digits, '.', ':', '_' and '-', was "
                                     + CommandLine.quoted(name));
@@ -72,18 +74,18 @@ public record DrillRun(String id, String drill, String by, ServiceId service, Ta
         }
 
         public Target(Scope scope, ClusterId cluster) {
-            this(scope, cluster, "", "", "");
+            this(scope, cluster, null, null, null);
         }
 
         @Override
         public String toString() {
-            return node.isEmpty() ? cluster.value() : cluster + "/" + node;
+            return node == null ? cluster.value() : cluster + "/" + node;
         }
     }
 
     /** Whether something may still be broken because of it. */
     public boolean isOpen() {
-        return status == Status.RUNNING || !undo.isEmpty();
+        return status == Status.RUNNING || undo != null;
     }
 
     /** Moves traffic back to the cluster on which it was before the drill. */
@@ -95,7 +97,7 @@ public record DrillRun(String id, String drill, String by, ServiceId service, Ta
         return new DrillRun(id, drill, by, service, target, next, undo, startedAt);
     }
 
-    public DrillRun withUndo(String fault) {
+    public DrillRun withUndo(@Nullable String fault) {
         return new DrillRun(id, drill, by, service, target, status, fault, startedAt);
     }
 }

@@ -137,7 +137,7 @@ public record ClusterFacts(ClusterId cluster, String agent, SortedMap<FactGroup,
         return scalingGroups.values()
                 .stream()
                 .flatMap(group -> group.instances().entrySet().stream())
-                .filter(entry -> !address.isEmpty() && entry.getValue().address().equals(address))
+                .filter(entry -> !address.isEmpty() && Objects.equals(entry.getValue().address(), address))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }

@@ -5,15 +5,16 @@ import io.evenkeel.core.cluster.ServiceId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the two clusters of a service had of the indices of {@code catchUp} at the same time.
  *
  * @param age time from the first read until the record was sent
  * @param sides the clusters that could be read
- * @param problem why a cluster could not be read; empty if both were
+ * @param problem why a cluster could not be read; null if both were
  */
-public record DataComparison(ServiceId service, Duration age, List<Side> sides, String problem) {
+public record DataComparison(ServiceId service, Duration age, List<Side> sides, @Nullable String problem) {
 
     /** @param followers indices that follow a leader by cross-cluster replication, and so reject writes */
     public record Side(ClusterId cluster, List<IndexData> indices, List<String> followers) {

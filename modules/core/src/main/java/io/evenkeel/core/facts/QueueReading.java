@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param age time from the first read until the record was sent
  * @param backlog null if Kafka could not be read
  * @param needsRestore whether the index has lost writes that its consumer group would not apply again
- * @param problem why it needs a restore, or could not be checked; empty if it is intact
+ * @param problem why it needs a restore, or could not be checked; null if it is intact
  */
 public record QueueReading(ServiceId service, ClusterId cluster, String index, Duration age, @Nullable Backlog backlog,
-        boolean needsRestore, String problem) {
+        boolean needsRestore, @Nullable String problem) {
 
     /**
      * @param writes records that are not applied yet

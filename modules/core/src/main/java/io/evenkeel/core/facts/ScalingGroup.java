@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An Auto Scaling group.
@@ -12,11 +13,11 @@ import java.util.TreeMap;
  * @param desired capacity that it should have
  * @param instances by instance id, in every lifecycle state
  * @param suspended names of suspended processes, as Auto Scaling names them
- * @param instanceRefresh status of a running refresh; empty when there is none
- * @param launchFailure why the newest launch failed, in the words of AWS; empty when it did not
+ * @param instanceRefresh status of a running refresh; null when there is none
+ * @param launchFailure why the newest launch failed, in the words of AWS; null when it did not
  */
 public record ScalingGroup(int desired, SortedMap<String, ScalingInstance> instances, List<String> suspended,
-        String instanceRefresh, String launchFailure) {
+        @Nullable String instanceRefresh, @Nullable String launchFailure) {
 
     public ScalingGroup {
         instances = Collections.unmodifiableSortedMap(new TreeMap<>(instances));
@@ -25,10 +26,10 @@ public record ScalingGroup(int desired, SortedMap<String, ScalingInstance> insta
 
     /** A group that has its desired size: these instances, all in service. */
     public static ScalingGroup complete(Collection<String> instanceIds, List<String> suspended,
-            String instanceRefresh) {
+            @Nullable String instanceRefresh) {
         var instances = new TreeMap<String, ScalingInstance>();
         instanceIds.forEach(id -> instances.put(id, ScalingInstance.inService("")));
-        return new ScalingGroup(instances.size(), instances, suspended, instanceRefresh, "");
+        return new ScalingGroup(instances.size(), instances, suspended, instanceRefresh, null);
     }
 
     /** The same group with this instance and another desired capacity. */
@@ -38,7 +39,7 @@ public record ScalingGroup(int desired, SortedMap<String, ScalingInstance> insta
         return new ScalingGroup(nextDesired, next, suspended, instanceRefresh, launchFailure);
     }
 
-    public ScalingGroup withLaunchFailure(String reason) {
+    public ScalingGroup withLaunchFailure(@Nullable String reason) {
         return new ScalingGroup(desired, instances, suspended, instanceRefresh, reason);
     }
 

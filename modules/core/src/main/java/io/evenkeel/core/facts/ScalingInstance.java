@@ -1,5 +1,7 @@
 package io.evenkeel.core.facts;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * An instance of an Auto Scaling group.
  *
@@ -7,10 +9,10 @@ package io.evenkeel.core.facts;
  * @param healthy false once Auto Scaling is about to replace it
  * @param weight how much it counts towards the desired capacity, 1 unless the group has weights
  * @param machine state of the machine according to EC2
- * @param address its private address; empty while EC2 could not be read
+ * @param address its private address; null while EC2 could not be read
  */
 public record ScalingInstance(String zone, String lifecycleState, boolean healthy, int weight, Machine machine,
-        String address) {
+        @Nullable String address) {
 
     private static final String IN_SERVICE = "InService";
 
@@ -33,7 +35,7 @@ public record ScalingInstance(String zone, String lifecycleState, boolean health
 
     /** A healthy instance of weight 1 whose machine runs. */
     public static ScalingInstance inService(String zone) {
-        return new ScalingInstance(zone, IN_SERVICE, true, 1, Machine.RUNNING, "");
+        return new ScalingInstance(zone, IN_SERVICE, true, 1, Machine.RUNNING, null);
     }
 
     /** The same instance in another lifecycle state. */

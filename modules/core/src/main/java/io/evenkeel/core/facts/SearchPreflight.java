@@ -2,18 +2,19 @@ package io.evenkeel.core.facts;
 
 import io.evenkeel.core.probe.ClusterView;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether a cluster serves searches, right before traffic moves from it or to it.
  *
  * @param view result of a cluster probe; empty when the cluster could not be probed
  * @param dataNodesDead whether the cluster has data nodes, and none of them responds
- * @param trouble one line that says why it could not be probed; empty when it was
+ * @param trouble one line that says why it could not be probed; null when it was
  */
-public record SearchPreflight(Optional<ClusterView> view, boolean dataNodesDead, String trouble) {
+public record SearchPreflight(Optional<ClusterView> view, boolean dataNodesDead, @Nullable String trouble) {
 
     /** Nothing is known about its data nodes. */
-    public SearchPreflight(Optional<ClusterView> view, String trouble) {
+    public SearchPreflight(Optional<ClusterView> view, @Nullable String trouble) {
         this(view, false, trouble);
     }
 }

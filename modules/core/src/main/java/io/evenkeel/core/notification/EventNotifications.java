@@ -20,7 +20,7 @@ final class EventNotifications {
     static Notification of(Alert alert, List<String> channels) {
         return new Notification(Notification.EVENTS + alert.key(), alert.sequence(), Kind.EVENT, alert.severity(),
                 channels, alert.labels(), alert.title(), List.of(alert), alert.fires() ? 1 : 0, alert.fires() ? 0 : 1,
-                "", List.of(), alert.since(), alert.at());
+                null, List.of(), alert.since(), alert.at());
     }
 
     /** @param outcome one that ends its action; all that is known of it stands in the labels */
@@ -28,7 +28,7 @@ final class EventNotifications {
         var request = outcome.request();
         return new Notification(Notification.EVENTS + request.id(), outcome.attempt(), Kind.EVENT,
                 outcome.status().isEffective() ? Severity.INFO : Severity.WARN, channels, labels(outcome),
-                Alert.fittingTitle(outcome.status() + ": " + request.command().describe()), List.of(), 0, 0, "",
+                Alert.fittingTitle(outcome.status() + ": " + request.command().describe()), List.of(), 0, 0, null,
                 List.of(), request.issuedAt(), now);
     }
 

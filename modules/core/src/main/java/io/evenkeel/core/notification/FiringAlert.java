@@ -6,13 +6,14 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An alert that fires now.
  *
- * @param suppressed why it is not sent, in one line; empty if it is sent
+ * @param suppressed why it is not sent, in one line; null if it is sent
  */
-public record FiringAlert(Alert alert, String suppressed) {
+public record FiringAlert(Alert alert, @Nullable String suppressed) {
 
     /**
      * Lists the alerts that fire. Suppressed alerts come last. In both groups, the most urgent comes first.
@@ -26,8 +27,8 @@ public record FiringAlert(Alert alert, String suppressed) {
         return alerts.stream()
                 .filter(Alert::fires)
                 .sorted(Alert.MOST_URGENT_FIRST)
-                .map(alert -> new FiringAlert(alert, suppression.reason(policy.withServices(alert)).orElse("")))
-                .sorted(Comparator.comparing(each -> !each.suppressed().isEmpty()))
+                .map(alert -> new FiringAlert(alert, suppression.reason(policy.withServices(alert)).orElse(null)))
+                .sorted(Comparator.comparing(each -> each.suppressed() != null))
                 .toList();
     }
 }

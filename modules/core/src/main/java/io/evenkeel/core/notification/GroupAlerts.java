@@ -8,8 +8,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +26,7 @@ record GroupAlerts(AlertGroup group, List<Alert> active, List<Alert> resolved, L
         var resolved = new ArrayList<Alert>();
         var neverSent = new ArrayList<Alert>();
         int sentFiring = 0;
-        for (var key : group.members().keySet()) {
+        for (var key : group.members()) {
             var alert = state.alerts().get(key);
             if (alert == null) {
                 continue;
@@ -76,23 +74,11 @@ record GroupAlerts(AlertGroup group, List<Alert> active, List<Alert> resolved, L
 
     /** Whether the operator should do something else than the last notification said. */
     boolean isNews(Alert alert) {
-        if (alert.severity().compareTo(group.last().severity()) < 0) {
+        if (alert.severity().compareTo(group.severity()) < 0) {
             return true;
         }
-        return (alert.severity() == Severity.PAGE && !group.hasPaged(alert.key())) || (!alert.command().isEmpty()
-                && !group.members().getOrDefault(alert.key(), "").endsWith(advice(alert)));
-    }
-
-    private static String advice(Alert alert) {
-        return alert.title() + "\n" + alert.command();
-    }
-
-    /** The members of the group once this is sent. */
-    SortedMap<String, String> sent() {
-        var next = new TreeMap<>(group.members());
-        active.forEach(alert -> next.put(alert.key(), alert.severity() + "\n" + advice(alert)));
-        resolved.forEach(alert -> next.remove(alert.key()));
-        return next;
+        return (alert.severity() == Severity.PAGE && !group.hasPaged(alert.key()))
+                || (alert.command() != null && !group.hasAdvised(alert));
     }
 
     List<Alert> shown() {

@@ -3,6 +3,7 @@ package io.evenkeel.core.notification;
 import io.evenkeel.core.alert.Alert;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
@@ -80,7 +81,12 @@ public record Matcher(String label, Operator operator, String value, Pattern pat
     }
 
     public boolean matches(Alert alert) {
-        boolean same = pattern.matcher(alert.label(label)).matches();
+        return matches(alert::label);
+    }
+
+    /** @param labels the value of each label; empty for one that is not set, as in Prometheus */
+    boolean matches(UnaryOperator<String> labels) {
+        boolean same = pattern.matcher(labels.apply(label)).matches();
         return switch (operator) {
             case EQUAL, LIKE -> same;
             case NOT_EQUAL, NOT_LIKE -> !same;

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message for operators or their tools, and the channels that send it. A repeat of incident and sequence is the same
@@ -21,14 +22,14 @@ import java.util.TreeMap;
  * @param alerts at most {@value #MAX_ALERTS}, firing before resolved, the most urgent first
  * @param firing number of alerts that fire, also those that {@code alerts} leaves out
  * @param resolved number of alerts that were sent before and are resolved, also those left out
- * @param acknowledgedBy empty if no person has acknowledged it
+ * @param acknowledgedBy null if no person has acknowledged it
  * @param links to runbooks and dashboards, as the configuration says
  * @param since when the oldest problem began
  * @param at append time of the record that caused it
  */
 public record Notification(String incident, int sequence, int page, Kind kind, Alert.Severity severity,
         List<String> channels, SortedMap<String, String> labels, String title, List<Alert> alerts, int firing,
-        int resolved, String acknowledgedBy, List<Link> links, Instant since, Instant at) {
+        int resolved, @Nullable String acknowledgedBy, List<Link> links, Instant since, Instant at) {
 
     /** The incident of all heartbeats. */
     public static final String HEARTBEATS = "heartbeat";
@@ -74,7 +75,7 @@ public record Notification(String incident, int sequence, int page, Kind kind, A
     /** Of an incident that has not become worse. */
     public Notification(String incident, int sequence, Kind kind, Alert.Severity severity, List<String> channels,
             SortedMap<String, String> labels, String title, List<Alert> alerts, int firing, int resolved,
-            String acknowledgedBy, List<Link> links, Instant since, Instant at) {
+            @Nullable String acknowledgedBy, List<Link> links, Instant since, Instant at) {
         this(incident, sequence, 1, kind, severity, channels, labels, title, alerts, firing, resolved, acknowledgedBy,
                 links, since, at);
     }

@@ -10,10 +10,12 @@ import io.evenkeel.core.notification.Notification.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,7 +38,7 @@ public record NotificationPolicy(List<Route> routes, Route defaultRoute, Optiona
 
         Notification notification(int sequence, Instant now) {
             return new Notification(Notification.HEARTBEATS, sequence, Kind.HEARTBEAT, Alert.Severity.INFO, channels,
-                    new TreeMap<>(), "Evenkeel is running", List.of(), 0, 0, "", List.of(), now, now);
+                    new TreeMap<>(), "Evenkeel is running", List.of(), 0, 0, null, List.of(), now, now);
         }
     }
 
@@ -59,7 +61,11 @@ public record NotificationPolicy(List<Route> routes, Route defaultRoute, Optiona
     }
 
     Route routeOf(Alert alert) {
-        return routes.stream().filter(route -> route.matches(alert)).findFirst().orElse(defaultRoute);
+        return routeOf(alert::label);
+    }
+
+    private Route routeOf(UnaryOperator<String> labels) {
+        return routes.stream().filter(route -> route.matches(labels)).findFirst().orElse(defaultRoute);
     }
 
     /** Groups of a route that was removed from the configuration end on the default route. */
@@ -89,20 +95,24 @@ public record NotificationPolicy(List<Route> routes, Route defaultRoute, Optiona
                 .toList();
         var found = new TreeSet<String>();
         for (String cluster : clusters.isEmpty() ? List.of("") : clusters) {
-            var page = withServices(Alert.example(AlertName.CLUSTER_FAILED, Alert.Severity.PAGE, cluster));
-            found.addAll(routeOf(page).channels());
+            var page = Map.of(Labels.NAME, AlertName.CLUSTER_FAILED.label(), Labels.SEVERITY,
+                    Alert.Severity.PAGE.label(), Labels.CLUSTER, cluster, Labels.SERVICE, servicesOf(cluster));
+            found.addAll(routeOf(label -> page.getOrDefault(label, "")).channels());
         }
         return found;
     }
 
     /** Adds the services of its cluster. */
     public Alert withServices(Alert alert) {
-        String cluster = alert.label(Labels.CLUSTER);
-        String using = services.stream()
+        String using = servicesOf(alert.label(Labels.CLUSTER));
+        return using.isEmpty() ? alert : alert.withLabel(Labels.SERVICE, using);
+    }
+
+    private String servicesOf(String cluster) {
+        return services.stream()
                 .filter(service -> service.primary().value().equals(cluster)
                         || service.standby().value().equals(cluster))
                 .map(service -> service.id().value())
                 .collect(Collectors.joining(","));
-        return using.isEmpty() ? alert : alert.withLabel(Labels.SERVICE, using);
     }
 }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -126,7 +127,7 @@ public final class NotificationRules {
         }
         var suppression = suppression();
         for (var group : state.groups().values()) {
-            if ((group.incident().equals(incident) || group.has(incident)) && !group.isAcknowledged()) {
+            if ((incident.equals(group.incident()) || group.has(incident)) && !group.isAcknowledged()) {
                 var acknowledged = group.acknowledged(order.by());
                 state.put(acknowledged);
                 if (group.isNotified()) {
@@ -157,8 +158,7 @@ public final class NotificationRules {
         }
         if (alert.fires()) {
             var group = join(alert);
-            if (AlertName.isUrgent(alert)
-                    && (!group.hasPaged(alert.key()) || group.last().severity() != Severity.PAGE)) {
+            if (AlertName.isUrgent(alert) && (!group.hasPaged(alert.key()) || group.severity() != Severity.PAGE)) {
                 evaluate(group, suppression());
             }
         }
@@ -234,9 +234,10 @@ public final class NotificationRules {
                 .values()
                 .stream()
                 .anyMatch(alert -> alert.fires() && AlertName.isBlindness(alert));
-        if (!isBlind && !now.isBefore(last.at().plus(heartbeat.every()))) {
-            state.put(new SentHeartbeat(last.sequence() + 1, now));
-            notifications.add(heartbeat.notification(last.sequence() + 1, now));
+        if (!isBlind && (last == null || !now.isBefore(last.at().plus(heartbeat.every())))) {
+            int sequence = last == null ? 1 : last.sequence() + 1;
+            state.put(new SentHeartbeat(sequence, now));
+            notifications.add(heartbeat.notification(sequence, now));
         }
     }
 
@@ -256,7 +257,7 @@ public final class NotificationRules {
     }
 
     private void evaluateNotified(AlertGroup group, GroupAlerts alerts) {
-        var last = group.last();
+        var last = Objects.requireNonNull(group.last());
         var pace = policy.routeOf(group).pace();
         var reminder = !group.isAcknowledged() && alerts.severity() == Severity.PAGE ? pace.remind() : pace.repeat();
         var news = alerts.due(state.explained(), pace.groupWait(), now).stream().filter(alerts::isNews).toList();
@@ -271,7 +272,7 @@ public final class NotificationRules {
 
     private static boolean isWorse(AlertGroup group, Alert alert) {
         boolean isNewPage = alert.severity() == Severity.PAGE && !group.hasPaged(alert.key());
-        return alert.severity().compareTo(group.last().severity()) < 0
+        return alert.severity().compareTo(group.severity()) < 0
                 || (isNewPage && (group.isAcknowledged() || AlertName.isUrgent(alert)));
     }
 
@@ -295,20 +296,21 @@ public final class NotificationRules {
     }
 
     private boolean isUsed(String incident) {
-        return state.groups().rows().values().stream().anyMatch(group -> group.incident().equals(incident));
+        return state.groups().rows().values().stream().anyMatch(group -> Objects.equals(group.incident(), incident));
     }
 
     private void send(Kind kind, GroupAlerts alerts) {
         var group = alerts.group();
-        var severity = alerts.active().isEmpty() ? group.last().severity() : alerts.severity();
-        var next = group.notified(alerts.sent(), severity, now);
+        var severity = alerts.active().isEmpty() ? group.severity() : alerts.severity();
+        var next = group.notified(alerts.active(), alerts.resolved(), severity, now);
+        var last = Objects.requireNonNull(next.last());
         state.put(next);
         var channels = alerts.active().stream().anyMatch(AlertName::isBlindness)
                 ? policy.allChannels()
                 : policy.routeOf(group).channels();
         if (!channels.isEmpty()) {
-            notifications.add(new Notification(next.incident(), next.last().sequence(), next.last().worsened() + 1,
-                    kind, severity, channels, next.labels(), alerts.title(), alerts.shown(), alerts.active().size(),
+            notifications.add(new Notification(next.name(), last.sequence(), last.worsened() + 1, kind, severity,
+                    channels, next.labels(), alerts.title(), alerts.shown(), alerts.active().size(),
                     alerts.resolved().size(), next.acknowledgedBy(), links(alerts), alerts.since(now), now));
         }
         alerts.resolved()
@@ -326,7 +328,7 @@ public final class NotificationRules {
                 .findFirst()
                 .ifPresent(alert -> Labels.ALL.forEach(label -> values.put(label, alert.label(label))));
         values.putAll(alerts.group().labels());
-        values.put(LinkTemplate.INCIDENT, alerts.group().incident());
+        values.put(LinkTemplate.INCIDENT, alerts.group().name());
         return policy.links().stream().map(template -> template.of(values)).flatMap(Optional::stream).toList();
     }
 }

@@ -7,6 +7,7 @@ import io.evenkeel.core.state.Tables;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Everything that {@link NotificationRules} remember. */
 public final class NotificationState {
@@ -47,8 +48,9 @@ public final class NotificationState {
     public Map<String, String> acknowledgements() {
         var names = new TreeMap<String, String>();
         for (var group : groups.values()) {
-            if (group.isAcknowledged()) {
-                group.members().keySet().forEach(alert -> names.put(alert, group.acknowledgedBy()));
+            String by = group.acknowledgedBy();
+            if (by != null) {
+                group.members().forEach(alert -> names.put(alert, by));
             }
         }
         return names;
@@ -63,9 +65,10 @@ public final class NotificationState {
         return silences;
     }
 
+    /** Null before the first one. */
+    @Nullable
     SentHeartbeat lastHeartbeat() {
-        var last = heartbeats.get(LAST);
-        return last == null ? new SentHeartbeat(0, Instant.EPOCH) : last;
+        return heartbeats.get(LAST);
     }
 
     void put(SentHeartbeat heartbeat) {

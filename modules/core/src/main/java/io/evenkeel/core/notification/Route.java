@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Where alerts are sent, and how often. Values that the configuration leaves out are those of the default route, so
@@ -36,8 +37,8 @@ public record Route(String path, List<Matcher> matchers, List<String> channels, 
         groupBy = List.copyOf(groupBy);
     }
 
-    boolean matches(Alert alert) {
-        return matchers.stream().allMatch(matcher -> matcher.matches(alert));
+    boolean matches(UnaryOperator<String> labels) {
+        return matchers.stream().allMatch(matcher -> matcher.matches(labels));
     }
 
     /** The {@code groupBy} labels of an alert, in their order; empty if it has none. */

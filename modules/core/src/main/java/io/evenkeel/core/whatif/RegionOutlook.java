@@ -6,6 +6,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.whatif.Timeline.Outlook;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +30,8 @@ record RegionOutlook(List<RegionLoss> losses) {
     private static RegionLoss lossOf(Service service, String region, DecisionState state, AssumedLoss loss) {
         var active = state.activeOrPrimary(service);
         var lost = Stream.of(service.primary(), service.standby())
-                .filter(cluster -> service.region(cluster).equals(region) || loss.takesAll(state.cluster(cluster)))
+                .filter(cluster -> Objects.equals(service.region(cluster), region)
+                        || loss.takesAll(state.cluster(cluster)))
                 .toList();
         return new RegionLoss(service, active, state.cluster(active).expectedVantages(), region, lost);
     }
@@ -60,7 +62,7 @@ record RegionOutlook(List<RegionLoss> losses) {
             case ROUTE_53_FAILS_OVER -> pinned && loss.canLatch() ? simulated : outlook(loss);
             case OUTAGE -> simulated.wouldAct() ? outlook(loss) : simulated.but(loss.verdict().reason());
         };
-        return loss.service().placement().pipeline().isEmpty()
+        return loss.service().placement().pipeline() == null
                 ? outlook.but("Kafka and run are assumed to survive, because kafka.region is not set")
                 : outlook;
     }
@@ -72,6 +74,6 @@ record RegionOutlook(List<RegionLoss> losses) {
             case EVENKEEL_FAILS_OVER, ROUTE_53_FAILS_OVER -> "failover";
             case OUTAGE -> "be down";
         };
-        return new Outlook(loss.service().id().value(), would, "", null, verdict.reason());
+        return new Outlook(loss.service().id().value(), would, null, null, verdict.reason());
     }
 }

@@ -39,19 +39,20 @@ public record Timeline(AssumedLoss loss, Instant from, Duration horizon, List<Ev
      * @param subject cluster id, service id, {@code cluster/node}, or another subject of a decision
      * @param would {@code replace}, {@code failover}, {@code freeze}, {@code be down} or {@code nothing}; for a cluster
      *     its state, such as {@code be FAILED} or {@code stay HEALTHY}
-     * @param verdict the verdict or status of the newest decision; empty if there is none
+     * @param verdict the verdict or status of the newest decision; null if there is none
      * @param after time since the loss until this happens, or until time alone may change it; null if neither is known
-     * @param stoppedBy the deciding gate and what it found, or the state that causes no action; empty if nothing stops
+     * @param stoppedBy the deciding gate and what it found, or the state that causes no action; null if nothing stops
      *     it
      */
-    public record Outlook(String subject, String would, String verdict, @Nullable Duration after, String stoppedBy) {
+    public record Outlook(String subject, String would, @Nullable String verdict, @Nullable Duration after,
+            @Nullable String stoppedBy) {
 
         boolean wouldAct() {
-            return verdict.equals(Verdict.ACT.name()) || verdict.equals(Verdict.DRY_RUN.name());
+            return Verdict.ACT.name().equals(verdict) || Verdict.DRY_RUN.name().equals(verdict);
         }
 
         Outlook but(String more) {
-            return new Outlook(subject, would, verdict, after, stoppedBy.isEmpty() ? more : stoppedBy + "; " + more);
+            return new Outlook(subject, would, verdict, after, stoppedBy == null ? more : stoppedBy + "; " + more);
         }
     }
 }

@@ -84,7 +84,7 @@ final class TimelineSummary {
                 .filter(last -> last.decision().subject().equals(id))
                 .min(Comparator.comparing(last -> rank(last.decision())));
         if (most.isEmpty()) {
-            return new Outlook(id, "nothing", "", null, "the active cluster " + active + " is " + stateOf(active));
+            return new Outlook(id, "nothing", null, null, "the active cluster " + active + " is " + stateOf(active));
         }
         var outlook = outlook(most.get());
         String standby = service.standby().value();
@@ -120,8 +120,8 @@ final class TimelineSummary {
     private Outlook cluster(String id) {
         var move = moved.get(id);
         return move == null
-                ? new Outlook(id, "stay " + stateOf(id), "", null, "")
-                : new Outlook(id, "be " + stateOf(id), "", move.after(), move.reason());
+                ? new Outlook(id, "stay " + stateOf(id), null, null, null)
+                : new Outlook(id, "be " + stateOf(id), null, move.after(), move.reason());
     }
 
     private Outlook outlook(Decided last) {
@@ -133,7 +133,7 @@ final class TimelineSummary {
         };
         boolean passes = decision instanceof ActionVerdict verdict && verdict.verdict() == Verdict.ACT;
         return new Outlook(decision.subject(), decision.label(), decision.result(), after,
-                passes ? "" : decision.reason());
+                passes ? null : decision.reason());
     }
 
     private @Nullable Duration nextCheck(ActionVerdict verdict) {
@@ -143,12 +143,12 @@ final class TimelineSummary {
     /** Decided before the loss, and not changed by it. */
     private static Outlook asBefore(Fault fault) {
         return new Outlook(fault.subject(), fault.action().label(), fault.judgement().verdict().name(), null,
-                fault.judgement().blocks().isEmpty() ? "" : "as before");
+                fault.judgement().blocks().isEmpty() ? null : "as before");
     }
 
     private Outlook nothing(String node) {
         var move = moved.get(node);
-        return new Outlook(node, "nothing", "", null,
+        return new Outlook(node, "nothing", null, null,
                 move == null ? "its state does not change" : "it is " + move.to() + ": " + move.reason());
     }
 }

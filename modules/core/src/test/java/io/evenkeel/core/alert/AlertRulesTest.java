@@ -366,7 +366,7 @@ class AlertRulesTest {
     }
 
     private void delivered(Delivery.Outcome outcome) {
-        apply(new AlertInput.Delivered(new Delivery("i", 1, "pager", "chat", outcome, 1, "", "503", T0)));
+        apply(new AlertInput.Delivered(new Delivery("i", 1, "pager", "chat", outcome, 1, null, "503", T0)));
     }
 
     @Test
@@ -436,7 +436,7 @@ class AlertRulesTest {
     void aNodeThatWasNotWatchedAndLeavesItsClusterIsReported() {
         for (var to : List.of(NodeState.UNKNOWN, NodeState.RETIRED)) {
             var usual = DecisionWorld.transition("d1", NodeState.JOINING, to, T0, version++);
-            var target = new NodeTarget(usual.node(), "i-1", "", "z1", List.of("data"), "", List.of(),
+            var target = new NodeTarget(usual.node(), "i-1", null, "z1", List.of("data"), null, List.of(),
                     NodeTarget.Phase.EXPECTED);
             apply(new AlertInput.Shared(new DecisionInput.NodeChanged(new NodeTransition(target, usual.from(), to, T0,
                     usual.version(), 0, T0, usual.cause(), "because", List.of(), List.of(), "r1"))));

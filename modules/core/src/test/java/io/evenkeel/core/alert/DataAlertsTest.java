@@ -63,7 +63,7 @@ class DataAlertsTest {
         service = new Service(SEARCH.id(), PRIMARY, STANDBY).with(List.of(new WriteQueue("products", CatchUp.MAX_LAG)));
         for (int round = 0; round < 20; round++) {
             apply(new DecisionInput.QueueRead(new QueueReading(SEARCH.id(), STANDBY, "products", Duration.ZERO,
-                    new QueueReading.Backlog(7, T0, 0), false, "")));
+                    new QueueReading.Backlog(7, T0, 0), false, null)));
             tickFor(10);
         }
         assertThat(named(AlertName.STANDBY_BEHIND)).extracting(Alert::title)
@@ -119,7 +119,7 @@ class DataAlertsTest {
 
     private void compareForAMinute(int onPrimary, int onStandby, @Nullable Instant onlyOnPrimary) {
         var sides = List.of(side(PRIMARY, onPrimary, onlyOnPrimary), side(STANDBY, onStandby, null));
-        apply(new DecisionInput.DataCompared(new DataComparison(SEARCH.id(), Duration.ZERO, sides, ""), now));
+        apply(new DecisionInput.DataCompared(new DataComparison(SEARCH.id(), Duration.ZERO, sides, null), now));
         tickFor(60);
     }
 

@@ -64,7 +64,7 @@ class DrillAlertsTest {
         apply(new AlertInput.Drilled(RUN));
         dies("d1");
 
-        apply(new AlertInput.Drilled(RUN.withUndo("").withStatus(DrillRun.Status.ABORTED)));
+        apply(new AlertInput.Drilled(RUN.withUndo(null).withStatus(DrillRun.Status.ABORTED)));
 
         assertThat(alerts).extracting(Alert::hasDrill).containsExactly(true, false);
         assertThat(alerts).extracting(Alert::key).containsOnly(alerts.getFirst().key());
@@ -80,7 +80,7 @@ class DrillAlertsTest {
 
         tickAfter(Duration.ofSeconds(5));
         tickAfter(Duration.ofSeconds(5));
-        apply(new AlertInput.Drilled(RUN.withUndo("").withStatus(DrillRun.Status.ABORTED)));
+        apply(new AlertInput.Drilled(RUN.withUndo(null).withStatus(DrillRun.Status.ABORTED)));
 
         assertThat(alerts).extracting(Alert::status).containsExactly(Alert.Status.FIRING, Alert.Status.RESOLVED);
         assertThat(alerts.getFirst().severity()).isEqualTo(Alert.Severity.PAGE);
@@ -127,7 +127,7 @@ class DrillAlertsTest {
     @ParameterizedTest
     @ValueSource(strings = {"a b", "$(reboot)", "-rf", "a;b", "a\nb"})
     void aNameThatCouldChangeAShellCommandIsRefused(String name) {
-        assertThatThrownBy(() -> new DrillRun.Target(DrillRun.Scope.NODE, DecisionWorld.PRIMARY, name, "", ""))
+        assertThatThrownBy(() -> new DrillRun.Target(DrillRun.Scope.NODE, DecisionWorld.PRIMARY, name, null, null))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 }

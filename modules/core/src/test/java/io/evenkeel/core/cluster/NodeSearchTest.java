@@ -15,8 +15,8 @@ class NodeSearchTest {
             List.of(node("data_1", "a1", "data 1"), node("es-b2", "b2", "es"), node("es-c3", "c3", "es"));
 
     private static NodeTarget node(String name, String id, String nodeName) {
-        return new NodeTarget(new NodeId(CLUSTER, name), new Member(id, nodeName, ""), "i-" + id, "http://es", "z1",
-                List.of("data"), "", List.of(), NodeTarget.Phase.EXPECTED);
+        return new NodeTarget(new NodeId(CLUSTER, name), new Member(id, nodeName, null), "i-" + id, "http://es", "z1",
+                List.of("data"), null, List.of(), NodeTarget.Phase.EXPECTED);
     }
 
     @ParameterizedTest

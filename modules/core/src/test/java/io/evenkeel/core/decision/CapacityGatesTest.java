@@ -44,7 +44,7 @@ class CapacityGatesTest {
     private static final Duration ACT_AFTER = Duration.ofMinutes(5);
 
     private final DecisionWorld world = new DecisionWorld(policy());
-    private ScalingGroup group = ScalingGroup.complete(List.of("i-d1", "i-d2", "i-d3"), List.of(), "");
+    private ScalingGroup group = ScalingGroup.complete(List.of("i-d1", "i-d2", "i-d3"), List.of(), null);
     private Copies copies = new Copies(new TreeMap<>());
     private final Map<String, String> members = new TreeMap<>(Map.of("d2", "i-d2", "d3", "i-d3"));
 
@@ -193,7 +193,7 @@ class CapacityGatesTest {
     @ParameterizedTest
     @EnumSource(Machine.class)
     void aRebootKeepsItsDiskAndALostMachineIsReplacedAfterAMinute(Machine machine) {
-        group = group.with("i-d1", new ScalingInstance("z1", "InService", true, 1, machine, ""), 3);
+        group = group.with("i-d1", new ScalingInstance("z1", "InService", true, 1, machine, null), 3);
         world.node("d1", NodeState.DOWN);
         after(Duration.ofSeconds(59));
         assertThat(world.requests).isEmpty();
@@ -224,7 +224,7 @@ class CapacityGatesTest {
         dead("d1");
         world.outcome(world.requests.getFirst(), Status.SUCCEEDED);
         world.node("d1", NodeState.RETIRED);
-        group = ScalingGroup.complete(List.of("i-d2", "i-d3"), List.of(), "");
+        group = ScalingGroup.complete(List.of("i-d2", "i-d3"), List.of(), null);
         after(Duration.ofHours(1));
         copies = new Copies(new TreeMap<>());
         members.remove("d3");
@@ -236,7 +236,7 @@ class CapacityGatesTest {
         dead("d1");
         world.outcome(world.requests.getFirst(), Status.SUCCEEDED);
         world.node("d1", NodeState.RETIRED);
-        group = ScalingGroup.complete(List.of("i-d2", "i-d3", "i-d4"), List.of(), "");
+        group = ScalingGroup.complete(List.of("i-d2", "i-d3", "i-d4"), List.of(), null);
         after(Duration.ofHours(1));
         members.remove("d3");
         assertThat(dead("d3").decidedBy()).contains(GateName.IN_FLIGHT);

@@ -42,7 +42,7 @@ class DataGatesTest {
 
     private DecisionWorld compareAt(Instant at, Side... sides) {
         return world.apply(
-                new DecisionInput.DataCompared(new DataComparison(SERVICE, Duration.ZERO, List.of(sides), ""), at));
+                new DecisionInput.DataCompared(new DataComparison(SERVICE, Duration.ZERO, List.of(sides), null), at));
     }
 
     private void failPrimary() {

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class DecisionRulesTest {
@@ -126,14 +127,14 @@ class DecisionRulesTest {
         assertThat(world.progress().status()).isEqualTo(OperationProgress.Status.OVERDUE);
         assertThat(world.progress().reason())
                 .startsWith("AWS cannot launch a new instance: no capacity in us-east-1a.");
-        launches("");
+        launches(null);
         assertThat(world.progress().status()).isEqualTo(OperationProgress.Status.IN_PROGRESS);
     }
 
-    private void launches(String failure) {
+    private void launches(@Nullable String failure) {
         var none = ClusterFacts.none(PRIMARY);
-        var one = ScalingGroup.complete(List.of("i-d2"), List.of(), "");
-        var group = new ScalingGroup(2, one.instances(), List.of(), "", failure);
+        var one = ScalingGroup.complete(List.of("i-d2"), List.of(), null);
+        var group = new ScalingGroup(2, one.instances(), List.of(), null, failure);
         world.apply(new DecisionInput.FactsRead(new ClusterFacts(PRIMARY, "agent",
                 new TreeMap<>(Map.of(FactGroup.SCALING, Duration.ZERO)), none.membership(), none.copies(),
                 none.allocation(), none.shutdowns(), none.disks(), new TreeMap<>(Map.of("data-group", group))),

@@ -136,7 +136,7 @@ public final class DecisionWorld {
         boolean master = node.name().startsWith("m");
         var roles = master ? List.of("master") : List.of("data", "ingest");
         var target = new NodeTarget(node, instance(node), "http://127.0.0.1:9200", zone, roles,
-                master ? "" : "data-group", List.of(), NodeTarget.Phase.EXPECTED);
+                master ? null : "data-group", List.of(), NodeTarget.Phase.EXPECTED);
         var cause = new Cause(List.of(FailureReason.CONNECT_REFUSED), true, Consequence.REPLACE);
         return new NodeTransition(target, from, to, at, version, version - 1, at, cause, "because", VOTES, List.of(),
                 "r1");

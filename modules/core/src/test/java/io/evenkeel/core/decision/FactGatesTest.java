@@ -44,7 +44,7 @@ class FactGatesTest {
                 new TreeMap<>(),
                 new TreeMap<>(Map.of("d1", new NodeDisk(5L << 30, 0), "d2", new NodeDisk(1, 6L << 30))),
                 new TreeMap<>(Map.of("data-group",
-                        ScalingGroup.complete(List.of("i-d1", "i-d2"), List.of("AZRebalance"), ""))));
+                        ScalingGroup.complete(List.of("i-d1", "i-d2"), List.of("AZRebalance"), null))));
     }
 
     private static DecisionWorld worldWith(FactUse use, ClusterFacts facts) {
@@ -134,8 +134,8 @@ class FactGatesTest {
                                 f.scalingGroups())),
                 new Bad("foreign-operation",
                         f -> with(f, ScalingGroup.complete(List.of("i-d1", "i-d2"), List.of(), "InProgress"))),
-                new Bad("foreign-operation",
-                        f -> with(f, ScalingGroup.complete(List.of("i-d1", "i-d2"), List.of("ReplaceUnhealthy"), ""))));
+                new Bad("foreign-operation", f -> with(f,
+                        ScalingGroup.complete(List.of("i-d1", "i-d2"), List.of("ReplaceUnhealthy"), null))));
     }
 
     private static ClusterFacts with(ClusterFacts f, Membership membership) {

@@ -160,7 +160,7 @@ class GatesHistoryTest {
                 new TreeMap<>(Map.of("data-group",
                         ScalingGroup.complete(IntStream.range(0, 10)
                                 .mapToObj(number -> DecisionWorld.instance(new NodeId(cluster, "n" + number)))
-                                .toList(), List.of(), ""))));
+                                .toList(), List.of(), null))));
         var at = world.now.minus(ages.getOrDefault(FactGroup.COPIES, Duration.ofDays(1)));
         if (!at.isBefore(factsAt.getOrDefault(cluster, Instant.EPOCH)) && !ages.isEmpty()) {
             facts.put(cluster, read);

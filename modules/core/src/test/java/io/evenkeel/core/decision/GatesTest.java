@@ -32,6 +32,7 @@ import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.FailureReason;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -129,7 +130,7 @@ class GatesTest {
 
     @Test
     void aNodeWithoutAnAutoScalingGroupIsNotReplaced() {
-        failAs(List.of("data"), "");
+        failAs(List.of("data"), null);
         assertThat(world.requests).isEmpty();
         assertThat(world.last().decidedBy()).contains(GateName.GROUP);
     }
@@ -142,7 +143,7 @@ class GatesTest {
         assertThat(world.last().decidedBy()).contains(GateName.ROLE);
     }
 
-    private void failAs(List<String> roles, String group) {
+    private void failAs(List<String> roles, @Nullable String group) {
         var down = DecisionWorld.transition("d1", NodeState.UP, NodeState.DOWN, world.now, 1_000);
         var target = down.target();
         world.apply(new DecisionInput.NodeChanged(new NodeTransition(
@@ -197,7 +198,7 @@ class GatesTest {
     void aServiceThatWasFailedBackWaitsForItsCoolDown() {
         world.state.put(new ServiceSituation(
                 new ServiceStatus(DecisionWorld.SERVICE, PRIMARY, new ServicePhase.Stable(), world.now, 5), PRIMARY,
-                world.now, ""));
+                world.now, null));
         world.cluster(PRIMARY, ClusterState.FAILED).later(1_799);
         assertThat(world.requests).isEmpty();
         assertThat(world.last().decidedBy()).contains(GateName.COOL_DOWN);

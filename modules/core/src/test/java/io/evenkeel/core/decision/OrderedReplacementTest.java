@@ -52,14 +52,14 @@ class OrderedReplacementTest {
     private void inGroup(String name, NodeState state) {
         var usual = DecisionWorld.transition(name, NodeState.UP, state, world.now, version++);
         var target =
-                new NodeTarget(usual.node(), new Member("id-" + name, name, ""), "i-" + name, "http://127.0.0.1:9200",
+                new NodeTarget(usual.node(), new Member("id-" + name, name, null), "i-" + name, "http://127.0.0.1:9200",
                         "z1", usual.target().roles(), "data-group", List.of(), NodeTarget.Phase.EXPECTED);
         world.apply(new DecisionInput.NodeChanged(new NodeTransition(target, usual.from(), state, usual.at(),
                 usual.version(), 0, usual.at(), usual.cause(), "", usual.votes(), List.of(), "r1")));
     }
 
     private void readFacts() {
-        var group = ScalingGroup.complete(instances, List.of(), "");
+        var group = ScalingGroup.complete(instances, List.of(), null);
         if (instances.contains("i-d1")) {
             group = group.with("i-d1", ScalingInstance.inService("z1").in(lifecycleOfD1), instances.size());
         }

@@ -44,7 +44,7 @@ class OrderedSwitchTest {
 
     private void compare(long onPrimary, long onStandby) {
         var sides = List.of(side(PRIMARY, onPrimary), side(STANDBY, onStandby));
-        world.apply(new DecisionInput.DataCompared(new DataComparison(SERVICE, Duration.ZERO, sides, ""), world.now));
+        world.apply(new DecisionInput.DataCompared(new DataComparison(SERVICE, Duration.ZERO, sides, null), world.now));
     }
 
     private static DataComparison.Side side(ClusterId cluster, long count) {

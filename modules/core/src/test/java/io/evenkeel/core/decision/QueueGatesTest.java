@@ -31,14 +31,15 @@ class QueueGatesTest {
     private final DecisionWorld world = new DecisionWorld(
             DecisionPolicy.defaults("r1", List.of(SEARCH)).withArmed(true).with(DecisionWorld.POLICY.failover()));
 
-    private DecisionWorld read(ClusterId cluster, @Nullable Backlog backlog, boolean needsRestore, String problem) {
+    private DecisionWorld read(ClusterId cluster, @Nullable Backlog backlog, boolean needsRestore,
+            @Nullable String problem) {
         return world.later(1)
                 .apply(new DecisionInput.QueueRead(
                         new QueueReading(SERVICE, cluster, "products", Duration.ZERO, backlog, needsRestore, problem)));
     }
 
     private DecisionWorld read(ClusterId cluster, Backlog backlog) {
-        return read(cluster, backlog, false, "");
+        return read(cluster, backlog, false, null);
     }
 
     private Backlog behind(int seconds) {

@@ -415,7 +415,7 @@ final class RegionWorld {
 
         private void run() {
             if (pipelineWorks() && isDue(30, 17)) {
-                decide(new DecisionInput.TrafficChecked(new TrafficCheck(service.id(), Duration.ZERO, "", resolved(),
+                decide(new DecisionInput.TrafficChecked(new TrafficCheck(service.id(), Duration.ZERO, null, resolved(),
                         answer.equals(service.standby()) || primaryServes(WEST), List.of(), List.of(), history())));
             }
             if (pipelineWorks() && (isDue(10, 0) || known == null || !status().equals(Optional.of(known.status())))) {
@@ -435,8 +435,8 @@ final class RegionWorld {
             }
         }
 
-        private String resolved() {
-            return has(Trouble.RESOLVER_DEAD) ? "" : answer.value();
+        private @Nullable String resolved() {
+            return has(Trouble.RESOLVER_DEAD) ? null : answer.value();
         }
 
         private @Nullable MetricHistory history() {

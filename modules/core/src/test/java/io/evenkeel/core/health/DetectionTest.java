@@ -246,7 +246,7 @@ class DetectionTest {
     void aNodeIsNoLongerDownOnceOneOfTwoVantagesGetsResponses() {
         var two = VANTAGES.subList(0, 2);
         world.expect(new NodeTarget(new NodeId(HealthWorld.CLUSTER, "d1"), "i-1", "http://127.0.0.1:9200", "z1",
-                List.of("data"), "", two, NodeTarget.Phase.EXPECTED));
+                List.of("data"), null, two, NodeTarget.Phase.EXPECTED));
         for (int i = 0; i < 2; i++) {
             round(two, Purpose.SCHEDULED, new Outcome.Success(), Duration.ofSeconds(30), null, Duration.ZERO);
         }
@@ -283,7 +283,7 @@ class DetectionTest {
     void aNodeThatNobodyCanProbeIsUnknownAfterItsStart() {
         var target = HealthWorld.data("d9");
         world.expect(new NodeTarget(target.node(), new Member("x", "d9", "it publishes no address"),
-                target.incarnation(), "", target.zone(), target.roles(), "", target.vantages(), target.phase()));
+                target.incarnation(), null, target.zone(), target.roles(), null, target.vantages(), target.phase()));
         assertThat(world.stateOf("d9")).isEqualTo(NodeState.JOINING);
 
         world.tick(world.policy.node().staleAfter());

@@ -69,7 +69,7 @@ final class HealthWorld {
 
     static NodeTarget target(String name, String incarnation, Set<String> roles, NodeTarget.Phase phase) {
         return new NodeTarget(new NodeId(CLUSTER, name), incarnation, "http://127.0.0.1:9200", "z1", List.copyOf(roles),
-                "", VANTAGES, phase);
+                null, VANTAGES, phase);
     }
 
     static NodeTarget data(String name) {

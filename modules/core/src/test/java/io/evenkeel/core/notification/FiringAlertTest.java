@@ -21,7 +21,7 @@ class FiringAlertTest {
     private static Alert alert(AlertName name, String subject, Status status, Severity severity, int since) {
         return new Alert(subject + "@" + since, 1, status, severity, subject,
                 new TreeMap<>(Map.of("name", name.label(), "cluster", subject.split("/", -1)[0])), subject + " " + name,
-                List.of(), "", T0.plusSeconds(since), T0.plusSeconds(since));
+                List.of(), null, T0.plusSeconds(since), T0.plusSeconds(since));
     }
 
     private static StandingOrder silence(String subject, Instant until) {
@@ -38,7 +38,7 @@ class FiringAlertTest {
                         alert(AlertName.CLUSTER_QUORUM_LOST, "d", Status.FIRING, Severity.PAGE, 2)),
                 List.of(), T0);
         assertThat(firing).extracting(each -> each.alert().subject()).containsExactly("d", "c", "a/1");
-        assertThat(firing).extracting(FiringAlert::suppressed).containsOnly("");
+        assertThat(firing).extracting(FiringAlert::suppressed).containsOnlyNulls();
     }
 
     @Test
@@ -50,6 +50,6 @@ class FiringAlertTest {
                         alert(AlertName.NODE_DOWN, "c/1", Status.FIRING, Severity.WARN, 4)),
                 List.of(silence("a", T0.plusSeconds(60)), silence("c", T0)), T0);
         assertThat(firing).extracting(FiringAlert::suppressed)
-                .containsExactly("", "", "silenced by ann: known disk", "explained by b CLUSTER_FAILED");
+                .containsExactly(null, null, "silenced by ann: known disk", "explained by b CLUSTER_FAILED");
     }
 }

@@ -143,7 +143,7 @@ final class NightWorld {
                 .filter(node -> node.getKey().startsWith(cluster + "/m") && node.getValue() == NodeState.UP)
                 .count();
         var target = new NodeTarget(id, "i-" + cluster + "-" + name, "http://10.0.0.1:9200", "z" + name.charAt(1),
-                master ? List.of("master") : List.of("data"), master ? "" : "data-group", List.of(),
+                master ? List.of("master") : List.of("data"), master ? null : "data-group", List.of(),
                 NodeTarget.Phase.EXPECTED);
         read(new DecisionInput.NodeChanged(new NodeTransition(target, from, to, now, ++version, version - 1, now,
                 to == NodeState.DOWN

@@ -60,7 +60,7 @@ class NightsTest {
             lines.add(sent.title());
             sent.alerts().stream().filter(Alert::fires).limit(1).forEach(alert -> {
                 alert.lines().forEach(line -> lines.add("    " + line));
-                if (!alert.command().isEmpty()) {
+                if (alert.command() != null) {
                     lines.add("  > " + alert.command());
                 }
             });

@@ -6,6 +6,7 @@ import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
@@ -13,9 +14,11 @@ import io.evenkeel.core.notification.Notification.Kind;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class NotificationRulesTest {
@@ -224,7 +227,7 @@ class NotificationRulesTest {
         assertThat(world.lines()).containsExactly("1 FIRING primary/d1 NodeUnreachable",
                 "10 ACKNOWLEDGED primary/d1 NodeUnreachable", "71 UPDATED primary/d1 NodeUnreachable, and 1 more alert",
                 "1871 REMINDER primary/d1 NodeUnreachable, and 1 more alert");
-        assertThat(world.sent.getLast().acknowledgedBy()).isEmpty();
+        assertThat(world.sent.getLast().acknowledgedBy()).isNull();
     }
 
     @Test
@@ -349,7 +352,7 @@ class NotificationRulesTest {
     void aSilencingHoldOfAServiceExplainsNoDeadNode() {
         var order = new StandingOrder.Hold(new StandingOrder.Terms("1", "search", "ann", "", world.now, Expiry.NEVER),
                 true);
-        var alert = Alert.example(AlertName.NODE_DOWN, Severity.WARN, "primary").withLabel("service", "search");
+        var alert = new Alert("primary/d1@1", 1, Alert.Status.FIRING, Severity.WARN, "primary", new TreeMap<>(Map.of(Labels.NAME, AlertName.NODE_DOWN.label(), Labels.CLUSTER, "primary", Labels.SERVICE, "search")), "d1 is down", List.of(), null, world.now, world.now);
 
         assertThat(Suppression.isExplained(alert, order)).isFalse();
     }

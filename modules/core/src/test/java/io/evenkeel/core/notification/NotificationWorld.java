@@ -80,7 +80,7 @@ final class NotificationWorld {
         if (last != null) {
             apply(new NotificationInput.Alerted(
                     new Alert(last.key(), last.sequence() + 1, Alert.Status.RESOLVED, last.severity(), subject,
-                            last.labels(), last.title(), List.of("it works again"), "", last.since(), now)));
+                            last.labels(), last.title(), List.of("it works again"), null, last.since(), now)));
             newest.remove(subject);
         }
     }
@@ -102,7 +102,7 @@ final class NotificationWorld {
             labels.put(parts[1], parts[2]);
         }
         var alert = new Alert(key, sequence, status, severity, subject, labels, subject + " " + name.label(),
-                List.of("line " + sequence), withCommands ? "evenkeel step " + sequence : "", now, now);
+                List.of("line " + sequence), withCommands ? "evenkeel step " + sequence : null, now, now);
         newest.put(subject, alert);
         apply(new NotificationInput.Alerted(alert));
     }

@@ -19,7 +19,7 @@ class SilencesTest {
 
     private static final List<ClusterId> CLUSTERS = List.of(new ClusterId("primary"), new ClusterId("standby"));
     private static final List<NodeTarget> NODES = List.of(new NodeTarget(new NodeId(CLUSTERS.getFirst(), "data-1"),
-            "i-1", "http://10.0.0.1:9200", "z1", List.of("data"), "", List.of(), NodeTarget.Phase.EXPECTED));
+            "i-1", "http://10.0.0.1:9200", "z1", List.of("data"), null, List.of(), NodeTarget.Phase.EXPECTED));
 
     @ParameterizedTest
     @ValueSource(strings = {"primary", "primary/data-1", "*", "cluster=primary", "name=NodeDown,cluster=~prod-.*",

@@ -175,9 +175,9 @@ final class FactsReader {
     private SortedMap<String, ScalingGroup> groups() {
         var groups = new TreeMap<String, ScalingGroup>();
         for (var node : cluster.nodes()) {
-            if (!node.group().isEmpty()) {
+            if (node.group() != null) {
                 var known = groups.computeIfAbsent(node.group(), _ -> ScalingGroup.complete(List.of(),
-                        cluster.isGroupSuspended() ? List.of("Launch") : List.of(), ""));
+                        cluster.isGroupSuspended() ? List.of("Launch") : List.of(), null));
                 groups.put(node.group(), known.with(node.instance(), instance(node), known.desired() + 1));
             }
         }
@@ -186,6 +186,6 @@ final class FactsReader {
 
     private static ScalingInstance instance(Node node) {
         return new ScalingInstance(node.target().zone(), node.lifecycleState(), true, 1,
-                node.process() == Node.Condition.HOST_GONE ? Machine.ENDED : Machine.RUNNING, "");
+                node.process() == Node.Condition.HOST_GONE ? Machine.ENDED : Machine.RUNNING, null);
     }
 }

@@ -161,7 +161,7 @@ final class Operators {
 
     /** The person on call acknowledges about a third of all pages. */
     void notified(Notification notification) {
-        if (notification.severity() == Severity.PAGE && notification.acknowledgedBy().isEmpty()
+        if (notification.severity() == Severity.PAGE && notification.acknowledgedBy() == null
                 && notification.kind() != Notification.Kind.RESOLVED && chance.happens(0.3)) {
             world.timeline()
                     .in(chance.between(MINUTE / 2, 15 * MINUTE),

@@ -95,12 +95,12 @@ final class SimulatedAttempt {
                         .findFirst();
             case ClusterTask _ -> Optional.empty();
         };
-        return new Preflight(refusal, "");
+        return new Preflight(refusal, null);
     }
 
     private SearchPreflight search(ClusterId cluster) {
         return new SearchPreflight(
-                Optional.of(actions.world.cluster(cluster).seenBy(Node::serves, actions.world.now())), "");
+                Optional.of(actions.world.cluster(cluster).seenBy(Node::serves, actions.world.now())), null);
     }
 
     private void read(Function<CallResult, Next> after) {

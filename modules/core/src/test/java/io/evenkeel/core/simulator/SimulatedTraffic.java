@@ -62,7 +62,7 @@ final class SimulatedTraffic {
                     return new DataComparison.Side(cluster.id(), List.of(index), List.of());
                 })
                 .toList();
-        var comparison = new DataComparison(service.id(), Duration.ZERO, sides, "");
+        var comparison = new DataComparison(service.id(), Duration.ZERO, sides, null);
         simulation.decision()
                 .copy("comparisons", new DecisionInput.DataCompared(comparison, world.timeline().instant()));
     }

@@ -211,8 +211,8 @@ public final class SampleAlerts {
                 sample.progress(INCIDENT, "search", Action.FAIL_OVER, OperationStep.AWAITING_CLIENTS,
                         OperationProgress.Status.IN_PROGRESS, "AWS has accepted the change, clients follow to standby");
             case FAILOVER_NOT_READY ->
-                sample.on(new DecisionInput.TrafficChecked(new TrafficCheck(new ServiceId("search"), Duration.ZERO, "",
-                        "", false, List.of("AccessDenied"), List.of())));
+                sample.on(new DecisionInput.TrafficChecked(new TrafficCheck(new ServiceId("search"), Duration.ZERO,
+                        null, null, false, List.of("AccessDenied"), List.of())));
             case ZONE_IMPAIRED -> sample.stop("zone/eu-1b@1795342503250000", StopCause.Kind.ZONE, "eu-1b",
                     "3 of 4 nodes are DOWN or UNREACHABLE in eu-1b");
             case BRAKE_TRIPPED -> sample.stop("brake@1795342503250000", StopCause.Kind.BRAKE, "",
@@ -263,10 +263,10 @@ public final class SampleAlerts {
                     .pass(Duration.ofMinutes(3));
             case PAGERS_FAILED -> sample
                     .on(new AlertInput.Delivered(new Delivery(INCIDENT, 1, "pager", "pager", Delivery.Outcome.FAILING,
-                            9, "", "HTTP 503", T0)))
+                            9, null, "HTTP 503", T0)))
                     .pass(Duration.ofMinutes(3));
             case CHANNEL_FAILED -> sample.on(new AlertInput.Delivered(new Delivery(INCIDENT, 1, "chat", "pager",
-                    Delivery.Outcome.HANDED_OVER, 9, "", "HTTP 404: channel_not_found", T0)));
+                    Delivery.Outcome.HANDED_OVER, 9, null, "HTTP 404: channel_not_found", T0)));
         };
         return raised.alerts.reversed()
                 .stream()
@@ -331,7 +331,7 @@ public final class SampleAlerts {
                         followers));
         for (int i = 0; i < 3; i++) {
             on(new DecisionInput.HealthProgressed(new HealthProgress(0, now)));
-            on(new DecisionInput.DataCompared(new DataComparison(new ServiceId("search"), Duration.ZERO, sides, ""),
+            on(new DecisionInput.DataCompared(new DataComparison(new ServiceId("search"), Duration.ZERO, sides, null),
                     now)).pass(Duration.ZERO);
         }
         return this;

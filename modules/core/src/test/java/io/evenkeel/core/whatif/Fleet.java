@@ -99,7 +99,7 @@ final class Fleet {
         var service = SEARCH.with(List.of(new WriteQueue("products", Duration.ofSeconds(30))));
         policy = DecisionPolicy.defaults("r1", List.of(service)).withArmed(true).with(policy.safety());
         return apply(new DecisionInput.QueueRead(new QueueReading(SEARCH.id(), STANDBY, "products", Duration.ZERO,
-                new QueueReading.Backlog(7, now.minus(lag), 0), false, "")));
+                new QueueReading.Backlog(7, now.minus(lag), 0), false, null)));
     }
 
     Fleet dryRun() {
@@ -115,7 +115,8 @@ final class Fleet {
     Fleet node(ClusterId cluster, String name, String zone, NodeState to) {
         boolean master = name.startsWith("m");
         var target = new NodeTarget(new NodeId(cluster, name), "i-" + cluster + "-" + name, "http://127.0.0.1:9200",
-                zone, List.of(master ? "master" : "data"), master ? "" : "group", vantages, NodeTarget.Phase.EXPECTED);
+                zone, List.of(master ? "master" : "data"), master ? null : "group", vantages,
+                NodeTarget.Phase.EXPECTED);
         var cause = to == NodeState.DOWN
                 ? new Cause(List.of(FailureReason.CONNECT_REFUSED), true, Consequence.REPLACE)
                 : Cause.NONE;

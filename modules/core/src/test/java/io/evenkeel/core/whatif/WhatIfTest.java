@@ -78,7 +78,7 @@ class WhatIfTest {
                         + verdict(event).decidedBy().map(GateName::label).orElse(""))
                 .containsExactly("1 WAIT act-after", "300 ACT ");
         assertThat(outlook(timeline, "primary/d1"))
-                .isEqualTo(new Outlook("primary/d1", "replace", "ACT", Duration.ofMinutes(5), ""));
+                .isEqualTo(new Outlook("primary/d1", "replace", "ACT", Duration.ofMinutes(5), null));
         assertThat(outlook(timeline, "primary").would()).isEqualTo("stay HEALTHY");
         assertThat(outlook(timeline, "search")).extracting(Outlook::would, Outlook::stoppedBy)
                 .containsExactly("nothing", "the active cluster primary is HEALTHY");
@@ -221,7 +221,7 @@ class WhatIfTest {
         var timeline = inRegions("us-west-2a").with(ACROSS_REGIONS, METRIC).without("region:us-east-1");
         assertThat(moves(timeline, "primary")).as("three probes, 30 s apart").containsExactly("60 FAILED");
         assertThat(outlook(timeline, "search"))
-                .isEqualTo(new Outlook("search", "failover", "ACT", Duration.ofSeconds(90), ""));
+                .isEqualTo(new Outlook("search", "failover", "ACT", Duration.ofSeconds(90), null));
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +36,7 @@ final class LiveFeed implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LiveFeed.class);
     private static final Duration PAUSE = Duration.ofMillis(300);
     private static final Duration HEARTBEAT = Duration.ofSeconds(1);
-    private static final Reading NOTHING = new Reading(Map.of(), "");
+    private static final Reading NOTHING = new Reading(Map.of(), null);
 
     private final Supplier<Map<String, Object>> source;
     private final InstantSource clock;
@@ -46,11 +47,11 @@ final class LiveFeed implements AutoCloseable {
 
     /**
      * @param parts as JSON, of the last read that worked
-     * @param problem why the last read failed; empty if it worked
+     * @param problem why the last read failed; null if it worked
      */
-    private record Reading(Map<String, String> parts, String problem) {}
+    private record Reading(Map<String, String> parts, @Nullable String problem) {}
 
-    record Heartbeat(Instant now, String problem) {}
+    record Heartbeat(Instant now, @Nullable String problem) {}
 
     private LiveFeed(Supplier<Map<String, Object>> source, InstantSource clock) {
         this.source = source;
@@ -112,7 +113,7 @@ final class LiveFeed implements AutoCloseable {
                 awaitStream();
                 var reading = read();
                 publish(reading);
-                Thread.sleep(reading.problem().isEmpty() ? PAUSE : HEARTBEAT);
+                Thread.sleep(reading.problem() == null ? PAUSE : HEARTBEAT);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -125,12 +126,12 @@ final class LiveFeed implements AutoCloseable {
             for (var part : source.get().entrySet()) {
                 parts.put(part.getKey(), json(part.getValue()));
             }
-            return new Reading(parts, "");
+            return new Reading(parts, null);
         } catch (ReadFailedException failed) {
             return new Reading(newest.parts(), "Kafka cannot be read: " + failed.getMessage());
         } catch (RuntimeException | JsonProcessingException bug) {
             String problem = "Internal error. See the log of 'evenkeel serve'";
-            if (!closed && !newest.problem().equals(problem)) {
+            if (!closed && !Objects.equals(newest.problem(), problem)) {
                 LOG.atError().setCause(bug).log("failed to read the status");
             }
             return new Reading(newest.parts(), problem);

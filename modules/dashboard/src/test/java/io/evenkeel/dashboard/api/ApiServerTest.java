@@ -82,12 +82,12 @@ class ApiServerTest {
         var answer = client.get("/api/v1/alerts");
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.body().findValuesAsText("key")).containsExactly("primary@1", "standby/d1@1");
-        assertThat(answer.body().get(0).path("suppressed").asText()).isEmpty();
+        assertThat(answer.body().get(0).path("suppressed").isNull()).isTrue();
         assertThat(answer.body().get(1).path("suppressed").asText()).isEqualTo("silenced by bob: known disk");
         assertThat(answer.body().get(0).path("alert")).isEqualTo(new ObjectMapper().readTree("""
                 {"key": "primary@1", "sequence": 1, "status": "FIRING", "severity": "PAGE", "subject": "primary",
                  "labels": {"cluster": "primary", "name": "ClusterQuorumLost"},
-                 "title": "primary: ClusterQuorumLost", "lines": ["a line"], "command": "",
+                 "title": "primary: ClusterQuorumLost", "lines": ["a line"], "command": null,
                  "since": "2026-11-22T09:59:00.250Z", "at": "2026-11-22T10:00:00.250Z"}"""));
         assertThat(answer.headers().firstValue("Cache-Control")).contains("no-store");
     }

@@ -71,7 +71,7 @@ class LiveFeedTest {
         awaitText(open(), "no broker", "event: snapshot");
 
         readable = true;
-        awaitText(out, "no broker", "\"problem\":\"\"");
+        awaitText(out, "no broker", "\"problem\":null");
         assertThat(out.toString(UTF_8)).doesNotContain("event: change");
     }
 

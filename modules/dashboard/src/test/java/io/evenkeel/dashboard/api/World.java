@@ -24,7 +24,7 @@ final class World {
     static final Instant NOW = Instant.parse("2026-11-22T10:00:00.250Z");
 
     private static final NodeTarget NODE = new NodeTarget(new NodeId(new ClusterId("primary"), "d1"), "i-1",
-            "http://10.0.0.1:9200", "z1", List.of("data"), "", List.of(), NodeTarget.Phase.EXPECTED);
+            "http://10.0.0.1:9200", "z1", List.of("data"), null, List.of(), NodeTarget.Phase.EXPECTED);
 
     private static final Topics TOPICS = new Topics();
 
@@ -42,7 +42,7 @@ final class World {
     static Alert alert(String name, String subject, Severity severity) {
         return new Alert(subject + "@1", 1, Status.FIRING, severity, subject,
                 new TreeMap<>(Map.of("name", name, "cluster", subject.split("/", -1)[0])), subject + ": " + name,
-                List.of("a line"), "", NOW.minusSeconds(60), NOW);
+                List.of("a line"), null, NOW.minusSeconds(60), NOW);
     }
 
     void silenced(String subject, Instant until) {
@@ -57,7 +57,7 @@ final class World {
 
     void resolved(String key, String title) {
         log.publish(TOPICS.alerts(), new Alert(key, 2, Status.RESOLVED, Severity.WARN, "primary", new TreeMap<>(),
-                title, List.of(), "", NOW, NOW));
+                title, List.of(), null, NOW, NOW));
     }
 
     List<StandingOrder> silences() {

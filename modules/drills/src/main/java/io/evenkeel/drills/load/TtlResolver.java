@@ -8,6 +8,7 @@ import java.net.UnknownHostException;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.Address;
 import org.xbill.DNS.Cache;
@@ -20,14 +21,14 @@ import org.xbill.DNS.Type;
 /** Keeps each answer for its TTL, as the resolver of an application does. IPv4 only. */
 record TtlResolver(Resolver server, Cache cache) implements NameResolver {
 
-    /** @param server {@code host:port}; empty for the name servers of this machine */
-    static TtlResolver of(String server) {
+    /** @param server {@code host:port}; null for the name servers of this machine */
+    static TtlResolver of(@Nullable String server) {
+        if (server == null) {
+            return new TtlResolver(new ExtendedResolver(), new Cache());
+        }
         int colon = server.lastIndexOf(':');
-        return new TtlResolver(server.isEmpty()
-                ? new ExtendedResolver()
-                : new SimpleResolver(new InetSocketAddress(server.substring(0, colon),
-                        Integer.parseInt(server.substring(colon + 1)))),
-                new Cache());
+        var address = new InetSocketAddress(server.substring(0, colon), Integer.parseInt(server.substring(colon + 1)));
+        return new TtlResolver(new SimpleResolver(address), new Cache());
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.evenkeel.events.avro.CommandKind;
 import io.evenkeel.events.avro.FailOver;
 import io.evenkeel.events.avro.OutcomeStatus;
 import io.evenkeel.events.avro.ReplaceInstance;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +46,7 @@ final class ActionCodec {
             case Command.ReplaceInstance(var node, var group, var instance, var overridden) ->
                 avro.setCommand(CommandKind.REPLACE_INSTANCE)
                         .setReplaceInstance(new ReplaceInstance(node.cluster().value(), node.name(), group, instance,
-                                overridden == null ? "" : overridden.label()));
+                                overridden == null ? null : overridden.label()));
             case Command.FailOver(var service, var from, var to, var epoch) -> avro.setCommand(CommandKind.FAIL_OVER)
                     .setFailOver(new FailOver(service.value(), from.value(), to.value(), epoch));
             case Command.ClusterTask(var kind, var change, var nodeId) ->
@@ -95,7 +96,8 @@ final class ActionCodec {
             throw new IllegalArgumentException("REPLACE_INSTANCE must have replaceInstance");
         }
         return new Command.ReplaceInstance(new NodeId(new ClusterId(avro.getCluster()), avro.getNode()),
-                avro.getAutoScalingGroup(), avro.getInstanceId(), GateName.parse(avro.getOverridden()).orElse(null));
+                avro.getAutoScalingGroup(), avro.getInstanceId(),
+                Optional.ofNullable(avro.getOverridden()).flatMap(GateName::parse).orElse(null));
     }
 
     private static Command failOver(@Nullable FailOver avro) {

@@ -27,6 +27,14 @@ final class AvroValues {
         return micros == null ? null : instant(micros);
     }
 
+    /** For a field that only some kinds of a record must have. */
+    static String required(String field, @Nullable String value) {
+        if (value == null) {
+            throw new IllegalArgumentException("the record of a node must have the field " + field);
+        }
+        return value;
+    }
+
     static long micros(Duration duration) {
         return duration.toNanos() / 1_000;
     }

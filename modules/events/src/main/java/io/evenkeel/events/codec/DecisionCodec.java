@@ -31,7 +31,7 @@ final class DecisionCodec {
                 .setGates(verdict.gates().stream().map(DecisionCodec::gate).toList())
                 .setRequestId(verdict.requestId())
                 .setAtMicros(AvroValues.micros(verdict.at()))
-                .setNextCheckAtMicros(verdict.nextCheckAt() == null ? null : AvroValues.micros(verdict.nextCheckAt()))
+                .setNextCheckAtMicros(AvroValues.microsOrNull(verdict.nextCheckAt()))
                 .setTransitionVersion(verdict.transitionVersion())
                 .setPolicyRevision(verdict.policyRevision())
                 .setFactAges(verdict.factAges()
@@ -45,8 +45,7 @@ final class DecisionCodec {
         return new ActionVerdict(avro.getIncident(), avro.getSubject(), AvroValues.same(Action.class, avro.getAction()),
                 AvroValues.same(Verdict.class, avro.getVerdict()), avro.getReason(),
                 avro.getGates().stream().map(DecisionCodec::gate).toList(), avro.getRequestId(),
-                AvroValues.instant(avro.getAtMicros()),
-                avro.getNextCheckAtMicros() == null ? null : AvroValues.instant(avro.getNextCheckAtMicros()),
+                AvroValues.instant(avro.getAtMicros()), AvroValues.instantOrNull(avro.getNextCheckAtMicros()),
                 avro.getTransitionVersion(), avro.getPolicyRevision(),
                 avro.getFactAges()
                         .stream()
@@ -100,13 +99,14 @@ final class DecisionCodec {
     private static io.evenkeel.events.avro.GateAnswer gate(GateAnswer answer) {
         return new io.evenkeel.events.avro.GateAnswer(answer.gate().label(),
                 AvroValues.same(GateVerdict.class, answer.answer()), answer.detail(),
-                AvroValues.micros(answer.nextCheckAt()), RemedyCodec.toAvro(answer.remedies()), answer.lacksData());
+                AvroValues.microsOrNull(answer.nextCheckAt()), RemedyCodec.toAvro(answer.remedies()),
+                answer.lacksData());
     }
 
     private static GateAnswer gate(io.evenkeel.events.avro.GateAnswer avro) {
         return new GateAnswer(GateName.parse(avro.getGate()).orElse(GateName.UNKNOWN),
                 AvroValues.same(GateAnswer.Answer.class, avro.getAnswer()), avro.getDetail(),
-                AvroValues.instant(avro.getNextCheckAtMicros()), RemedyCodec.fromAvro(avro.getRemedies()),
+                AvroValues.instantOrNull(avro.getNextCheckAtMicros()), RemedyCodec.fromAvro(avro.getRemedies()),
                 avro.getLacksData());
     }
 }

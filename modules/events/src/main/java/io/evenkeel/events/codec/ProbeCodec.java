@@ -20,14 +20,11 @@ import io.evenkeel.events.avro.ProbeReason;
 import io.evenkeel.events.avro.ProbeSubject;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Probe results. Nodes and clusters share one record type. */
 final class ProbeCodec {
-
-    private static final ClusterView.Endpoint NO_ENDPOINT = new ClusterView.Endpoint("", Proof.NOTHING);
 
     /** A transition repeats the texts of 20 results, and must fit in one record. */
     private static final int LONGEST_TEXT = 1_000;
@@ -80,10 +77,11 @@ final class ProbeCodec {
                 new Timing(AvroValues.duration(avro.getLatencyMicros()), AvroValues.duration(avro.getAgeAtSendMicros()),
                         Duration.ofMillis(avro.getIntervalMillis()), AvroValues.duration(avro.getStartDelayMicros()));
         return switch (avro.getSubject()) {
-            case NODE -> new NodeProbed(new NodeId(cluster, avro.getNode()), avro.getIncarnation(), source,
+            case NODE -> new NodeProbed(new NodeId(cluster, AvroValues.required("node", avro.getNode())),
+                    AvroValues.required("incarnation", avro.getIncarnation()), source,
                     AvroValues.same(ProbeResult.Purpose.class, avro.getPurpose()), outcome(avro), timing);
-            case NODE_REPORT -> new NodeReported(new NodeId(cluster, avro.getNode()), avro.getIncarnation(), source,
-                    outcome(avro), timing);
+            case NODE_REPORT -> new NodeReported(new NodeId(cluster, AvroValues.required("node", avro.getNode())),
+                    AvroValues.required("incarnation", avro.getIncarnation()), source, outcome(avro), timing);
             case CLUSTER -> {
                 var view = avro.getClusterView();
                 if (view == null) {
@@ -121,7 +119,7 @@ final class ProbeCodec {
     }
 
     private static io.evenkeel.events.avro.ClusterView view(ClusterView view) {
-        var endpoint = Objects.requireNonNullElse(view.endpoint(), NO_ENDPOINT);
+        var endpoint = view.endpoint();
         return io.evenkeel.events.avro.ClusterView.newBuilder()
                 .setNodesTried(view.nodesTried())
                 .setNodesAnswered(view.nodesAnswered())
@@ -131,8 +129,9 @@ final class ProbeCodec {
                 .setMembers(members(view.members()))
                 .setLogin(AvroValues.same(io.evenkeel.events.avro.LoginProblem.class, view.login()))
                 .setDetail(view.detail())
-                .setEndpoint(endpoint.url())
-                .setEndpointCanary(AvroValues.same(io.evenkeel.events.avro.Proof.class, endpoint.canary()))
+                .setEndpoint(endpoint == null ? null : endpoint.url())
+                .setEndpointCanary(AvroValues.same(io.evenkeel.events.avro.Proof.class,
+                        endpoint == null ? Proof.NOTHING : endpoint.canary()))
                 .build();
     }
 
@@ -153,7 +152,7 @@ final class ProbeCodec {
                 AvroValues.same(ClusterView.Colour.class, avro.getColour()),
                 AvroValues.same(ClusterView.Master.class, avro.getMaster()), members(avro.getMembers()),
                 AvroValues.sameOr(LoginProblem.NONE, avro.getLogin()), cut(avro.getDetail()),
-                avro.getEndpoint().isEmpty()
+                avro.getEndpoint() == null
                         ? null
                         : new ClusterView.Endpoint(avro.getEndpoint(),
                                 AvroValues.sameOr(Proof.NOTHING, avro.getEndpointCanary())));

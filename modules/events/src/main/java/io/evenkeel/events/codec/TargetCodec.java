@@ -60,9 +60,10 @@ final class TargetCodec {
         if (avro.getKind() != TargetKind.NODE) {
             throw new IllegalArgumentException("kind must be NODE, was " + avro.getKind());
         }
-        return new NodeTarget(new NodeId(new ClusterId(avro.getCluster()), avro.getNode()),
-                new Member(avro.getNodeId(), avro.getNodeName(), avro.getProblem()), avro.getIncarnation(),
-                avro.getUrl(), avro.getZone(), avro.getRoles(), avro.getAutoScalingGroup(), expectedBy(avro),
+        return new NodeTarget(new NodeId(new ClusterId(avro.getCluster()), AvroValues.required("node", avro.getNode())),
+                new Member(avro.getNodeId(), AvroValues.required("nodeName", avro.getNodeName()), avro.getProblem()),
+                AvroValues.required("incarnation", avro.getIncarnation()), avro.getUrl(), avro.getZone(),
+                avro.getRoles(), avro.getAutoScalingGroup(), expectedBy(avro),
                 AvroValues.same(NodeTarget.Phase.class, avro.getPhase()));
     }
 

@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  * <code>${file:PATH}</code>.
  *
  * @param urls {@code schema.registry.url}, separated by commas; each is tried in turn
- * @param user {@code name:password}; empty for none
- * @param token bearer token; empty for none
+ * @param user {@code name:password}; null for none
+ * @param token bearer token; null for none
  * @param connectTimeout {@code http.connect.timeout.ms}, 2 s by default
  * @param readTimeout {@code http.read.timeout.ms}, 5 s by default
  * @param tls {@code schema.registry.ssl.*} without the first two words, as Kafka's clients take them
  */
-public record RegistrySettings(List<URI> urls, String user, String token, Duration connectTimeout, Duration readTimeout,
-        Map<String, String> tls) {
+public record RegistrySettings(List<URI> urls, @Nullable String user, @Nullable String token, Duration connectTimeout,
+        Duration readTimeout, Map<String, String> tls) {
 
     public static final String URL = "schema.registry.url";
 
@@ -57,8 +57,8 @@ public record RegistrySettings(List<URI> urls, String user, String token, Durati
         String basic = text(settings, BASIC, "");
         requireOneOf(BEARER, bearer, "STATIC_TOKEN");
         requireOneOf(BASIC, basic, "USER_INFO");
-        return new RegistrySettings(urls(text(settings, URL, "")), basic.isEmpty() ? "" : required(settings, USER),
-                bearer.isEmpty() ? "" : required(settings, TOKEN), millis(settings, CONNECT, 2_000),
+        return new RegistrySettings(urls(text(settings, URL, "")), basic.isEmpty() ? null : required(settings, USER),
+                bearer.isEmpty() ? null : required(settings, TOKEN), millis(settings, CONNECT, 2_000),
                 millis(settings, READ, 5_000), tls(settings));
     }
 
@@ -70,18 +70,18 @@ public record RegistrySettings(List<URI> urls, String user, String token, Durati
 
     /** Value of the header {@code Authorization}, with the present content of files; null for none. */
     public @Nullable String authorization() {
-        if (!token.isEmpty()) {
+        if (token != null) {
             return "Bearer " + FileReferences.resolved(token);
         }
-        return user.isEmpty()
+        return user == null
                 ? null
                 : "Basic " + Base64.getEncoder().encodeToString(FileReferences.resolved(user).getBytes(UTF_8));
     }
 
     @Override
     public String toString() {
-        return "RegistrySettings[urls=" + urls + ", authorization="
-                + (user.isEmpty() && token.isEmpty() ? "none" : "***") + "]";
+        return "RegistrySettings[urls=" + urls + ", authorization=" + (user == null && token == null ? "none" : "***")
+                + "]";
     }
 
     static String text(Map<String, ?> settings, String key, String otherwise) {

@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /** Runs {@code evenkeel drill} as a person does. */
 final class DrillScenarios {
@@ -81,8 +82,9 @@ final class DrillScenarios {
 
         var killed = awaitFault(startDrill("kill-primary", "3m"));
         stage.fault("kill -9 the drill", killed::kill9);
-        stage.await("page", Alert.class, alert -> alert.fires() && alert.command().equals("evenkeel drill undo"),
-                Alert::title, STEP_WITHIN);
+        stage.await("page", Alert.class,
+                alert -> alert.fires() && Objects.equals(alert.command(), "evenkeel drill undo"), Alert::title,
+                STEP_WITHIN);
         stage.await("the failure is no longer marked", Alert.class,
                 alert -> alert.fires() && !alert.hasDrill() && alert.subject().equals(LabPlan.PRIMARY.value()),
                 Alert::title, STEP_WITHIN);

@@ -32,6 +32,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Probes a cluster: asks several nodes in parallel for a test search, the colour, the master and the members. Sends
@@ -54,7 +55,7 @@ public final class ClusterProbe implements AutoCloseable {
 
     private final ProbeHttp http;
     private final ClusterIdentity known;
-    private final String endpoint;
+    private final @Nullable String endpoint;
     private final AtomicInteger next = new AtomicInteger();
     private final Set<String> outdated = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads =
@@ -66,11 +67,11 @@ public final class ClusterProbe implements AutoCloseable {
 
     /** @param known the cluster that should respond */
     public ClusterProbe(ProbeHttp http, ClusterIdentity known) {
-        this(http, known, "");
+        this(http, known, null);
     }
 
-    /** @param endpoint URL of the load balancer that clients use; empty if there is none */
-    public ClusterProbe(ProbeHttp http, ClusterIdentity known, String endpoint) {
+    /** @param endpoint URL of the load balancer that clients use; null if there is none */
+    public ClusterProbe(ProbeHttp http, ClusterIdentity known, @Nullable String endpoint) {
         this.endpoint = endpoint;
         this.http = http;
         this.known = known;
@@ -101,7 +102,7 @@ public final class ClusterProbe implements AutoCloseable {
         }
         long end = System.nanoTime() + timeout.toNanos();
         var query = canaryQuery(canaryIndex, timeout);
-        if (endpoint.isEmpty()) {
+        if (endpoint == null) {
             return probeNodes(configured, members, query, end);
         }
         // A load balancer that takes no new connections may still serve old ones.

@@ -6,6 +6,7 @@ import io.evenkeel.core.confirmation.ConfirmationRound;
 import io.evenkeel.core.confirmation.ConfirmationSchedule;
 import io.evenkeel.core.probe.ProbeResult.Outcome;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ final class ConfirmedTarget {
     }
 
     String url() {
-        return target.url();
+        return target.watchedUrl();
     }
 
     /** The same object each time, so that it can be removed again. */
@@ -40,7 +41,7 @@ final class ConfirmedTarget {
 
     /** With another incarnation or URL, it is another target. */
     boolean isSame(NodeTarget other) {
-        return target.url().equals(other.url()) && target.incarnation().equals(other.incarnation());
+        return Objects.equals(target.url(), other.url()) && target.incarnation().equals(other.incarnation());
     }
 
     void reprobeBy(Supplier<Outcome> next) {

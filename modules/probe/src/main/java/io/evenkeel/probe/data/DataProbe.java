@@ -50,7 +50,7 @@ public record DataProbe(ServiceId service, CatchUp catchUp, List<Cluster> cluste
             }
         });
         return new DataComparison(service, Duration.ofNanos(System.nanoTime() - began), sides,
-                String.join("; ", problems));
+                problems.isEmpty() ? null : String.join("; ", problems));
     }
 
     /** Tries nodes in random order, so that a dead rack does not spoil every comparison. */

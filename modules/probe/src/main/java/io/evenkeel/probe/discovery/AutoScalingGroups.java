@@ -5,6 +5,7 @@ import io.evenkeel.core.facts.ScalingGroup;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /** Reads Auto Scaling groups. */
 @FunctionalInterface
@@ -39,9 +40,9 @@ public interface AutoScalingGroups {
      * Groups and their instances.
      *
      * @param groups by name; without those that AWS does not list
-     * @param problem what could not be read, such as a missing right; empty when everything was
+     * @param problem what could not be read, such as a missing right; null when everything was
      */
-    record States(SortedMap<String, ScalingGroup> groups, String problem) {}
+    record States(SortedMap<String, ScalingGroup> groups, @Nullable String problem) {}
 
     /**
      * The state of these groups. May block for seconds.

@@ -3,6 +3,7 @@ package io.evenkeel.probe.discovery;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
 import java.util.Collection;
@@ -21,7 +22,7 @@ final class DiscoveryLog {
 
     private final ClusterId cluster;
     private final Set<String> sharedNames = new HashSet<>();
-    private Set<String> unwatched = Set.of();
+    private Set<NodeId> unwatched = Set.of();
     private boolean warned;
 
     DiscoveryLog(ClusterId cluster) {
@@ -52,7 +53,7 @@ final class DiscoveryLog {
     /** Only those of two rounds in a row, since a node that starts joins before it serves HTTP. */
     private void reportUnwatched(List<NodeTarget> expected) {
         var now = expected.stream().filter(target -> !target.isWatched()).toList();
-        var lasting = now.stream().filter(target -> unwatched.contains(target.member().id())).toList();
+        var lasting = now.stream().filter(target -> unwatched.contains(target.node())).toList();
         if (!lasting.isEmpty() && !warned) {
             LOG.atWarn()
                     .setMessage("some nodes are not watched; set clusters[].nodes[].url to addresses that agents "
@@ -64,6 +65,6 @@ final class DiscoveryLog {
                     .log();
         }
         warned = !lasting.isEmpty();
-        unwatched = now.stream().map(target -> target.member().id()).collect(Collectors.toSet());
+        unwatched = now.stream().map(NodeTarget::node).collect(Collectors.toSet());
     }
 }

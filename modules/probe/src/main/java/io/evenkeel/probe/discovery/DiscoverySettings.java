@@ -38,8 +38,7 @@ public record DiscoverySettings(List<String> seeds, List<StaticNode> nodes, List
 
     /** All configured URLs: seeds, then nodes. */
     public List<String> urls() {
-        return Stream.concat(seeds.stream(), nodes.stream().map(StaticNode::url))
-                .filter(url -> !url.isEmpty())
+        return Stream.concat(seeds.stream(), nodes.stream().flatMap(node -> Stream.ofNullable(node.url())))
                 .distinct()
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.probe.discovery;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,10 +33,10 @@ record InstanceLookup(DiscoverySettings settings, AutoScalingGroups groups, List
         var ids = idsByAddress();
         return members.stream().map(member -> {
             String address = member.attribute(SeenNode.IP);
-            String id = ids.getOrDefault(address, "");
-            return !hasId(member) && unclaimed.contains(id)
+            var found = ids.getOrDefault(address, List.of());
+            return !hasId(member) && found.size() == 1 && unclaimed.contains(found.getFirst())
                     && members.stream().filter(other -> other.attribute(SeenNode.IP).equals(address)).count() == 1
-                            ? member.withAttribute(settings.instanceAttribute(), id)
+                            ? member.withAttribute(settings.instanceAttribute(), found.getFirst())
                             : member;
         }).toList();
     }
@@ -50,12 +51,16 @@ record InstanceLookup(DiscoverySettings settings, AutoScalingGroups groups, List
                 || listed.stream().anyMatch(instance -> instance.instanceId().equals(member.name()));
     }
 
-    /** The id is empty if several instances have the address, such as in two VPCs. */
-    private Map<String, String> idsByAddress() {
-        var ids = new HashMap<String, String>();
+    /** Several instances may have the same address, such as in two VPCs. */
+    private Map<String, List<String>> idsByAddress() {
+        var ids = new HashMap<String, List<String>>();
         try {
             for (var group : groups.states(settings.autoScalingGroups()).groups().values()) {
-                group.instances().forEach((id, instance) -> ids.merge(instance.address(), id, (_, _) -> ""));
+                group.instances().forEach((id, instance) -> {
+                    if (instance.address() != null) {
+                        ids.computeIfAbsent(instance.address(), _ -> new ArrayList<>()).add(id);
+                    }
+                });
             }
         } catch (RuntimeException e) {
             LOG.atWarn()
@@ -64,7 +69,7 @@ record InstanceLookup(DiscoverySettings settings, AutoScalingGroups groups, List
                     .addKeyValue("error", e.toString())
                     .log();
         }
-        ids.remove("");
+
         return ids;
     }
 }

@@ -120,10 +120,10 @@ final class MemberQuery {
         String address = report == null ? "" : report.path("http").path("publish_address").asText("");
         String whyMissing =
                 report == null ? "the node did not report its HTTP address" : "the node publishes no HTTP address";
-        String problem = address.isEmpty() ? whyMissing : "";
+        String problem = address.isEmpty() ? whyMissing : null;
         // The cluster state of OpenSearch 3.6 and Elasticsearch 7 has no roles.
         return new SeenNode(new Member(id, node.path("name").asText(), problem), node.path("ephemeral_id").asText(),
-                address.isEmpty() ? "" : scheme + "://" + hostAndPort(address), roles(report).or(() -> roles(node)),
+                address.isEmpty() ? null : scheme + "://" + hostAndPort(address), roles(report).or(() -> roles(node)),
                 attributes);
     }
 

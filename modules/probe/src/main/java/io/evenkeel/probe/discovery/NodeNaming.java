@@ -36,7 +36,7 @@ final class NodeNaming {
         this.replaced = replaced;
         var sorted = targets.stream().sorted(Comparator.comparing(NodeTarget::node)).toList();
         this.byId = sorted.stream()
-                .filter(target -> !target.member().id().isEmpty())
+                .filter(target -> target.member().id() != null)
                 .collect(toMap(target -> List.of(target.member().id(), target.member().name()), NodeTarget::node,
                         (first, _) -> first));
         this.byNodeName = sorted.stream().collect(groupingBy(target -> target.member().name()));

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
@@ -39,7 +40,7 @@ final class PublishedAddresses {
                 targets.stream().map(target -> target.member().id() + " " + target.url()).collect(Collectors.toSet());
         var parts = members.stream()
                 .collect(Collectors
-                        .partitioningBy(seen -> seen.url().isEmpty() || known.contains(seen.id() + " " + seen.url())));
+                        .partitioningBy(seen -> seen.url() == null || known.contains(seen.id() + " " + seen.url())));
         var tried = new ArrayList<>(parts.getOrDefault(true, List.of()));
         try (var threads = Executors.newFixedThreadPool(PARALLEL, Thread.ofVirtual().factory())) {
             for (var result : threads
@@ -55,7 +56,7 @@ final class PublishedAddresses {
     }
 
     private SeenNode tried(SeenNode seen) {
-        return switch (probe.identify(seen.url(), timeout)) {
+        return switch (probe.identify(Objects.requireNonNull(seen.url()), timeout)) {
             case Identity.Node(_, var id, _) when id.equals(seen.id()) -> seen;
             case Identity.Node(_, _, var other) ->
                 seen.unreachable("its published address " + seen.url() + " leads to node '" + other + "'");

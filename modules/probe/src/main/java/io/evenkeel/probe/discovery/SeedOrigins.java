@@ -68,7 +68,7 @@ final class SeedOrigins {
                 unknown.add(seed.uuid());
             }
         }
-        return new ClusterUuids(before.accepted(), unknown.isEmpty() ? "" : unknown.first());
+        return new ClusterUuids(before.accepted(), unknown.isEmpty() ? null : unknown.first());
     }
 
     private List<Seed> seeds() throws InterruptedException {

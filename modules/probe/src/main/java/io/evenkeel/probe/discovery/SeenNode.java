@@ -3,17 +3,19 @@ package io.evenkeel.probe.discovery;
 import io.evenkeel.core.cluster.Member;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member of the cluster as Elasticsearch lists it.
  *
  * @param ephemeralId changes with each start of the process
  * @param roles empty if the node did not report them
- * @param url empty when it is not known, or can't be reached. The member has the reason
+ * @param url null when it is not known, or can't be reached. The member has the reason
  */
-record SeenNode(Member member, String ephemeralId, String url, Optional<Set<String>> roles,
+record SeenNode(Member member, String ephemeralId, @Nullable String url, Optional<Set<String>> roles,
         Map<String, String> attributes) {
 
     /** The attribute with the address at which other nodes reach it. Elasticsearch's filters use the same name. */
@@ -23,8 +25,9 @@ record SeenNode(Member member, String ephemeralId, String url, Optional<Set<Stri
         attributes = Map.copyOf(attributes);
     }
 
+    /** Each member that Elasticsearch lists has one. */
     String id() {
-        return member.id();
+        return Objects.requireNonNull(member.id());
     }
 
     String name() {
@@ -42,6 +45,6 @@ record SeenNode(Member member, String ephemeralId, String url, Optional<Set<Stri
     }
 
     SeenNode unreachable(String problem) {
-        return new SeenNode(new Member(id(), name(), problem), ephemeralId, "", roles, attributes);
+        return new SeenNode(new Member(id(), name(), problem), ephemeralId, null, roles, attributes);
     }
 }

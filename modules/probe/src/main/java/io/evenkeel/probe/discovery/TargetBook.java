@@ -49,15 +49,17 @@ public final class TargetBook {
         var rows = clusters.computeIfAbsent(clusterOf(key), _ -> new ConcurrentHashMap<>());
         if (value == null) {
             var gone = rows.remove(key);
-            if (gone != null && gone.value() instanceof NodeTarget node) {
+            if (gone != null && gone.value() instanceof NodeTarget node && node.member().id() != null) {
                 names(node).remove(node.member().id(), node.node().name());
             }
             return null;
         }
-        if (value instanceof NodeTarget node && node.phase() == Phase.RETIRED) {
-            names(node).remove(node.member().id(), node.node().name());
-        } else if (value instanceof NodeTarget node && !node.member().id().isEmpty()) {
-            names(node).put(node.member().id(), node.node().name());
+        if (value instanceof NodeTarget node && node.member().id() != null) {
+            if (node.phase() == Phase.RETIRED) {
+                names(node).remove(node.member().id(), node.node().name());
+            } else {
+                names(node).put(node.member().id(), node.node().name());
+            }
         }
         var kept = value instanceof NodeTarget node ? node.sharing(shared) : value;
         rows.put(key, new Row(kept, appendedAt));
@@ -96,18 +98,18 @@ public final class TargetBook {
             @Override
             public Origin origin(String uuid) {
                 String own = accepted(cluster.value());
-                if (own.isEmpty() || uuid.isEmpty() || uuid.equals(own) || uuid.equals(NO_CLUSTER)) {
+                if (own == null || uuid.isEmpty() || uuid.equals(own) || uuid.equals(NO_CLUSTER)) {
                     return Origin.OWN;
                 }
-                return clusters.keySet().stream().anyMatch(other -> accepted(other).equals(uuid))
+                return clusters.keySet().stream().anyMatch(other -> uuid.equals(accepted(other)))
                         ? Origin.CONFIGURED
                         : Origin.UNKNOWN;
             }
         };
     }
 
-    private String accepted(String cluster) {
-        return expected(cluster).map(expected -> expected.uuids().accepted()).orElse("");
+    private @Nullable String accepted(String cluster) {
+        return expected(cluster).map(expected -> expected.uuids().accepted()).orElse(null);
     }
 
     private Optional<ClusterExpected> expected(String cluster) {

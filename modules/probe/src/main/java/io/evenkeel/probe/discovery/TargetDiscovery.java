@@ -86,8 +86,8 @@ public final class TargetDiscovery {
         var instances = instances();
         var lookup = new InstanceLookup(subject.settings(), groups, instances.orElse(List.of()));
         var sources = new TargetPlan.Sources(listing.map(found -> lookup.withIds(found.members())), instances,
-                uuids.accepted().isEmpty() && listing.isPresent()
-                        ? new ClusterUuids(listing.get().clusterUuid(), "")
+                uuids.accepted() == null && listing.isPresent()
+                        ? new ClusterUuids(listing.get().clusterUuid(), null)
                         : uuids);
         // Read last, since another agent may have published in the meantime.
         var changes = plan.next(book.present(subject.cluster()), sources, clock.instant());
@@ -148,7 +148,7 @@ public final class TargetDiscovery {
         book.nodes(subject.cluster())
                 .stream()
                 .filter(target -> target.phase() == Phase.EXPECTED && target.isWatched())
-                .map(NodeTarget::url)
+                .map(NodeTarget::watchedUrl)
                 .sorted()
                 .forEach(urls::add);
         urls.addAll(subject.settings().urls());
@@ -190,7 +190,7 @@ public final class TargetDiscovery {
         book.nodes(subject.cluster())
                 .stream()
                 .filter(target -> target.phase() != Phase.RETIRED)
-                .filter(target -> !target.autoScalingGroup().isEmpty() && !known.contains(target.incarnation()))
+                .filter(target -> target.autoScalingGroup() != null && !known.contains(target.incarnation()))
                 .forEach(target -> missing.computeIfAbsent(target.autoScalingGroup(), _ -> new TreeSet<>())
                         .add(target.incarnation()));
         return missing.entrySet()

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -96,7 +97,7 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
     /** If its instance is still in service, the two only have the same name. */
     private boolean isReplaced(NodeTarget target, SeenNode member, boolean instancesListed,
             Map<String, GroupInstance> instances) {
-        if (target.phase() != Phase.EXPECTED || target.autoScalingGroup().isEmpty()
+        if (target.phase() != Phase.EXPECTED || target.autoScalingGroup() == null
                 || member.attribute(settings.instanceAttribute()).equals(target.incarnation())
                 || member.name().equals(target.incarnation())) {
             return true;
@@ -117,7 +118,7 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
                     .toList();
             var known = targets.stream()
                     .filter(target -> target.member().name().equals(node.name())
-                            || target.member().id().equals(node.name()))
+                            || Objects.equals(target.member().id(), node.name()))
                     .map(NodeTarget::node)
                     .findFirst();
             if (found.size() < 2) {
@@ -178,35 +179,36 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
         private NodeTarget described(NodeId node, @Nullable NodeTarget before, @Nullable GroupInstance instance) {
             String incarnation = incarnation(node, before, instance);
             var same = before != null && before.incarnation().equals(incarnation) ? before : null;
-            String knownGroup = same == null ? "" : same.autoScalingGroup();
+            String knownGroup = same == null ? null : same.autoScalingGroup();
             String group = instance == null ? knownGroup : instance.groupName();
             String url = url(node, before);
             return new NodeTarget(node, member(node, before, url), incarnation, url, zone(node, before, instance),
                     roles(node, before), group, plan.vantages(), phase(node, same, instance));
         }
 
-        private Member member(NodeId node, @Nullable NodeTarget before, String url) {
+        private Member member(NodeId node, @Nullable NodeTarget before, @Nullable String url) {
             var member = seen.get(node);
             if (member != null) {
-                return url.isEmpty() ? member.member() : new Member(member.id(), member.name(), "");
+                return url == null ? member.member() : new Member(member.id(), member.name(), null);
             }
             var fixed = configured.get(node);
             return before != null ? before.member() : Member.named(fixed == null ? node.name() : fixed.name());
         }
 
-        private String url(NodeId node, @Nullable NodeTarget before) {
+        private @Nullable String url(NodeId node, @Nullable NodeTarget before) {
             var fixed = configured.get(node);
             var member = seen.get(node);
-            return firstOf(fixed == null ? "" : fixed.url(), member == null ? "" : member.url(),
-                    before == null ? "" : before.url());
+            return firstOf(fixed == null ? null : fixed.url(), member == null ? null : member.url(),
+                    before == null ? null : before.url()).orElse(null);
         }
 
         private String zone(NodeId node, @Nullable NodeTarget before, @Nullable GroupInstance instance) {
             var fixed = configured.get(node);
             var member = seen.get(node);
-            return firstOf(fixed == null ? "" : fixed.zone(),
-                    member == null ? "" : member.attribute(plan.settings().zoneAttribute()),
-                    instance == null ? "" : instance.availabilityZone(), before == null ? "" : before.zone());
+            return firstOf(fixed == null ? null : fixed.zone(),
+                    member == null ? null : member.attribute(plan.settings().zoneAttribute()),
+                    instance == null ? null : instance.availabilityZone(), before == null ? null : before.zone())
+                    .orElse("");
         }
 
         private List<String> roles(NodeId node, @Nullable NodeTarget before) {
@@ -232,7 +234,7 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
             if (!stated.isEmpty()) {
                 return stated;
             }
-            if (before != null && !before.autoScalingGroup().isEmpty()) {
+            if (before != null && before.autoScalingGroup() != null) {
                 // It belongs to a group that can't be listed now, or has just left it.
                 return before.incarnation();
             }
@@ -247,7 +249,7 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
             if (instance != null) {
                 return listedPhase(node, before, instance);
             }
-            if (before == null || (before.autoScalingGroup().isEmpty() && seen.containsKey(node))) {
+            if (before == null || (before.autoScalingGroup() == null && seen.containsKey(node))) {
                 return Phase.EXPECTED;
             }
             if (membersListed && !seen.containsKey(node) && !before.isWatched()) {
@@ -269,12 +271,17 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
 
         /** It was renamed, or two agents have named a new node differently. */
         private boolean hasAnotherName(NodeTarget target) {
-            return !target.member().id().isEmpty()
+            return target.member().id() != null
                     && seen.values().stream().anyMatch(member -> member.id().equals(target.member().id()));
         }
 
-        private static String firstOf(String... candidates) {
-            return Stream.of(candidates).filter(candidate -> !candidate.isEmpty()).findFirst().orElse("");
+        private static Optional<String> firstOf(@Nullable String... candidates) {
+            for (String candidate : candidates) {
+if (candidate != null && !candidate.isEmpty()) {
+return Optional.of(candidate);
+}
+}
+return Optional.empty();
         }
     }
 }

@@ -203,7 +203,7 @@ public final class FactReader {
                 scaling = Optional.of(new Scaling(groups.states(subject.groupNames()), now));
             }
             scaling.map(known -> known.states().problem())
-                    .filter(problem -> !problem.isEmpty())
+
                     .ifPresent(problem -> problems.put(FactGroup.SCALING, problem));
         } catch (RuntimeException refused) {
             // The last result stays, with its age.

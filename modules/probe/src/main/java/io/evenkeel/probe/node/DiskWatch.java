@@ -76,7 +76,7 @@ public final class DiskWatch {
         nodes.put(target.node(), requested);
         // Without a master the server gives up first, so the connection stays usable.
         long serverMillis = Math.max(1, timeout.toMillis() * 3 / 4);
-        if (http.get(Elasticsearch.uri(target.url(), PATH + serverMillis + "ms"),
+        if (http.get(Elasticsearch.uri(target.watchedUrl(), PATH + serverMillis + "ms"),
                 timeout) instanceof ProbeResponse.Response(int status, String body) && status == 200) {
             responded(target, now, Json.tree(body).path("nodes"));
         }

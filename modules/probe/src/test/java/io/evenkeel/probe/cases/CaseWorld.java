@@ -95,7 +95,7 @@ final class CaseWorld implements AutoCloseable {
         for (var cluster : List.of(primary, standby)) {
             health.put(cluster, new ClusterHealth(cluster.id));
             var expected =
-                    new HealthInput.ClusterExpected(cluster.id, VANTAGES, new ClusterUuids(cluster.id.value(), ""));
+                    new HealthInput.ClusterExpected(cluster.id, VANTAGES, new ClusterUuids(cluster.id.value(), null));
             book.changed(cluster.id.value(), expected, now);
             clusterProbes.put(cluster, new ClusterProbe(http, book.known(cluster.id)));
             health(cluster, expected);

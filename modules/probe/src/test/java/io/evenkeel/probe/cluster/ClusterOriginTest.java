@@ -71,7 +71,7 @@ class ClusterOriginTest {
     }
 
     private void know(ClusterId cluster, String uuid) {
-        book.changed(cluster.value(), new ClusterExpected(cluster, List.of(), new ClusterUuids(uuid, "")),
+        book.changed(cluster.value(), new ClusterExpected(cluster, List.of(), new ClusterUuids(uuid, null)),
                 Instant.EPOCH);
     }
 

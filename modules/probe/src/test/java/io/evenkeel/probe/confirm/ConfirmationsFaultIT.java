@@ -231,7 +231,7 @@ final class ConfirmationsFaultIT {
     void aNewIncarnationStartsWithoutAnEpisode() throws IOException {
         try (var server = server()) {
             var target = kept(server);
-            var next = new NodeTarget(target.node(), "i-2", target.url(), "", target.roles(), "", target.vantages(),
+            var next = new NodeTarget(target.node(), "i-2", target.url(), "", target.roles(), null, target.vantages(),
                     Phase.EXPECTED);
 
             confirmations.put(next, INTERVAL, this::reprobe);
@@ -275,8 +275,8 @@ final class ConfirmationsFaultIT {
     }
 
     private NodeTarget put(String address) {
-        var target = new NodeTarget(new NodeId(new ClusterId("search"), "n1"), "i-1", address, "", List.of("data"), "",
-                List.of(new Vantage("a", "zone-a")), Phase.EXPECTED);
+        var target = new NodeTarget(new NodeId(new ClusterId("search"), "n1"), "i-1", address, "", List.of("data"),
+                null, List.of(new Vantage("a", "zone-a")), Phase.EXPECTED);
         url = address;
         confirmations.put(target, INTERVAL, this::reprobe);
         return target;

@@ -115,7 +115,7 @@ final class TargetDiscoveryTest {
     void aSeedThatLeadsToAnUnknownClusterIsReportedAndNotUsed() throws InterruptedException {
         node.members(200, STATE.replace("{\"cluster_name\"", "{\"cluster_uuid\":\"old\",\"cluster_name\""));
         discovery(node.url()).round();
-        assertThat(book.uuids(CLUSTER)).isEqualTo(new ClusterUuids("old", ""));
+        assertThat(book.uuids(CLUSTER)).isEqualTo(new ClusterUuids("old", null));
         written.clear();
 
         node.master(200, "{\"cluster_uuid\":\"new\"}");
@@ -129,9 +129,9 @@ final class TargetDiscoveryTest {
     @Test
     void aSeedThatLeadsToAnotherConfiguredClusterIsIgnored() throws InterruptedException {
         var standby = new ClusterId("standby");
-        book.changed("standby", new ClusterExpected(standby, List.of(), new ClusterUuids("other", "")), T0);
+        book.changed("standby", new ClusterExpected(standby, List.of(), new ClusterUuids("other", null)), T0);
         book.changed("search",
-                new ClusterExpected(CLUSTER, List.of(new Vantage("a", "zone-a")), new ClusterUuids("own", "")), T0);
+                new ClusterExpected(CLUSTER, List.of(new Vantage("a", "zone-a")), new ClusterUuids("own", null)), T0);
         node.master(200, "{\"cluster_uuid\":\"other\"}");
         node.members(200, STATE.replace("{\"cluster_name\"", "{\"cluster_uuid\":\"other\",\"cluster_name\""));
 
@@ -248,7 +248,7 @@ final class TargetDiscoveryTest {
         @Override
         public States states(List<String> names) {
             var machines = new TreeMap<>(Map.of("i-1", at(first), "i-2", at(second)));
-            return new States(new TreeMap<>(Map.of("hot", new ScalingGroup(2, machines, List.of(), "", ""))), "");
+            return new States(new TreeMap<>(Map.of("hot", new ScalingGroup(2, machines, List.of(), null, null))), null);
         }
 
         private static ScalingInstance at(String address) {

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,19 +57,19 @@ final class TargetPlanTest {
     void aMemberBecomesATarget() {
         var target = added(plan, seen("n1", "e1"), NO_GROUPS);
 
-        assertThat(target).isEqualTo(target("n1", "e1", "", Phase.EXPECTED));
+        assertThat(target).isEqualTo(target("n1", "e1", null, Phase.EXPECTED));
     }
 
     @Test
     void unchangedTargetsAreNotPublishedAgain() {
-        assertThat(next(plan, listed(seen("n1", "e1")), NO_GROUPS, target("n1", "e1", "", Phase.EXPECTED))).isEmpty();
+        assertThat(next(plan, listed(seen("n1", "e1")), NO_GROUPS, target("n1", "e1", null, Phase.EXPECTED))).isEmpty();
     }
 
     @Test
     void anExpectedNodeStaysExpectedWhenItIsNoLongerListed() {
-        var known = target("n1", "e1", "", Phase.EXPECTED);
+        var known = target("n1", "e1", null, Phase.EXPECTED);
 
-        assertThat(next(plan, listed(seen("n2", "e2")), NO_GROUPS, known, target("n2", "e2", "", Phase.EXPECTED)))
+        assertThat(next(plan, listed(seen("n2", "e2")), NO_GROUPS, known, target("n2", "e2", null, Phase.EXPECTED)))
                 .isEmpty();
         assertThat(next(plan, listed(), NO_GROUPS, known)).isEmpty();
         assertThat(next(plan, UNSEEN, NO_GROUPS, known)).isEmpty();
@@ -76,13 +77,13 @@ final class TargetPlanTest {
 
     @Test
     void aRestartedProcessIsANewIncarnation() {
-        assertThat(put(plan, listed(seen("n1", "e2")), NO_GROUPS, target("n1", "e1", "", Phase.EXPECTED)))
-                .isEqualTo(target("n1", "e2", "", Phase.EXPECTED));
+        assertThat(put(plan, listed(seen("n1", "e2")), NO_GROUPS, target("n1", "e1", null, Phase.EXPECTED)))
+                .isEqualTo(target("n1", "e2", null, Phase.EXPECTED));
     }
 
     @Test
     void aMemberWithoutAUrlIsATargetThatIsNotWatchedUntilItLeaves() {
-        var silent = new SeenNode(new Member("id-n1", "n1", "no address"), "e1", "", DATA, Map.of());
+        var silent = new SeenNode(new Member("id-n1", "n1", "no address"), "e1", null, DATA, Map.of());
 
         var target = added(plan, silent, NO_GROUPS);
 
@@ -94,9 +95,9 @@ final class TargetPlanTest {
 
     @Test
     void aMemberWithoutAUrlKeepsItsLastOne() {
-        var silent = new SeenNode(member("n1"), "e1", "", DATA, Map.of("zone", "zone-a"));
+        var silent = new SeenNode(member("n1"), "e1", null, DATA, Map.of("zone", "zone-a"));
 
-        assertThat(next(plan, listed(silent), NO_GROUPS, target("n1", "e1", "", Phase.EXPECTED))).isEmpty();
+        assertThat(next(plan, listed(silent), NO_GROUPS, target("n1", "e1", null, Phase.EXPECTED))).isEmpty();
     }
 
     @Test
@@ -105,14 +106,14 @@ final class TargetPlanTest {
 
         assertThat(put(configured, UNSEEN, NO_GROUPS))
                 .isEqualTo(new NodeTarget(new NodeId(CLUSTER, "n1"), TargetPlan.UNSEEN, "http://10.0.0.9:9200",
-                        "zone-c", List.of("master"), "", List.of(A, B), Phase.EXPECTED));
+                        "zone-c", List.of("master"), null, List.of(A, B), Phase.EXPECTED));
     }
 
     @Test
     void aNodeThatDoesNotReportItsRolesKeepsThem() {
-        var hanging = new SeenNode(member("n1"), "e1", "", Optional.empty(), Map.of("zone", "zone-a"));
+        var hanging = new SeenNode(member("n1"), "e1", null, Optional.empty(), Map.of("zone", "zone-a"));
 
-        assertThat(next(plan, listed(hanging), NO_GROUPS, target("n1", "e1", "", Phase.EXPECTED))).isEmpty();
+        assertThat(next(plan, listed(hanging), NO_GROUPS, target("n1", "e1", null, Phase.EXPECTED))).isEmpty();
     }
 
     @Test
@@ -297,7 +298,7 @@ final class TargetPlanTest {
     void aNodeThatTwoAgentsNamedDifferentlyKeepsOneName() {
         var one = nodes(next(plan, listed(node("a1", "es", I1)), NO_GROUPS))[0];
         var other = new NodeTarget(one.node().with("a1"), one.member(), one.incarnation(), one.url(), one.zone(),
-                one.roles(), "", one.vantages(), Phase.EXPECTED);
+                one.roles(), null, one.vantages(), Phase.EXPECTED);
 
         assertThat(put(plan, listed(node("a1", "es", I1)), NO_GROUPS, one, other))
                 .isEqualTo(other.withPhase(Phase.RETIRED));
@@ -326,7 +327,7 @@ final class TargetPlanTest {
     }
 
     private static SeenNode node(String id, String name, String instance) {
-        return new SeenNode(new Member(id, name, ""), "e-" + id, "http://10.0.0.1:9200", DATA,
+        return new SeenNode(new Member(id, name, null), "e-" + id, "http://10.0.0.1:9200", DATA,
                 Map.of("instance_id", instance));
     }
 
@@ -361,10 +362,10 @@ final class TargetPlanTest {
     }
 
     private static Member member(String name) {
-        return new Member("id-" + name, name, "");
+        return new Member("id-" + name, name, null);
     }
 
-    private static NodeTarget target(String name, String incarnation, String group, Phase phase) {
+    private static NodeTarget target(String name, String incarnation, @Nullable String group, Phase phase) {
         return new NodeTarget(new NodeId(CLUSTER, name), member(name), incarnation, "http://10.0.0.1:9200", "zone-a",
                 List.of("data"), group, List.of(A, B), phase);
     }

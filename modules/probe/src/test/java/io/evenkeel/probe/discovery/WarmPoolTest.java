@@ -25,7 +25,7 @@ class WarmPoolTest {
     private final Map<NodeId, TargetPlan.Known> targets = new HashMap<>();
 
     private List<NodeTarget.Phase> round(boolean joined, String... lifecycleStates) {
-        var node = new SeenNode(new Member("id", "i-1", ""), "e", "http://10.0.0.1:9200", Optional.of(Set.of("data")),
+        var node = new SeenNode(new Member("id", "i-1", null), "e", "http://10.0.0.1:9200", Optional.of(Set.of("data")),
                 Map.of());
         var instances = Stream.of(lifecycleStates)
                 .map(state -> new GroupInstance("i-1", "group", "z1", state, "Healthy"))

@@ -66,9 +66,9 @@ class FactReaderTest {
                 throw new IllegalStateException("throttled");
             }
             return new States(
-                    new TreeMap<>(Map.of("group", ScalingGroup.complete(List.of("i-1"), List.of("Terminate"), "")
+                    new TreeMap<>(Map.of("group", ScalingGroup.complete(List.of("i-1"), List.of("Terminate"), null)
                             .with("i-1", ScalingInstance.inService("").in(lifecycleState), 1))),
-                    "");
+                    null);
         }
     }
 
@@ -103,7 +103,7 @@ class FactReaderTest {
         assertThat(facts.allocation()).isEqualTo(new Allocation(1, 2, 4, 3));
         assertThat(facts.disks()).isEqualTo(Map.of("d1", new NodeDisk(600, 300), "d3", new NodeDisk(950, 0)));
         assertThat(facts.scalingGroups())
-                .isEqualTo(Map.of("group", ScalingGroup.complete(List.of("i-1"), List.of("Terminate"), "")));
+                .isEqualTo(Map.of("group", ScalingGroup.complete(List.of("i-1"), List.of("Terminate"), null)));
         assertThat(facts.copies().lastOn()).as("a new shard has nothing that could be lost")
                 .isEqualTo(Map.of("d1", new LastCopies(2, List.of("one[0]", "one[1]"))));
     }

@@ -104,6 +104,6 @@ final class BaselinesTest {
 
     private static NodeTarget target(String incarnation) {
         return new NodeTarget(new NodeId(new ClusterId("search"), "n1"), incarnation, "http://127.0.0.1:1", "",
-                List.of(), "", List.of(), Phase.EXPECTED);
+                List.of(), null, List.of(), Phase.EXPECTED);
     }
 }

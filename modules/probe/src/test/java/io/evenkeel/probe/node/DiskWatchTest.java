@@ -146,7 +146,7 @@ final class DiskWatchTest {
     }
 
     private NodeTarget target(String incarnation) {
-        return new NodeTarget(new NodeId(new ClusterId("search"), "n1"), incarnation, node.url(), "", List.of(), "",
+        return new NodeTarget(new NodeId(new ClusterId("search"), "n1"), incarnation, node.url(), "", List.of(), null,
                 List.of(), Phase.EXPECTED);
     }
 }

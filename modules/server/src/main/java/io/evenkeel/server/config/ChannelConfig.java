@@ -3,6 +3,7 @@ package io.evenkeel.server.config;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.channels.aws.AwsChannels;
 import java.net.URI;
+import org.jspecify.annotations.Nullable;
 
 /** The type and address of a channel. Secrets are read at each use and never kept here. */
 public sealed interface ChannelConfig {
@@ -48,14 +49,14 @@ public sealed interface ChannelConfig {
      */
     record Webhook(Secret url, Secret secret) implements ChannelConfig {}
 
-    /** @param role ARN of the IAM role to assume; empty for the credentials of the process */
-    record Sns(String topicArn, String role) implements ChannelConfig {}
+    /** @param role ARN of the IAM role to assume; null for the credentials of the process */
+    record Sns(String topicArn, @Nullable String role) implements ChannelConfig {}
 
     /**
      * @param bus name or ARN
-     * @param role ARN of the IAM role to assume; empty for the credentials of the process
+     * @param role ARN of the IAM role to assume; null for the credentials of the process
      */
-    record EventBridge(String bus, String role) implements ChannelConfig {}
+    record EventBridge(String bus, @Nullable String role) implements ChannelConfig {}
 
     /** @param url is requested for each heartbeat */
     record DeadManSwitch(Secret url) implements ChannelConfig {}

@@ -24,7 +24,7 @@ final class ChannelReader {
     private static final URI PAGER_DUTY = URI.create("https://events.pagerduty.com");
 
     /** Replaces a wrong value until all errors are reported. */
-    private static final String UNKNOWN = "";
+    private static final String UNKNOWN = "unknown";
 
     private final SecretReader secrets = new SecretReader();
     private final String deployment;
@@ -84,15 +84,15 @@ final class ChannelReader {
             case "slack" -> new ChannelConfig.Slack(secrets.required(section, "url"));
             case "webhook" ->
                 new ChannelConfig.Webhook(secrets.address(section, "url"), secrets.required(section, "secret"));
-            case "sns" -> new ChannelConfig.Sns(section.text("topicArn"), section.text("role", ""));
-            case "eventbridge" -> new ChannelConfig.EventBridge(section.text("bus"), section.text("role", ""));
+            case "sns" -> new ChannelConfig.Sns(section.text("topicArn"), section.textOrNull("role"));
+            case "eventbridge" -> new ChannelConfig.EventBridge(section.text("bus"), section.textOrNull("role"));
             case "heartbeat" -> new ChannelConfig.DeadManSwitch(secrets.required(section, "url"));
             case "cloudwatch" -> new ChannelConfig.CloudWatch(metric(section),
                     section.parsed("region", "", "must be a Region, such as us-east-2",
                             text -> Optional.of(text).filter(REGION.asMatchPredicate())));
             default -> {
                 section.acceptAllKeys();
-                yield new ChannelConfig.Sns(UNKNOWN, UNKNOWN);
+                yield new ChannelConfig.Sns(UNKNOWN, null);
             }
         };
         return config;

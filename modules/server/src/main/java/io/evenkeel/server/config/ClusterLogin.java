@@ -5,17 +5,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.probe.http.Login;
 import java.util.Base64;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The login to a cluster.
  *
- * @param user empty for an API key
+ * @param user null for an API key
  */
-public record ClusterLogin(String user, Secret secret) implements Login {
+public record ClusterLogin(@Nullable String user, Secret secret) implements Login {
 
     @Override
     public String header() {
-        return user.isEmpty()
+        return user == null
                 ? "ApiKey " + secret.value()
                 : "Basic " + Base64.getEncoder().encodeToString((user + ":" + secret.value()).getBytes(UTF_8));
     }
@@ -33,7 +34,7 @@ public record ClusterLogin(String user, Secret secret) implements Login {
             section.complain("apiKey", "must not be set together with user and password");
         }
         return apiKey.or(() -> password)
-                .<Login>map(secret -> new ClusterLogin(user.orElse(""), secret))
+                .<Login>map(secret -> new ClusterLogin(user.orElse(null), secret))
                 .orElse(Login.NONE);
     }
 }

@@ -38,6 +38,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads all keys of the file, with their rules and defaults. */
 final class ConfigReader {
@@ -77,7 +79,7 @@ final class ConfigReader {
         if (clusters.stream().map(Cluster::id).distinct().count() != clusters.size()) {
             root.complain("clusters", "must have different ids");
         }
-        String pipelineRegion = DnsReader.region(kafkaSection, "");
+        String pipelineRegion = DnsReader.region(kafkaSection, null);
         var services = new ArrayList<Service>();
         for (var section : root.sections("services")) {
             services.add(service(section, clusters, pipelineRegion));
@@ -183,7 +185,7 @@ final class ConfigReader {
     }
 
     private static AwsPlace aws(Section section) {
-        return new AwsPlace(section.text("region", ""), section.text("role", ""));
+        return new AwsPlace(section.textOrNull("region"), section.textOrNull("role"));
     }
 
     /** A colon is in no name, only in {@code tag:KEY=VALUE}. */
@@ -223,7 +225,7 @@ final class ConfigReader {
                 section.texts("roles"));
     }
 
-    private static Service service(Section section, List<Cluster> clusters, String pipelineRegion) {
+    private static Service service(Section section, List<Cluster> clusters, @Nullable String pipelineRegion) {
         var id = checked(section, "name", section.text("name"), ServiceId::new, new ServiceId("missing"));
         var primary = clusterOf(section, "primary", clusters);
         var standby = clusterOf(section, "standby", clusters);
@@ -231,14 +233,14 @@ final class ConfigReader {
             section.complain("standby", "must not be the same cluster as primary");
         }
         var dns = section.section("dns");
-        String resolver = dns.text("resolver", "");
-        if (!resolver.isEmpty() && !resolver.matches("[A-Za-z0-9.-]+:[0-9]{1,5}")) {
+        String resolver = dns.textOrNull("resolver");
+        if (resolver != null && !resolver.matches("[A-Za-z0-9.-]+:[0-9]{1,5}")) {
             dns.complain("resolver", "must be the host:port of a name server, was '" + resolver + "'");
         }
         var placement = new Placement(regionOf(primary, clusters).orElse(pipelineRegion),
                 regionOf(standby, clusters).orElse(pipelineRegion), pipelineRegion);
         return new Service(id, primary, standby, new DnsReader(dns, primary, standby).read(placement),
-                dns.text("role", ""), resolver,
+                dns.textOrNull("role"), resolver,
                 section.has("catchUp") ? Optional.of(catchUp(section.section("catchUp"))) : Optional.empty(),
                 placement);
     }
@@ -247,8 +249,7 @@ final class ConfigReader {
     private static Optional<String> regionOf(ClusterId id, List<Cluster> clusters) {
         return clusters.stream()
                 .filter(it -> it.id().equals(id))
-                .map(it -> it.aws().region())
-                .filter(region -> !region.isEmpty())
+                .flatMap(it -> Stream.ofNullable(it.aws().region()))
                 .findFirst();
     }
 

@@ -11,8 +11,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the section {@code dns} of a service. */
 record DnsReader(Section section, ClusterId primary, ClusterId standby) {
@@ -34,7 +36,7 @@ record DnsReader(Section section, ClusterId primary, ClusterId standby) {
                 + " us-east-1 is down: use it across Regions. health-check is faster, but needs the API of Route 53"
                 + " in us-east-1");
         section.acceptAllKeys();
-        return new Dns.HealthCheck("missing", "", "");
+        return new Dns.HealthCheck("missing", null, null);
     }
 
     /** Without its records, a health check that no record uses would look like protection. */
@@ -42,12 +44,12 @@ record DnsReader(Section section, ClusterId primary, ClusterId standby) {
         String id = section.text("healthCheckId");
         return section.flag("checkRecords", true)
                 ? new Dns.HealthCheck(id, section.text("hostedZoneId"), section.text("recordName"))
-                : new Dns.HealthCheck(id, "", "");
+                : new Dns.HealthCheck(id, null, null);
     }
 
     private Dns cloudWatchAlarm(Placement placement) {
         String region = region(section, placement.standby());
-        if (region.isEmpty()) {
+        if (region == null) {
             section.complain("region", "must name the Region of the metric, unless the standby has aws.region");
         } else if (placement.spansRegions() && region.equals(placement.primary())) {
             section.complain("region", "must not be the Region of the primary, because a failover needs the metric");
@@ -60,7 +62,8 @@ record DnsReader(Section section, ClusterId primary, ClusterId standby) {
         if (!Collections.disjoint(section.texts("primaryValues"), section.texts("standbyValues"))) {
             section.complain("standbyValues", "must differ from primaryValues, so that the name shows the side");
         }
-        return new Dns.CloudWatchAlarm(new MetricPolicy(region, period, section.flag("fallback", true)),
+        return new Dns.CloudWatchAlarm(
+                new MetricPolicy(Objects.requireNonNullElse(region, "missing"), period, section.flag("fallback", true)),
                 section.text("recordName"), values);
     }
 
@@ -75,8 +78,11 @@ record DnsReader(Section section, ClusterId primary, ClusterId standby) {
     }
 
     /** Reads the key {@code region} of any section. */
-    static String region(Section section, String fallback) {
-        return section.parsed("region", fallback, "must be an AWS Region such as us-west-2",
-                text -> Optional.of(text).filter(Regions::isRegion));
+    static @Nullable String region(Section section, @Nullable String fallback) {
+        if (section.optionalText("region").isEmpty()) {
+            return fallback;
+        }
+        return section.parsed("region", Objects.requireNonNullElse(fallback, "missing"),
+                "must be an AWS Region such as us-west-2", text -> Optional.of(text).filter(Regions::isRegion));
     }
 }

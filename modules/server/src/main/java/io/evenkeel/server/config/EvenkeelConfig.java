@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration file. docs/reference/configuration.md describes its keys.
@@ -82,11 +83,11 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
     public record StaticNode(String name, URI url, String zone, List<String> roles) {}
 
     /**
-     * @param role ARN of the IAM role to assume for calls to Route 53; empty for the credentials of the process
-     * @param resolver name server that the clients of the service use, {@code host:port}; empty for that of the host
+     * @param role ARN of the IAM role to assume for calls to Route 53; null for the credentials of the process
+     * @param resolver name server that the clients of the service use, {@code host:port}; null for that of the host
      */
-    public record Service(ServiceId id, ClusterId primary, ClusterId standby, Dns dns, String role, String resolver,
-            Optional<CatchUp> catchUp, Placement placement) {
+    public record Service(ServiceId id, ClusterId primary, ClusterId standby, Dns dns, @Nullable String role,
+            @Nullable String resolver, Optional<CatchUp> catchUp, Placement placement) {
 
         /** The part that the rules know. */
         public DecisionPolicy.Service policy() {
@@ -101,10 +102,11 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
         /**
          * Inverts a CALCULATED health check, which the primary failover record uses.
          *
-         * @param hostedZoneId of that record; empty if it is not to be checked
-         * @param recordName its name; empty if it is not to be checked
+         * @param hostedZoneId of that record; null if it is not to be checked
+         * @param recordName its name; null if it is not to be checked
          */
-        record HealthCheck(String healthCheckId, String hostedZoneId, String recordName) implements Dns {}
+        record HealthCheck(String healthCheckId, @Nullable String hostedZoneId, @Nullable String recordName)
+                implements Dns {}
 
         /** Publishes a metric, which the health checks of both failover records follow. */
         record CloudWatchAlarm(MetricPolicy metric, String recordName, Map<ClusterId, List<String>> values)

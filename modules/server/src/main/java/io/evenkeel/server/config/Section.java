@@ -17,6 +17,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -87,6 +88,12 @@ final class Section {
 
     String text(String key, String fallback) {
         return optionalText(key).orElse(fallback);
+    }
+
+    /** Null if the key is missing or has an empty value, as templates write it. */
+    @Nullable
+    String textOrNull(String key) {
+        return optionalText(key).filter(text -> !text.isEmpty()).orElse(null);
     }
 
     Optional<String> optionalText(String key) {

@@ -122,7 +122,7 @@ record ClusterChecks(EvenkeelConfig config) {
     static Stream<Finding> groups(Cluster cluster, AwsAdapters aws) {
         var found = aws.autoScalingGroups().states(cluster.autoScalingGroups());
         var all = Finding.failed(cluster.id() + ": " + found.problem(),
-                "correct autoScalingGroups, aws.region or the rights on AWS").when(!found.problem().isEmpty());
+                "correct autoScalingGroups, aws.region or the rights on AWS").when(found.problem() != null);
         return Stream.concat(Stream.concat(Stream.of(all), replacementReads(found, aws).stream()),
                 found.groups()
                         .entrySet()
@@ -174,7 +174,7 @@ record ClusterChecks(EvenkeelConfig config) {
                         ? Finding.skipped(check.service() + ": " + problem)
                         : Finding.failed(check.service() + ": " + problem,
                                 "correct it, then: " + CommandLine.of(new Remedy.Diagnose())));
-        var side = check.record().isEmpty() ? Finding.OK : Finding.ok(check.service() + " is on " + check.record());
+        var side = check.record() == null ? Finding.OK : Finding.ok(check.service() + " is on " + check.record());
         return Stream.concat(Stream.of(side), problems);
     }
 

@@ -1,24 +1,26 @@
 package io.evenkeel.server.doctor;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The result of one check.
  *
  * @param text what is wrong, or why the check was skipped. If all is well, a detail or nothing
- * @param fix the command or the change that repairs it; may be empty
+ * @param fix the command or the change that repairs it; may be null
  */
-public record Finding(Level level, String text, String fix) {
+public record Finding(Level level, String text, @Nullable String fix) {
 
     public enum Level {
         OK, SKIPPED, WARNING, FAILED
     }
 
-    static final Finding OK = new Finding(Level.OK, "", "");
+    static final Finding OK = new Finding(Level.OK, "", null);
 
     static Finding ok(String detail) {
-        return new Finding(Level.OK, detail, "");
+        return new Finding(Level.OK, detail, null);
     }
 
-    static Finding failed(String text, String fix) {
+    static Finding failed(String text, @Nullable String fix) {
         return new Finding(Level.FAILED, text, fix);
     }
 
@@ -27,7 +29,7 @@ public record Finding(Level level, String text, String fix) {
     }
 
     static Finding skipped(String text) {
-        return new Finding(Level.SKIPPED, text, "");
+        return new Finding(Level.SKIPPED, text, null);
     }
 
     /** This finding if something is wrong, otherwise OK. */

@@ -176,7 +176,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
         if (node.whyNeverReplaced().isPresent()) {
             return Optional.of("use dedicated master nodes, and only roles that Evenkeel knows");
         }
-        if (node.autoScalingGroup().isEmpty()) {
+        if (node.autoScalingGroup() == null) {
             return Optional.of("set node.attr.instance_id on each, and list its group in autoScalingGroups");
         }
         return Optional.empty();

@@ -18,7 +18,7 @@ record RegionChecks(EvenkeelConfig config) {
 
     private Finding service(Service service) {
         var placement = service.placement();
-        if (placement.pipeline().isEmpty()) {
+        if (placement.pipeline() == null) {
             return Finding
                     .skipped(service.id() + ": set kafka.region, and aws.region of each cluster in another Region");
         }

@@ -55,7 +55,7 @@ record WriterChecks(EvenkeelConfig config) {
         } catch (ObstacleException blocked) {
             boolean needsRestore = blocked.obstacle().kind() == Obstacle.Kind.NEEDS_RESTORE;
             return List.of(Finding.failed((needsRestore ? "needs restore: " : "") + blocked.getMessage(),
-                    needsRestore ? CommandLine.of(new Remedy.Restore(copy.cluster())) : ""));
+                    needsRestore ? CommandLine.of(new Remedy.Restore(copy.cluster())) : null));
         }
     }
 
@@ -66,7 +66,7 @@ record WriterChecks(EvenkeelConfig config) {
     private static Finding noWriter(IndexCopy copy) {
         return copy.hasOwnGroup()
                 ? Finding.failed("no writer applies " + copy.index().topic(), "evenkeel writer --config FILE")
-                : Finding.failed("group " + copy.group() + " has no member, or run was never started", "");
+                : Finding.failed("group " + copy.group() + " has no member, or run was never started", null);
     }
 
     private List<Finding> snapshots() throws InterruptedException {

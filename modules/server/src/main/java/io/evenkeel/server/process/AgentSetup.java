@@ -46,7 +46,7 @@ public final class AgentSetup {
                         .in(cluster.aws());
         return new ClusterSettings(cluster.id(), cluster.clusterName(), discovery, cluster.canaryIndex(),
                 cluster.pace(), read.vantages(), access(cluster), services,
-                cluster.endpoint().map(URI::toString).orElse(""));
+                cluster.endpoint().map(URI::toString).orElse(null));
     }
 
     private static Credentials access(EvenkeelConfig.Cluster cluster) {

@@ -15,6 +15,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Creates channels from their configuration. */
 public final class ChannelAdapters {
@@ -43,7 +44,7 @@ public final class ChannelAdapters {
                 new WebhookChannel(url, secret, poster(), InstantSource.system());
             case ChannelConfig.Sns(var topic, var role) -> AwsChannels.sns(topic, aws(role));
             case ChannelConfig.EventBridge(var bus, var role) -> AwsChannels.eventBridge(bus, aws(role));
-            case ChannelConfig.CloudWatch(var metric, var region) -> AwsChannels.cloudWatch(metric, region, aws(""));
+            case ChannelConfig.CloudWatch(var metric, var region) -> AwsChannels.cloudWatch(metric, region, aws(null));
             case ChannelConfig.DeadManSwitch(var url) ->
                 new HeartbeatChannel(url, HeartbeatChannel.Method.POST, poster());
         };
@@ -53,7 +54,7 @@ public final class ChannelAdapters {
         return new HttpPoster(CALL_TIMEOUT, InstantSource.system());
     }
 
-    private static AwsChannels.Settings aws(String role) {
+    private static AwsChannels.Settings aws(@Nullable String role) {
         return new AwsChannels.Settings(CALL_TIMEOUT, Optional.empty(), role);
     }
 }

@@ -65,7 +65,7 @@ public final class Rehearsals implements AutoCloseable {
 
     static FailoverRehearsal of(EvenkeelConfig.Service service, AwsAdapters aws, PreflightProbe probe,
             Duration timeout) {
-        var traffic = aws.in(new AwsPlace("", service.role())).trafficSwitch(strategy(service));
+        var traffic = aws.in(new AwsPlace(null, service.role())).trafficSwitch(strategy(service));
         return new FailoverRehearsal(service.policy(), traffic, new NameLookup(service.resolver()), probe, timeout);
     }
 

@@ -19,7 +19,7 @@ final class AssumedTraffic implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("traffic").factory());
 
     AssumedTraffic(EvenkeelConfig.Service service, EventPublisher publisher, Topics topics) {
-        var check = new TrafficCheck(service.id(), Duration.ZERO, service.primary().value(), "", false, List.of(),
+        var check = new TrafficCheck(service.id(), Duration.ZERO, service.primary().value(), null, false, List.of(),
                 List.of("Route 53, because watch does not use AWS. It assumes that clients get the primary"));
         var _ = timer.scheduleWithFixedDelay(() -> {
             var _ = publisher.send(topics.decisionInputs(), check);

@@ -92,11 +92,11 @@ public final class ConfigText {
                         ? "canaryIndex: " + NamedCluster.CANARY + "  # CHANGE: create it, see docs/start/first-steps.md"
                         : "canaryIndex: " + quoted(cluster.index()),
                 "autoScalingGroups: []  # CHANGE: without them, no node is replaced"));
-        var masters = findings.nodes().stream().filter(node -> node.masterEligible() && !node.url().isEmpty()).toList();
+        var masters = findings.nodes().stream().filter(node -> node.masterEligible() && node.url() != null).toList();
         if (!masters.isEmpty()) {
             lines.add("nodes:  # The masters, so that Evenkeel knows from the start how many there should be.");
             masters.forEach(
-                    node -> lines.add("  - {name: " + quoted(node.name()) + ", url: " + quoted(node.url()) + "}"));
+                    node -> lines.add("  - {name: " + quoted(node.name()) + ", url: " + quoted(Objects.requireNonNull(node.url())) + "}"));
         }
         return String.join("\n", lines);
     }

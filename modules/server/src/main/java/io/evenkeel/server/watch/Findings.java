@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What {@code watch} has found out about one cluster.
@@ -23,7 +25,7 @@ public record Findings(String id, String clusterName, ClusterState state, String
         List<Loss> couldNotLose, List<String> notChecked) {
 
     /** @param obstacles why Evenkeel could not replace it; empty if it could */
-    public record Node(String name, String url, NodeState state, String zone, List<String> roles,
+    public record Node(String name, @Nullable String url, NodeState state, String zone, List<String> roles,
             boolean masterEligible, List<String> obstacles) {}
 
     /** @param subject {@code node NAME} or {@code zone NAME} */
@@ -67,10 +69,11 @@ public record Findings(String id, String clusterName, ClusterState state, String
         if (!target.isWatched()) {
             obstacles.add("it cannot be probed: " + target.member().problem());
         }
-        if (layout.filter(known -> known.onKnownInstance().contains(target.member().id())).isEmpty()) {
+        String id = target.member().id();
+        if (layout.filter(known -> id != null && known.onKnownInstance().contains(id)).isEmpty()) {
             obstacles.add("its EC2 instance is unknown: set node.attr.instance_id in its configuration");
         }
-        if (layout.filter(known -> !known.lastCopies(Set.of(target.member().id())).isEmpty()).isPresent()) {
+        if (layout.filter(known -> id != null && !known.lastCopies(Set.of(id)).isEmpty()).isPresent()) {
             obstacles.add("it has the last copy of a shard: give each index a replica");
         }
         return obstacles;
@@ -93,7 +96,7 @@ public record Findings(String id, String clusterName, ClusterState state, String
     }
 
     private static Set<String> ids(List<NodeTarget> targets) {
-        return targets.stream().map(target -> target.member().id()).collect(Collectors.toSet());
+        return targets.stream().flatMap(target -> Stream.ofNullable(target.member().id())).collect(Collectors.toSet());
     }
 
     private static List<String> notChecked(NamedCluster cluster, List<NodeTarget> targets,

@@ -152,7 +152,7 @@ class AlertsConfigTest {
         var hook = config(alerts, "hook", Webhook.class);
         assertThat(hook.url().value()).isEqualTo("https://example.com/hook");
         assertThat(hook.secret().source()).isEqualTo("AWS Secrets Manager, evenkeel/hook");
-        assertThat(config(alerts, "people", Sns.class)).isEqualTo(new Sns("arn:aws:sns:r:1:t", ""));
+        assertThat(config(alerts, "people", Sns.class)).isEqualTo(new Sns("arn:aws:sns:r:1:t", null));
         assertThat(config(alerts, "bus", EventBridge.class))
                 .isEqualTo(new EventBridge("evenkeel", "arn:aws:iam::1:role/r"));
         assertThat(config(alerts, "deadman", DeadManSwitch.class).url().value())

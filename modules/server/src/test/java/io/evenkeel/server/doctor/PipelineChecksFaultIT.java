@@ -74,7 +74,7 @@ final class PipelineChecksFaultIT {
     private void publish(String channel, Instant at, Outcome outcome, String detail) throws Exception {
         publisher
                 .send(TOPICS.alertDeliveries(),
-                        new Delivery("primary@1795341720000000", 1, channel, channel, outcome, 1, "", detail, at))
+                        new Delivery("primary@1795341720000000", 1, channel, channel, outcome, 1, null, detail, at))
                 .toCompletableFuture()
                 .get(30, TimeUnit.SECONDS);
     }

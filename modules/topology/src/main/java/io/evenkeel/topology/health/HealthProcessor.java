@@ -90,7 +90,7 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
         }
         var changes = partition.apply(HealthInputs.of(record.value()), Instant.ofEpochMilli(record.timestamp()));
         changes.forEach(this::follow);
-        if (record.value() instanceof Tick tick && !tick.repeat().isEmpty()) {
+        if (record.value() instanceof Tick tick && tick.repeat() != null) {
             partition.repeat(tick.repeat()).ifPresent(this::follow);
         }
         if (record.value() instanceof ProbeResult result && changes.isEmpty()) {

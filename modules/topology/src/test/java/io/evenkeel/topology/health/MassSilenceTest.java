@@ -83,7 +83,7 @@ class MassSilenceTest {
             write(new ClusterExpected(id(cluster), VANTAGES));
             for (int node = 0; node < NODES; node++) {
                 write(new NodeTarget(new NodeId(id(cluster), "n" + node), "i-" + node, "http://127.0.0.1:9200", "z1",
-                        List.of("data"), "", VANTAGES, NodeTarget.Phase.EXPECTED));
+                        List.of("data"), null, VANTAGES, NodeTarget.Phase.EXPECTED));
             }
         }
     }

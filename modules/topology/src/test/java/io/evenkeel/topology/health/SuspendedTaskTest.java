@@ -46,7 +46,7 @@ class SuspendedTaskTest {
 
     @BeforeEach
     void aNodeThatIsUp() {
-        write(new NodeTarget(NODE, "i-1", "http://127.0.0.1:9200", "z1", List.of("data"), "", List.of(VANTAGE),
+        write(new NodeTarget(NODE, "i-1", "http://127.0.0.1:9200", "z1", List.of("data"), null, List.of(VANTAGE),
                 NodeTarget.Phase.EXPECTED));
         write(result(new Outcome.Success()));
         write(result(new Outcome.Success()));

@@ -54,7 +54,7 @@ public final class QueueReader implements QueueProbe {
         return new QueueReading(copy.index().service(), copy.cluster(), copy.index().name(),
                 Duration.ofNanos(System.nanoTime() - began), backlog,
                 obstacle != null && obstacle.kind() == Obstacle.Kind.NEEDS_RESTORE,
-                obstacle == null ? "" : obstacle.text());
+                obstacle == null ? null : obstacle.text());
     }
 
     /** Another program publishes no checkpoints, so this does it for its group. */

@@ -66,7 +66,7 @@ public final class QueueWatch implements AutoCloseable {
         var reading = reader.read(copy);
         var _ = publisher.send(settings.topics().decisionInputs(), reading);
         // Our writer reports its own copies. An index that can't be checked may still need its restore.
-        if (!copy.hasOwnGroup() && (reading.needsRestore() || reading.problem().isEmpty())) {
+        if (!copy.hasOwnGroup() && (reading.needsRestore() || reading.problem() == null)) {
             report(new WriterProblems(reading.service(), reading.cluster(), reading.index())
                     .report(AlertName.RESTORE_NEEDED, reading.problem()));
         }

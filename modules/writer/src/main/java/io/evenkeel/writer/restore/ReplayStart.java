@@ -9,19 +9,20 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where the replay must start after a snapshot has been restored. The time of the snapshot does not say that, because
  * its cluster may have lagged. No I/O.
  *
  * @param isConfirmed whether checkpoints before and after the snapshot show that its index was complete
- * @param missing the writes that neither the snapshot nor the topic has; empty if there are none
+ * @param missing the writes that neither the snapshot nor the topic has; null if there are none
  */
-record ReplayStart(Snapshot snapshot, List<Long> offsets, boolean isConfirmed, String missing) {
+record ReplayStart(Snapshot snapshot, List<Long> offsets, boolean isConfirmed, @Nullable String missing) {
 
     /** The best comes first. */
     static final Comparator<ReplayStart> PREFERENCE =
-            Comparator.comparing((ReplayStart start) -> start.missing().isEmpty())
+            Comparator.comparing((ReplayStart start) -> start.missing() == null)
                     .thenComparing(ReplayStart::isConfirmed)
                     .thenComparing(start -> start.snapshot().startedAt())
                     .reversed();
@@ -58,11 +59,11 @@ record ReplayStart(Snapshot snapshot, List<Long> offsets, boolean isConfirmed, S
                 describeMissing(hasOlderTopic, topic.gap(offsets)));
     }
 
-    private static String describeMissing(boolean hasOlderTopic, long gap) {
+    private static @Nullable String describeMissing(boolean hasOlderTopic, long gap) {
         if (hasOlderTopic) {
             return "the topic was created again after the snapshot, so the last writes of the old topic";
         }
-        return gap == 0 ? "" : "up to " + gap + " writes that Kafka has deleted";
+        return gap == 0 ? null : "up to " + gap + " writes that Kafka has deleted";
     }
 
     static List<Long> combine(List<Long> left, List<Long> right, BinaryOperator<Long> choice) {

@@ -109,8 +109,8 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
         var start = chooseStart(copy, usable, topic);
         String description = describe(start.snapshot()) + ", then replay " + topic.lag(start.offsets()) + " writes"
                 + (start.isConfirmed() ? "" : ". No checkpoint confirms that the index was complete in this snapshot")
-                + (start.missing().isEmpty() ? "" : ". Missing: " + start.missing());
-        if (!start.missing().isEmpty() && !request.acceptsLoss()) {
+                + (start.missing() == null ? "" : ". Missing: " + start.missing());
+        if (start.missing() != null && !request.acceptsLoss()) {
             return new IndexPlan.Blocked(index, description + ". Take a new snapshot of " + copy.peer().cluster()
                     + " and add --taken-by " + copy.peer().cluster() + ", or add --accept-loss");
         }

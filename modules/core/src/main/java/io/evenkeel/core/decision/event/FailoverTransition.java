@@ -3,6 +3,7 @@ package io.evenkeel.core.decision.event;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Traffic of a service has moved, or is about to.
@@ -11,7 +12,7 @@ import java.time.Instant;
  * @param version max(previous + 1, append time in µs), per service; also the fencing epoch of a switch's requests
  */
 public record FailoverTransition(ServiceId service, ClusterId active, ServicePhase phase, Instant at, long version,
-        long previousVersion, String incident, String reason) {
+        long previousVersion, @Nullable String incident, String reason) {
 
     public boolean isSwitching() {
         return phase instanceof ServicePhase.Switching;

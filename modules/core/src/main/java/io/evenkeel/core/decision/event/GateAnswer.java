@@ -4,18 +4,19 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One gate's answer.
  *
  * @param detail what it found, such as {@code 1 of 2 other data nodes UP}, and for a gate that blocks what a person can
  *     do
- * @param nextCheckAt when time alone may change the answer; {@link Instant#EPOCH} when it does not
+ * @param nextCheckAt when time alone may change the answer; null when it does not
  * @param remedies the orders with which a person ends the block, in turn; empty if no order does
  * @param lacksData whether the facts that the gate needs are missing or too old
  */
-public record GateAnswer(GateName gate, Answer answer, String detail, Instant nextCheckAt, List<Remedy.Order> remedies,
-        boolean lacksData) {
+public record GateAnswer(GateName gate, Answer answer, String detail, @Nullable Instant nextCheckAt,
+        List<Remedy.Order> remedies, boolean lacksData) {
 
     public enum Answer {
         YES,
@@ -32,11 +33,11 @@ public record GateAnswer(GateName gate, Answer answer, String detail, Instant ne
 
     /** An answer that time alone does not change. */
     public GateAnswer(GateName gate, Answer answer, String detail) {
-        this(gate, answer, detail, Instant.EPOCH);
+        this(gate, answer, detail, null);
     }
 
     /** An answer that no order changes. */
-    public GateAnswer(GateName gate, Answer answer, String detail, Instant nextCheckAt) {
+    public GateAnswer(GateName gate, Answer answer, String detail, @Nullable Instant nextCheckAt) {
         this(gate, answer, detail, nextCheckAt, List.of(), false);
     }
 
@@ -56,7 +57,7 @@ public record GateAnswer(GateName gate, Answer answer, String detail, Instant ne
         return new GateAnswer(gate, Answer.WAIT, detail);
     }
 
-    public static GateAnswer waitUntil(Instant time, GateName gate, String detail) {
+    public static GateAnswer waitUntil(@Nullable Instant time, GateName gate, String detail) {
         return new GateAnswer(gate, Answer.WAIT, detail, time);
     }
 
@@ -66,12 +67,12 @@ public record GateAnswer(GateName gate, Answer answer, String detail, Instant ne
 
     /** The gate blocks without data, because facts are required. */
     public static GateAnswer noData(GateName gate, String why) {
-        return new GateAnswer(gate, Answer.WAIT, "no data: " + why, Instant.EPOCH, List.of(), true);
+        return new GateAnswer(gate, Answer.WAIT, "no data: " + why, null, List.of(), true);
     }
 
     /** The gate passes without data, because facts are optional. */
     public static GateAnswer skipped(GateName gate, String why) {
-        return new GateAnswer(gate, Answer.SKIPPED, "no data: " + why + "; skipped, facts are optional", Instant.EPOCH,
+        return new GateAnswer(gate, Answer.SKIPPED, "no data: " + why + "; skipped, facts are optional", null,
                 List.of(), true);
     }
 

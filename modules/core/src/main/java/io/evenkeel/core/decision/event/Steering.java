@@ -1,14 +1,16 @@
 package io.evenkeel.core.decision.event;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Who decides where the traffic of a service goes.
  *
  * @param route53Decides whether Route 53's own checks may move traffic now
- * @param reason why they may, for people; otherwise empty
+ * @param reason why they may, for people; otherwise null
  */
-public record Steering(Mode mode, boolean route53Decides, String reason) {
+public record Steering(Mode mode, boolean route53Decides, @Nullable String reason) {
     /** Always that of a service without a metric. */
-    public static final Steering ACTIVE = new Steering(Mode.ACTIVE, false, "");
+    public static final Steering ACTIVE = new Steering(Mode.ACTIVE, false, null);
 
     /** What {@code run} may publish to the metric of the service. */
     public enum Mode {

@@ -89,12 +89,12 @@ final class EvidenceGates {
             return yes(GateName.WITNESS, "not needed without votes for FAILED");
         }
         String own = context.service().region(cluster.cluster());
-        if (Ballot.regions(cluster.votes()).size() == 1 && (own.isEmpty() || seenFrom.contains(""))) {
+        if (Ballot.regions(cluster.votes()).size() == 1 && (own == null || seenFrom.contains(""))) {
             return yes(GateName.WITNESS, "the zones and aws.region name no other Region");
         }
         String from =
                 seenFrom.stream().map(it -> it.isEmpty() ? "outside of AWS" : it).collect(Collectors.joining(" and "));
-        if (seenFrom.size() > 1 || (!own.isEmpty() && seenFrom.contains(own))) {
+        if (seenFrom.size() > 1 || (own != null && seenFrom.contains(own))) {
             return yes(GateName.WITNESS, "seen from " + from);
         }
         return context.fault().judgement().overridden() == GateName.WITNESS

@@ -89,7 +89,7 @@ record FactGates(ClusterFacts known, FactUse use, ReplaceInstance command,
         return facts.scalingGroups()
                 .entrySet()
                 .stream()
-                .filter(entry -> !entry.getValue().instanceRefresh().isEmpty())
+                .filter(entry -> entry.getValue().instanceRefresh() != null)
                 .findFirst()
                 .map(entry -> notYet(GateName.FOREIGN_OPERATION,
                         entry.getKey() + " has an instance refresh: " + entry.getValue().instanceRefresh()))
@@ -134,7 +134,7 @@ record FactGates(ClusterFacts known, FactUse use, ReplaceInstance command,
             }
             String failure = incomplete.get().getValue().launchFailure();
             String why = incomplete.get().getKey() + " has " + incomplete.get().getValue().capacity()
-                    + (failure.isEmpty() ? "" : ", and its last launch failed: " + failure);
+                    + (failure == null ? "" : ", and its last launch failed: " + failure);
             return command.overridden() == GateName.CAPACITY
                     ? yes(GateName.CAPACITY, why + "; an operator has overridden this gate")
                     : notYet(GateName.CAPACITY, why);

@@ -21,6 +21,7 @@ import io.evenkeel.core.order.OrdersInForce;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -209,8 +210,9 @@ public sealed interface GateContext {
 
         @Override
         public Command.ReplaceInstance command() {
-            return new Command.ReplaceInstance(node.target().node(), node.target().autoScalingGroup(),
-                    node.target().incarnation(), fault.judgement().overridden());
+            return new Command.ReplaceInstance(node.target().node(),
+                    Objects.requireNonNullElse(node.target().autoScalingGroup(), ""), node.target().incarnation(),
+                    fault.judgement().overridden());
         }
     }
 
@@ -269,7 +271,8 @@ public sealed interface GateContext {
         @Override
         public Command.ReplaceInstance command() {
             var target = node.target();
-            return new Command.ReplaceInstance(target.node(), target.autoScalingGroup(), target.incarnation());
+            return new Command.ReplaceInstance(target.node(), Objects.requireNonNullElse(target.autoScalingGroup(), ""),
+                    target.incarnation());
         }
 
         /** A living node or a master is never ended without facts, whatever the policy allows for dead data nodes. */

@@ -26,7 +26,7 @@ final class ModeGates {
         if (armedBy(context).isEmpty() || !OrderGates.disarm(context).isYes()) {
             return yes(GateName.APPROVAL, "needed once it is armed");
         }
-        if (fault.requests().delay().requests() > 0) {
+        if (fault.requests().delay() != null) {
             return yes(GateName.APPROVAL, "approved; AWS has not accepted the call yet");
         }
         var approved = context.state()

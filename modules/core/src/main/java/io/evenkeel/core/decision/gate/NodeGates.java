@@ -31,7 +31,7 @@ final class NodeGates {
                     : no(GateName.ROLE, "a master-eligible node is only replaced when it is dead, and this one is "
                             + context.node().state());
         }
-        if (context.drains() && target.member().id().isEmpty()) {
+        if (context.drains() && target.member().id() == null) {
             return no(GateName.ROLE, "the node has never joined the cluster, so its shards cannot be moved");
         }
         return role(context);
@@ -50,7 +50,7 @@ final class NodeGates {
 
     static GateAnswer group(GateContext.NodeAction context) {
         String group = context.node().target().autoScalingGroup();
-        return group.isEmpty()
+        return group == null
                 ? no(GateName.GROUP, "the node is in no Auto Scaling group that could replace it")
                 : yes(GateName.GROUP, group);
     }

@@ -34,7 +34,7 @@ final class PaceGates {
             return no(GateName.ATTEMPTS, requests.failed() + " of " + limit + " attempts failed")
                     .endedBy(ModeGates.approve(context.fault()));
         }
-        if (delay.requests() > 0 && !context.now().isBefore(delay.since().plus(RETRY_FOR))) {
+        if (delay != null && !context.now().isBefore(delay.since().plus(RETRY_FOR))) {
             return no(GateName.ATTEMPTS, "tried for " + RETRY_FOR.toMinutes() + " min: " + delay.cause())
                     .endedBy(ModeGates.approve(context.fault()));
         }

@@ -8,6 +8,7 @@ import io.evenkeel.core.decision.event.OperationStep;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
 
 /** Something that Evenkeel does in several steps. DECISION stores it, so it survives the death of a process. */
 public sealed interface Operation {
@@ -45,10 +46,10 @@ public sealed interface Operation {
      *
      * @param dataNodes that must be UP before another node is replaced
      * @param excused names of data nodes that are not counted: they were missing already, and a person has resumed
-     * @param drainedNodeId Elasticsearch's id of the node, if its shards are moved away first; otherwise empty
+     * @param drainedNodeId Elasticsearch's id of the node, if its shards are moved away first; otherwise null
      */
     record Replacement(String id, OperationCause cause, Command.ReplaceInstance command, Progress progress,
-            int dataNodes, SortedSet<String> excused, String drainedNodeId) implements Operation {
+            int dataNodes, SortedSet<String> excused, @Nullable String drainedNodeId) implements Operation {
 
         public Replacement {
             excused = Collections.unmodifiableSortedSet(excused);

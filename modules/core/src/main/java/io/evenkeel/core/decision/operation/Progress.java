@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
  * @param reportedOverdue whether a decision has said that a person must look
  * @param requests published so far, for all steps
  * @param requestAt when to publish the request of the step; null while its outcome is awaited
- * @param finding why the newest request of the step did not end it; empty if there was none
+ * @param finding why the newest request of the step did not end it; null if there was none
  */
 public record Progress(OperationStep step, Instant startedAt, Instant deadline, boolean reportedOverdue, int requests,
-        @Nullable Instant requestAt, String finding) {
+        @Nullable Instant requestAt, @Nullable String finding) {
 
     public static Progress start(OperationStep step, Instant now, Instant deadline) {
-        return new Progress(step, now, deadline, false, 0, now, "");
+        return new Progress(step, now, deadline, false, 0, now, null);
     }
 
     /** The request of that step is due at once. */
     public Progress at(OperationStep next, Instant nextDeadline) {
-        return new Progress(next, startedAt, nextDeadline, false, requests, startedAt, "");
+        return new Progress(next, startedAt, nextDeadline, false, requests, startedAt, null);
     }
 
     public Progress overdue() {
@@ -54,7 +54,7 @@ public record Progress(OperationStep step, Instant startedAt, Instant deadline, 
      * so. A refusal follows a read that has shown that none did.
      */
     public boolean mayHaveTakenEffect(ActionOutcome outcome) {
-        boolean hadEarlierAttempt = outcome.attempt() > 1 || !finding.isEmpty();
+        boolean hadEarlierAttempt = outcome.attempt() > 1 || finding != null;
         return outcome.status() == Status.UNKNOWN_EFFECT || (hadEarlierAttempt && outcome.status() != Status.REFUSED);
     }
 }

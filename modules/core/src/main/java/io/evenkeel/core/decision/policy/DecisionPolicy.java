@@ -63,8 +63,8 @@ public record DecisionPolicy(String revision, boolean armed, Duration actAfter, 
             this(id, primary, standby, null);
         }
 
-        /** The Region of one of its clusters; empty if the configuration does not name it. */
-        public String region(ClusterId cluster) {
+        /** The Region of one of its clusters; null if the configuration does not name it. */
+        public @Nullable String region(ClusterId cluster) {
             return primary.equals(cluster) ? placement.primary() : placement.standby();
         }
 

@@ -148,9 +148,9 @@ public final class Comparisons {
 
     private DataVerdict unknown(Service service, ClusterId target, String why) {
         var reading = newest.get(service.id().value());
-        String problem = reading == null ? "" : reading.comparison().problem();
+        String problem = reading == null ? null : reading.comparison().problem();
         return new DataVerdict.Unknown(
-                "the data of " + target + " " + why + (problem.isEmpty() ? "" : " (" + problem + ")"));
+                "the data of " + target + " " + why + (problem == null ? "" : " (" + problem + ")"));
     }
 
     private DataVerdict compare(Service service, CatchUp catchUp, ClusterId target, DataComparison comparison) {

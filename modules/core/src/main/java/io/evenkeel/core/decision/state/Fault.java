@@ -28,14 +28,14 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
      * @param failed of those made, how many AWS refused permanently
      * @param refused of those made, how many a gate refused right before the call
      * @param notBefore when the next one may be made
-     * @param delay of AWS; {@link Delay#NONE} if the newest request was not postponed
+     * @param delay of AWS; null if the newest request was not postponed
      * @param refusal why the newest request was refused right before the call; null if it was not
      */
-    public record Requests(int made, int failed, int refused, Instant notBefore, Delay delay,
+    public record Requests(int made, int failed, int refused, Instant notBefore, @Nullable Delay delay,
             @Nullable String refusal) {
 
         /** Without a refusal. */
-        public Requests(int made, int failed, int refused, Instant notBefore, Delay delay) {
+        public Requests(int made, int failed, int refused, Instant notBefore, @Nullable Delay delay) {
             this(made, failed, refused, notBefore, delay, null);
         }
 
@@ -44,7 +44,7 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
         }
 
         private Requests from(Instant time) {
-            return new Requests(made, failed, refused, time, Delay.NONE);
+            return new Requests(made, failed, refused, time, null);
         }
     }
 
@@ -56,12 +56,6 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
      * @param cause what AWS answered last
      */
     public record Delay(int requests, Instant since, String cause) {
-
-        static final Delay NONE = new Delay(0, Instant.MAX, "");
-
-        private Delay plus(Instant now, String nextCause) {
-            return new Delay(requests + 1, requests == 0 ? now : since, nextCause);
-        }
 
         /** 10 s, then longer up to 60 s. */
         private Duration pause() {
@@ -96,8 +90,8 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
 
     public static Fault opened(String incident, Action action, ClusterId cluster, String name, Instant at,
             Instant firstFailureAt, long version) {
-        return new Fault(incident, action, cluster, name, firstFailureAt, version,
-                new Requests(0, 0, 0, at, Delay.NONE), new Judgement(Verdict.CLOSED, List.of(), false, null));
+        return new Fault(incident, action, cluster, name, firstFailureAt, version, new Requests(0, 0, 0, at, null),
+                new Judgement(Verdict.CLOSED, List.of(), false, null));
     }
 
     /** Unique among open faults: one failed cluster is a fault for each service that uses it. */
@@ -150,7 +144,7 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
 
     /** AWS refused the request permanently. */
     public Fault failed(Instant retryAt) {
-        return with(new Requests(requests.made(), requests.failed() + 1, requests.refused(), retryAt, Delay.NONE),
+        return with(new Requests(requests.made(), requests.failed() + 1, requests.refused(), retryAt, null),
                 judgement.cleared());
     }
 
@@ -165,7 +159,8 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
 
     /** AWS refused the request for now. */
     public Fault postponed(Instant now, String cause) {
-        var delay = requests.delay().plus(now, cause);
+        var before = requests.delay();
+        var delay = before == null ? new Delay(1, now, cause) : new Delay(before.requests() + 1, before.since(), cause);
         return with(
                 new Requests(requests.made(), requests.failed(), requests.refused(), now.plus(delay.pause()), delay),
                 judgement.cleared());
@@ -185,7 +180,7 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
                 .filter(gate -> gate == GateName.CAPACITY || gate == GateName.WITNESS)
                 .findFirst()
                 .orElse(judgement.overridden());
-        return with(new Requests(requests.made(), 0, requests.refused(), now, Delay.NONE),
+        return with(new Requests(requests.made(), 0, requests.refused(), now, null),
                 new Judgement(Verdict.CLOSED, List.of(), judgement.dryRun(), overridden));
     }
 }

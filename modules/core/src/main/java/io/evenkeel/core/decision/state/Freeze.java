@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * So many nodes fail together that replacing them one by one is wrong. Blocks replacements until it ends or a person
@@ -70,9 +71,9 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
         return calmSince.isBefore(Instant.MAX);
     }
 
-    /** When it ends if nothing else fails; EPOCH while too many nodes fail. */
-    public Instant overAt(Duration coolDown) {
-        return isCalm() ? calmSince.plus(coolDown) : Instant.EPOCH;
+    /** When it ends if nothing else fails; null while too many nodes fail. */
+    public @Nullable Instant overAt(Duration coolDown) {
+        return isCalm() ? calmSince.plus(coolDown) : null;
     }
 
     public String numbers() {
@@ -101,7 +102,7 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
 
     /** It neither blocks nor allows anything any more. */
     public boolean isOver(Duration coolDown, Instant now) {
-        return isCalm() && nodes.isEmpty() && !now.isBefore(overAt(coolDown));
+        return isCalm() && nodes.isEmpty() && !now.isBefore(calmSince.plus(coolDown));
     }
 
     /** The subject of the order that resumes it. */

@@ -55,7 +55,7 @@ public record KnownQueue(QueueReading reading, Instant at) {
         if (reading.needsRestore()) {
             return new DataVerdict.Behind(name() + " needs restore: " + reading.problem());
         }
-        if (backlog == null || !reading.problem().isEmpty()) {
+        if (backlog == null || reading.problem() != null) {
             return new DataVerdict.Unknown(name() + " cannot be checked: " + reading.problem());
         }
         if (awayAt != null && at.isBefore(awayAt)) {

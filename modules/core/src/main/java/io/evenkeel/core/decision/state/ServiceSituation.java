@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param incident that changed it last
  */
 public record ServiceSituation(ServiceStatus status, ClusterId primary, @Nullable Instant lastFailoverAt,
-        String incident) {
+        @Nullable String incident) {
     public ServiceSituation with(Steering steering) {
         return new ServiceSituation(status.with(steering), primary, lastFailoverAt, incident);
     }

@@ -48,7 +48,7 @@ final class LastCopyRule extends Rule {
     }
 
     private static boolean lacks(Node node, long now) {
-        return !node.group().isEmpty() && !ScalingInstance.inService("").in(node.lifecycleState()).stays()
+        return node.group() != null && !ScalingInstance.inService("").in(node.lifecycleState()).stays()
                 && now - node.lifecycleSince() > KNOWN_AFTER;
     }
 

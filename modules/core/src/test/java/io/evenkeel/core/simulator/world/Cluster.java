@@ -49,7 +49,7 @@ public final class Cluster {
         this.vantages = vantages;
         var all = new ArrayList<Node>();
         for (int master = 0; master < (mixed ? 0 : Zones.COUNT); master++) {
-            all.add(new Node(new NodeId(id, "master-" + master), master, List.of("master"), "", vantages));
+            all.add(new Node(new NodeId(id, "master-" + master), master, List.of("master"), null, vantages));
         }
         for (int data = 0; data < dataNodes; data++) {
             boolean eligible = mixed && data < Zones.COUNT;

@@ -5,6 +5,7 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The true state of an Elasticsearch node. */
 public final class Node {
@@ -22,7 +23,7 @@ public final class Node {
 
     private final NodeId id;
     private final int zone;
-    private final String group;
+    private final @Nullable String group;
     private final Periods gone = new Periods();
     private final Periods strained = new Periods();
     private Condition process = Condition.RUNNING;
@@ -34,11 +35,11 @@ public final class Node {
     private long changedAt = EventQueue.START;
     private NodeTarget target;
 
-    Node(NodeId id, int zone, List<String> roles, String group, List<Vantage> vantages) {
+    Node(NodeId id, int zone, List<String> roles, @Nullable String group, List<Vantage> vantages) {
         this.id = id;
         this.zone = zone;
         this.group = group;
-        this.target = new NodeTarget(id, new Member("id-" + id.name(), id.name(), ""), instance(),
+        this.target = new NodeTarget(id, new Member("id-" + id.name(), id.name(), null), instance(),
                 "http://" + id.name() + ":9200", Zones.name(zone), roles, group, vantages, NodeTarget.Phase.EXPECTED);
     }
 
@@ -58,7 +59,7 @@ public final class Node {
         return target.holdsData();
     }
 
-    public String group() {
+    public @Nullable String group() {
         return group;
     }
 

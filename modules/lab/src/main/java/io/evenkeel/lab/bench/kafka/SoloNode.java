@@ -38,7 +38,7 @@ record SoloNode(int number) {
     }
 
     NodeTarget target() {
-        return new NodeTarget(node(), "i-1", "http://127.0.0.1:1", VANTAGE.zone(), List.of("data"), "",
+        return new NodeTarget(node(), "i-1", "http://127.0.0.1:1", VANTAGE.zone(), List.of("data"), null,
                 List.of(VANTAGE), NodeTarget.Phase.EXPECTED);
     }
 
