@@ -1,10 +1,5 @@
 package io.evenkeel.actions;
 
-import io.evenkeel.actions.CallFailure;
-import io.evenkeel.actions.DnsRouting;
-import io.evenkeel.actions.FailoverRehearsal;
-import io.evenkeel.actions.TrafficSwitch;
-import io.evenkeel.admin.OperationState;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.MetricRules;
 import io.evenkeel.core.time.Durations;

@@ -2,10 +2,6 @@ package io.evenkeel.actions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.actions.DnsRouting;
-import io.evenkeel.actions.FailoverRehearsal;
-import io.evenkeel.actions.NameLookup;
-import io.evenkeel.actions.TrafficSwitch;
 import io.evenkeel.actions.testing.InMemoryPreflight;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;

@@ -30,6 +30,7 @@ import io.evenkeel.events.kafka.OperatorLog;
 import io.evenkeel.events.kafka.TopicReader;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
+import org.jspecify.annotations.Nullable;
 
 /** The rules of docs/understand/architecture.md that Maven can't enforce. */
 @AnalyzeClasses(packages = "io.evenkeel", importOptions = ArchitectureTest.Product.class)
@@ -55,6 +56,15 @@ class ArchitectureTest {
             .orShould()
             .callMethod(System.class, "nanoTime")
             .because("time comes as records, so that a backlog and a replay give the same answers");
+
+    @ArchTest
+    static final ArchRule NO_SPECIAL_TIME_STANDS_FOR_A_CASE = noClasses().should()
+            .accessField(java.time.Instant.class, "EPOCH")
+            .orShould()
+            .accessField(java.time.Instant.class, "MIN")
+            .orShould()
+            .accessField(java.time.Instant.class, "MAX")
+            .because("the compiler cannot see a forgotten case: use a sealed type, @Nullable or Optional");
 
     @ArchTest
     static final ArchRule RULES_ARE_NOT_PUNCTUATED = noClasses().that()

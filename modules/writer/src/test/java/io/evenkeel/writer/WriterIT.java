@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -71,7 +72,7 @@ final class WriterIT {
         index.assertApplied(STANDBY);
         assertThat(index.members(STANDBY)).isEqualTo(members);
         assertThat(index.deadLetters(STANDBY)).isEmpty();
-        eventually(() -> assertThat(index.status(STANDBY).alerts()).containsEntry(WRITES_DELAYED, ""));
+        eventually(() -> assertThat(index.status(STANDBY).alerts()).containsEntry(WRITES_DELAYED, Optional.empty()));
     }
 
     @Test

@@ -4,16 +4,8 @@ import static io.evenkeel.cli.pipeline.PipelineBench.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.alert.AlertName;
-import io.evenkeel.core.alert.Labels;
 import io.evenkeel.events.Topics;
-import io.evenkeel.events.kafka.EventPublisher;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

@@ -1,6 +1,5 @@
 package io.evenkeel.core.alert;
 
-import org.jspecify.annotations.Nullable;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
@@ -8,6 +7,7 @@ import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.time.Durations;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The problems that a writer reports about a queued index in one cluster. */
 public record WriterProblems(ServiceId service, ClusterId cluster, String index) {

@@ -20,9 +20,9 @@ public final class ReportTimes {
         return CLOCK.format(time);
     }
 
-    /** {@code 4 s ago}, {@code 12 min ago}, {@code in 30 s}; {@code never} for the earliest and the latest instant. */
+    /** {@code 4 s ago}, {@code 12 min ago}, {@code in 30 s}; {@code never} for null. */
     public static String relative(@Nullable Instant time, Instant now) {
-        if (time == null || time.equals(Instant.EPOCH) || time.equals(Instant.MAX) || time.equals(Instant.MIN)) {
+        if (time == null) {
             return "never";
         }
         var between = Duration.between(time, now);

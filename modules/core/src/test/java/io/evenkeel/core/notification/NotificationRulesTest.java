@@ -14,7 +14,6 @@ import io.evenkeel.core.notification.Notification.Kind;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -352,7 +351,10 @@ class NotificationRulesTest {
     void aSilencingHoldOfAServiceExplainsNoDeadNode() {
         var order = new StandingOrder.Hold(new StandingOrder.Terms("1", "search", "ann", "", world.now, Expiry.NEVER),
                 true);
-        var alert = new Alert("primary/d1@1", 1, Alert.Status.FIRING, Severity.WARN, "primary", new TreeMap<>(Map.of(Labels.NAME, AlertName.NODE_DOWN.label(), Labels.CLUSTER, "primary", Labels.SERVICE, "search")), "d1 is down", List.of(), null, world.now, world.now);
+        var alert = new Alert(
+                "primary/d1@1", 1, Alert.Status.FIRING, Severity.WARN, "primary", new TreeMap<>(Map.of(Labels.NAME,
+                        AlertName.NODE_DOWN.label(), Labels.CLUSTER, "primary", Labels.SERVICE, "search")),
+                "d1 is down", List.of(), null, world.now, world.now);
 
         assertThat(Suppression.isExplained(alert, order)).isFalse();
     }

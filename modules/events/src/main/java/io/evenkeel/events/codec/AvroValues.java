@@ -1,5 +1,6 @@
 package io.evenkeel.events.codec;
 
+import io.evenkeel.core.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -10,13 +11,12 @@ final class AvroValues {
 
     private AvroValues() {}
 
-    /** {@link Instant#MAX}, which means "never", becomes {@link Long#MAX_VALUE}. */
     static long micros(Instant time) {
-        return time.equals(Instant.MAX) ? Long.MAX_VALUE : ChronoUnit.MICROS.between(Instant.EPOCH, time);
+        return Instants.micros(time);
     }
 
     static Instant instant(long micros) {
-        return micros == Long.MAX_VALUE ? Instant.MAX : Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
+        return Instants.ofMicros(micros);
     }
 
     static @Nullable Long microsOrNull(@Nullable Instant time) {

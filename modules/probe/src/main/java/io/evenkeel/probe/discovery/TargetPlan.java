@@ -277,11 +277,11 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
 
         private static Optional<String> firstOf(@Nullable String... candidates) {
             for (String candidate : candidates) {
-if (candidate != null && !candidate.isEmpty()) {
-return Optional.of(candidate);
-}
-}
-return Optional.empty();
+                if (candidate != null && !candidate.isEmpty()) {
+                    return Optional.of(candidate);
+                }
+            }
+            return Optional.empty();
         }
     }
 }

@@ -69,7 +69,11 @@ public final class AccessWatch implements AutoCloseable {
                     .map(right -> right.command(principal()))
                     .collect(Collectors.joining("; "));
             readiness.clear("kafka");
-            readiness.set("rights", missing.isEmpty() ? "" : "missing on Kafka. To grant them: " + missing);
+            if (missing.isEmpty()) {
+                readiness.clear("rights");
+            } else {
+                readiness.set("rights", "missing on Kafka. To grant them: " + missing);
+            }
             if (!missing.equals(known)) {
                 changed.accept(missing);
                 known = missing;

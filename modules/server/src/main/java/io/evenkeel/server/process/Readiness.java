@@ -2,7 +2,7 @@ package io.evenkeel.server.process;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
@@ -16,31 +16,29 @@ public final class Readiness {
 
     private final Map<String, String> reasons = new ConcurrentSkipListMap<>();
     private volatile boolean started;
-    private final Map<String, Supplier<String>> checks = new ConcurrentSkipListMap<>();
+    private final Map<String, Supplier<Optional<String>>> checks = new ConcurrentSkipListMap<>();
 
     /** The process has all of its parts. */
     public void started() {
         started = true;
     }
 
-    /** Sets the reason of a part, and logs it if it is new. An empty reason means that the part works. */
+    /** Sets the reason of a part, and logs it if it is new. */
     public void set(String part, String reason) {
-        if (reason.isEmpty()) {
-            if (reasons.remove(part) != null) {
-                LOG.atInfo().addKeyValue("part", part).log("part works again");
-            }
-        } else if (!Objects.equals(reasons.put(part, reason), reason)) {
+        if (!reason.equals(reasons.put(part, reason))) {
             LOG.atWarn().addKeyValue("part", part).addKeyValue("reason", reason).log("not ready");
         }
     }
 
     /** The part works. */
     public void clear(String part) {
-        set(part, "");
+        if (reasons.remove(part) != null) {
+            LOG.atInfo().addKeyValue("part", part).log("part works again");
+        }
     }
 
-    /** Adds a part that says itself why it does not work, or an empty text. */
-    public void check(String part, Supplier<String> reason) {
+    /** Adds a part that says itself why it does not work. */
+    public void check(String part, Supplier<Optional<String>> reason) {
         checks.put(part, reason);
     }
 
@@ -50,12 +48,7 @@ public final class Readiness {
         if (!started) {
             all.put("start", "in progress");
         }
-        checks.forEach((part, check) -> {
-            String reason = check.get();
-            if (!reason.isEmpty()) {
-                all.put(part, reason);
-            }
-        });
+        checks.forEach((part, check) -> check.get().ifPresent(reason -> all.put(part, reason)));
         return all.entrySet().stream().map(each -> each.getKey() + ": " + each.getValue()).toList();
     }
 }

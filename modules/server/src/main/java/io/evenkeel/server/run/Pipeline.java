@@ -65,6 +65,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -301,8 +302,8 @@ public final class Pipeline implements AutoCloseable {
         consumer.start();
         readiness.check("actions",
                 () -> signals.nowForClaims().isPresent()
-                        ? ""
-                        : "no action starts, because the newest orders can't be read");
+                        ? Optional.empty()
+                        : Optional.of("no action starts, because the newest orders can't be read"));
     }
 
     private QueueProbe watchQueues(EventPublisher publisher) {

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Writes configurations. They name where each secret is, and contain none. */
@@ -95,8 +96,8 @@ public final class ConfigText {
         var masters = findings.nodes().stream().filter(node -> node.masterEligible() && node.url() != null).toList();
         if (!masters.isEmpty()) {
             lines.add("nodes:  # The masters, so that Evenkeel knows from the start how many there should be.");
-            masters.forEach(
-                    node -> lines.add("  - {name: " + quoted(node.name()) + ", url: " + quoted(Objects.requireNonNull(node.url())) + "}"));
+            masters.forEach(node -> lines.add("  - {name: " + quoted(node.name()) + ", url: "
+                    + quoted(Objects.requireNonNull(node.url())) + "}"));
         }
         return String.join("\n", lines);
     }

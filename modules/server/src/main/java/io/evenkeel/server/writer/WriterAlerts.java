@@ -69,7 +69,7 @@ final class WriterAlerts implements AutoCloseable {
             var copy = status.copy();
             var problems = new WriterProblems(copy.index().service(), copy.cluster(), copy.index().name());
             for (var alert : status.alerts().entrySet()) {
-                var report = problems.report(alert.getKey(), alert.getValue());
+                var report = problems.report(alert.getKey(), alert.getValue().orElse(null));
                 if (report.status() != published.get(report.key())
                         || (repeats && report.status() == Alert.Status.FIRING)) {
                     publisher.send(settings.topics().problems(), report).toCompletableFuture().get();

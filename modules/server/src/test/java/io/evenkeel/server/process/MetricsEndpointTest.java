@@ -14,6 +14,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MetricsEndpointTest {
@@ -61,7 +62,7 @@ class MetricsEndpointTest {
             readiness.started();
             assertThat(ask(endpoint, "GET", "/ready").statusCode()).isEqualTo(200);
             readiness.set("kafka", "refuses the login");
-            readiness.check("health", () -> "is REBALANCING");
+            readiness.check("health", () -> Optional.of("is REBALANCING"));
             var answer = ask(endpoint, "GET", "/ready");
             assertThat(answer.statusCode()).isEqualTo(503);
             assertThat(answer.body()).isEqualTo("health: is REBALANCING\nkafka: refuses the login\n");

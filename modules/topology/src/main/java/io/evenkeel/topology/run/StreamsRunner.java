@@ -4,6 +4,7 @@ import io.evenkeel.events.kafka.KafkaFailures;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.kafka.KafkaStreamsMetrics;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -32,8 +33,8 @@ public final class StreamsRunner implements AutoCloseable {
     private @Nullable KafkaStreamsMetrics bound;
     private final AtomicBoolean failed = new AtomicBoolean();
     private final CountDownLatch closing = new CountDownLatch(1);
-    /** Why the last thread failed; empty since the application runs again. */
-    private volatile String outage = "";
+    /** Why the last thread failed; null since the application runs again. */
+    private volatile @Nullable String outage;
 
     /**
      * @param onFailure called once, from a stream thread, when the application stops because of an error
@@ -44,7 +45,7 @@ public final class StreamsRunner implements AutoCloseable {
         streams.setUncaughtExceptionHandler(error -> respond(error, onFailure));
         streams.setStateListener((now, _) -> {
             if (now == State.RUNNING) {
-                outage = "";
+                outage = null;
             }
         });
     }
@@ -71,12 +72,12 @@ public final class StreamsRunner implements AutoCloseable {
     }
 
     /** Why the application does not process records now; empty if it does. */
-    public String problem() {
+    public Optional<String> problem() {
         String reason = outage;
-        if (!reason.isEmpty()) {
-            return reason;
+        if (reason != null) {
+            return Optional.of(reason);
         }
-        return isRunning() ? "" : "is " + state();
+        return isRunning() ? Optional.empty() : Optional.of("is " + state());
     }
 
     private StreamThreadExceptionResponse respond(Throwable error, Consumer<Throwable> onFailure) {

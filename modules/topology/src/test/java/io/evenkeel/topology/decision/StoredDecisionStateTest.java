@@ -124,7 +124,7 @@ class StoredDecisionStateTest {
                 Map.entry("facts", KnownFacts.none(CLUSTER).with(facts, T0)),
                 Map.entry("asked", new RecentAction("req-1", "inc-1", Action.REPLACE_INSTANCE, CLUSTER, T0)),
                 Map.entry("freeze",
-                        new Freeze(Freeze.Kind.STORM, "primary", T0, new NodeCount(2, 3), Instant.MAX, true,
+                        new Freeze(Freeze.Kind.STORM, "primary", T0, new NodeCount(2, 3), null, true,
                                 new TreeSet<>(List.of("d1", "d2")))),
                 Map.entry("one-time-order",
                         new OneTimeOrder("o-1", new Instruction.Approve("inc-1", "search", 7L), "ann", "yes", T0,

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ public final class CopyStatus {
 
     private final IndexCopy copy;
     private final InstantSource clock;
-    private final Map<AlertName, String> alerts = new EnumMap<>(AlertName.class);
+    private final Map<AlertName, Optional<String>> alerts = new EnumMap<>(AlertName.class);
     private @Nullable Obstacle obstacle;
     private boolean hasWorked;
     private Instant workedAt;
@@ -61,7 +62,7 @@ public final class CopyStatus {
                     .addKeyValue("first", example)
                     .log("writes became dead letters");
             noRejectionSince = clock.instant();
-            alerts.merge(AlertName.WRITES_REJECTED, example, (firing, next) -> firing.isEmpty() ? next : firing);
+            alerts.merge(AlertName.WRITES_REJECTED, Optional.of(example), (firing, next) -> firing.or(() -> next));
         }
     }
 
@@ -75,7 +76,7 @@ public final class CopyStatus {
         }
         obstacle = met;
         if (met.kind() != Obstacle.Kind.UNAVAILABLE || blockedFor().compareTo(OUTAGE_ALERT_AFTER) >= 0) {
-            alerts.put(alertFor(met.kind()), met.text());
+            alerts.put(alertFor(met.kind()), Optional.of(met.text()));
         }
     }
 
@@ -83,7 +84,7 @@ public final class CopyStatus {
     synchronized void clearObstacle() {
         if (obstacle != null || !hasWorked) {
             LOG.atInfo().addKeyValue("index", copy.id()).log("writes are applied");
-            Stream.of(Obstacle.Kind.values()).forEach(kind -> alerts.put(alertFor(kind), ""));
+            Stream.of(Obstacle.Kind.values()).forEach(kind -> alerts.put(alertFor(kind), Optional.empty()));
         }
         obstacle = null;
         hasWorked = true;
@@ -99,26 +100,27 @@ public final class CopyStatus {
     }
 
     /**
-     * The reason of each alert that fires, and an empty text for each that does not. Alerts that this process can't
-     * judge yet are left out, so that a restart does not resolve them.
+     * The reason of each alert that fires, and none for each that does not. Alerts that this process can't judge yet
+     * are left out, so that a restart does not resolve them.
      */
-    public synchronized Map<AlertName, String> alerts() {
+    public synchronized Map<AlertName, Optional<String>> alerts() {
         if (!clock.instant().isBefore(noRejectionSince.plus(REJECTION_ALERT_FOR))) {
-            alerts.put(AlertName.WRITES_REJECTED, "");
+            alerts.put(AlertName.WRITES_REJECTED, Optional.empty());
         }
         return Map.copyOf(alerts);
     }
 
     /** Why writes are not applied; empty if they are. */
-    public synchronized String whyNotReady() {
+    public synchronized Optional<String> whyNotReady() {
         if (obstacle != null) {
-            return (obstacle.kind() == Obstacle.Kind.NEEDS_RESTORE ? "needs restore: " : "") + obstacle.text();
+            return Optional
+                    .of((obstacle.kind() == Obstacle.Kind.NEEDS_RESTORE ? "needs restore: " : "") + obstacle.text());
         }
-        return hasWorked ? "" : "starting";
+        return hasWorked ? Optional.empty() : Optional.of("starting");
     }
 
     public synchronized boolean needsRestore() {
-        return !alerts.getOrDefault(AlertName.RESTORE_NEEDED, "").isEmpty();
+        return alerts.getOrDefault(AlertName.RESTORE_NEEDED, Optional.empty()).isPresent();
     }
 
     /** Zero while writes are applied. */

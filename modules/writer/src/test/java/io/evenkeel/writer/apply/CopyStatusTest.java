@@ -8,6 +8,7 @@ import io.evenkeel.writer.Obstacle;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +32,7 @@ final class CopyStatusTest {
 
         now = now.plus(Duration.ofMinutes(5));
         status.setObstacle(DOWN);
-        assertThat(status.alerts()).containsEntry(AlertName.WRITES_DELAYED, "down");
+        assertThat(status.alerts()).containsEntry(AlertName.WRITES_DELAYED, Optional.of("down"));
     }
 
     @Test
@@ -47,9 +48,9 @@ final class CopyStatusTest {
         var record = new ConsumerRecord<>("writes", 0, 7, new byte[0], new byte[0]);
         status.count(new Batch(PRODUCTS, List.of(record), 1).rejectAll());
         status.clearObstacle();
-        assertThat(status.alerts().get(AlertName.WRITES_REJECTED)).contains("offset 7");
+        assertThat(status.alerts().get(AlertName.WRITES_REJECTED)).get().asString().contains("offset 7");
 
         now = now.plus(Duration.ofHours(1));
-        assertThat(status.alerts()).containsEntry(AlertName.WRITES_REJECTED, "");
+        assertThat(status.alerts()).containsEntry(AlertName.WRITES_REJECTED, Optional.empty());
     }
 }

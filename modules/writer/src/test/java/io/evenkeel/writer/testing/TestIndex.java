@@ -249,7 +249,10 @@ public final class TestIndex implements AutoCloseable {
 
     public void awaitAlert(ClusterId cluster, AlertName alert, String reason) {
         var status = status(cluster);
-        eventually(() -> assertThat(status.alerts().get(alert)).as("%s", status.whyNotReady()).contains(reason));
+        eventually(() -> assertThat(status.alerts().get(alert)).as("%s", status.whyNotReady())
+                .get()
+                .asString()
+                .contains(reason));
     }
 
     /** Waits for a checkpoint that is later than this moment, by more than a restore allows for wrong clocks. */

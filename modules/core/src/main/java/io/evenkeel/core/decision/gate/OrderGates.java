@@ -5,7 +5,6 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.order.OrdersInForce;
 import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrder.Kind;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Times;
 import java.time.Instant;

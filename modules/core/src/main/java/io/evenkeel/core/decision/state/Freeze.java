@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param subject cluster id, name of the zone, or {@code *} for the brake
  * @param worst the largest number of failing nodes so far, and of nodes expected then; the brake counts none
- * @param calmSince since when few enough nodes fail; {@link Instant#MAX} while too many do
+ * @param calmSince since when few enough nodes fail; null while too many do
  * @param resumed whether a person has resumed it: it blocks nothing any more
  * @param nodes of a resumed storm, the names of nodes that failed then and have not recovered. They no longer block one
  *     another's replacement (docs/decisions/0021)
  */
-public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, Instant calmSince, boolean resumed,
-        SortedSet<String> nodes) {
+public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, @Nullable Instant calmSince,
+        boolean resumed, SortedSet<String> nodes) {
 
     public enum Kind {
         /** Many nodes of one cluster. */
@@ -39,7 +39,7 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
     }
 
     public static Freeze begun(Kind kind, String subject, Instant now, NodeCount count) {
-        return new Freeze(kind, subject, now, count, Instant.MAX, false, new TreeSet<>());
+        return new Freeze(kind, subject, now, count, null, false, new TreeSet<>());
     }
 
     public static Freeze brake(Instant since) {
@@ -68,12 +68,12 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
     }
 
     public boolean isCalm() {
-        return calmSince.isBefore(Instant.MAX);
+        return calmSince != null;
     }
 
     /** When it ends if nothing else fails; null while too many nodes fail. */
     public @Nullable Instant overAt(Duration coolDown) {
-        return isCalm() ? calmSince.plus(coolDown) : null;
+        return calmSince == null ? null : calmSince.plus(coolDown);
     }
 
     public String numbers() {
@@ -81,8 +81,8 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
     }
 
     public Freeze lasting(NodeCount count) {
-        return new Freeze(kind, subject, since, new NodeCount(Math.max(worst.bad(), count.bad()), count.total()),
-                Instant.MAX, resumed, nodes);
+        return new Freeze(kind, subject, since, new NodeCount(Math.max(worst.bad(), count.bad()), count.total()), null,
+                resumed, nodes);
     }
 
     public Freeze calm(Instant now) {
@@ -102,7 +102,7 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
 
     /** It neither blocks nor allows anything any more. */
     public boolean isOver(Duration coolDown, Instant now) {
-        return isCalm() && nodes.isEmpty() && !now.isBefore(calmSince.plus(coolDown));
+        return calmSince != null && nodes.isEmpty() && !now.isBefore(calmSince.plus(coolDown));
     }
 
     /** The subject of the order that resumes it. */
