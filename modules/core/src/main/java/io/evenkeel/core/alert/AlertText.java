@@ -23,7 +23,7 @@ record AlertText(String title, List<String> lines, @Nullable String command) {
 
     /** @param next empty if there is nothing to do */
     static AlertText of(String title, List<String> lines, List<? extends Remedy> next) {
-        return new AlertText(title, lines, CommandLine.of(next));
+        return new AlertText(title, lines, next.isEmpty() ? null : CommandLine.of(next));
     }
 
     static AlertText of(String title, Remedy next, String... lines) {

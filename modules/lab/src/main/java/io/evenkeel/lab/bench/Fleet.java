@@ -80,6 +80,6 @@ public record Fleet(int clusters, int nodes) {
     private static ProbeSource source(int vantage, long counter) {
         var from = VANTAGES.get(vantage);
         return new ProbeSource(from.name(), from.zone(), "ip-10-0-0-" + vantage + "-4711",
-                "0f8fad5b-d9cb-469f-a165-70867728950" + vantage, counter, "");
+                "0f8fad5b-d9cb-469f-a165-70867728950" + vantage, counter);
     }
 }
