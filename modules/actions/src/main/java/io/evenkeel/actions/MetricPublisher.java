@@ -25,7 +25,7 @@ final class MetricPublisher implements RestartingWorker.Task {
     private final CountDownLatch stop = new CountDownLatch(1);
     private @Nullable Long steadySinceNanos;
     private long lastRoundNanos = System.nanoTime();
-    private String lastResult = "";
+    private @Nullable String lastResult;
 
     /**
      * @param rehearsal of a service with a metric

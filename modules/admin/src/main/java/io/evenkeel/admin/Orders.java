@@ -147,9 +147,9 @@ public final class Orders {
     /**
      * Ends the orders of one person on a subject.
      *
-     * @param id if not empty, ends this order instead, whoever gave it
+     * @param id if not null, ends this order instead, whoever gave it
      */
-    public Released release(Kind kind, String subject, String by, String id) throws InterruptedException {
+    public Released release(Kind kind, String subject, String by, @Nullable String id) throws InterruptedException {
         if (kind == Kind.HOLD && subject.equals(StandingOrder.EVERYTHING)) {
             throw new OrderRefusedException("to end a hold of everything, give your name and a reason:"
                     + ActiveOrders.releaseCommands(inForce(kind, subject)));
@@ -160,7 +160,7 @@ public final class Orders {
     }
 
     /** As {@link #release}, for holds of everything. Kafka keeps who ended them, and why. */
-    public Released releaseEverything(Author author, String id) throws InterruptedException {
+    public Released releaseEverything(Author author, @Nullable String id) throws InterruptedException {
         var released = select(Kind.HOLD, StandingOrder.EVERYTHING, author.name(), id);
         for (var hold : released.ended()) {
             log.release(new HoldRelease(hold.id(), author.name(), author.reason()));
@@ -168,9 +168,9 @@ public final class Orders {
         return released;
     }
 
-    private Released select(Kind kind, String subject, String by, String id) {
+    private Released select(Kind kind, String subject, String by, @Nullable String id) {
         var all = inForce(kind, subject);
-        var ended = all.stream().filter(order -> id.isEmpty() ? order.by().equals(by) : order.id().equals(id)).toList();
+        var ended = all.stream().filter(order -> id == null ? order.by().equals(by) : order.id().equals(id)).toList();
         var others = all.stream().filter(order -> !ended.contains(order)).toList();
         if (ended.isEmpty()) {
             throw new OrderRefusedException("you (" + by + ") have given no " + ActiveOrders.name(kind, subject)
@@ -320,8 +320,8 @@ public final class Orders {
         }
     }
 
-    /** @param service may be empty, unless several services use the cluster that failed */
-    public Approved approve(String incident, String service, Duration lasting, Author author)
+    /** @param service may be null, unless several services use the cluster that failed */
+    public Approved approve(String incident, @Nullable String service, Duration lasting, Author author)
             throws InterruptedException {
         ActionVerdict decision;
         try {
@@ -337,7 +337,7 @@ public final class Orders {
             if (!history.hasDecision(incident)) {
                 throw noDecision(incident);
             }
-            String subject = service.isEmpty() ? id.subject() : service;
+            String subject = service == null ? id.subject() : service;
             approve(new Instruction.Approve(incident, subject, null), lasting, author);
             return new Approved(subject, null);
         }
@@ -375,7 +375,7 @@ public final class Orders {
         return newestVerdict(history.decisions(incident), incident, service);
     }
 
-    private static ActionVerdict newestVerdict(List<Decision> decisions, String incident, String service) {
+    private static ActionVerdict newestVerdict(List<Decision> decisions, String incident, @Nullable String service) {
         var bySubject = new TreeMap<String, ActionVerdict>();
         for (var decision : decisions) {
             if (decision instanceof ActionVerdict verdict && !verdict.answersOrder()) {
@@ -388,7 +388,8 @@ public final class Orders {
                     : new OrderRefusedException(
                             "nothing waits for approval in " + incident + ": " + decisions.getLast().reason());
         }
-        var decision = bySubject.get(service.isEmpty() && bySubject.size() == 1 ? bySubject.firstKey() : service);
+        String subject = service == null && bySubject.size() == 1 ? bySubject.firstKey() : service;
+        var decision = subject == null ? null : bySubject.get(subject);
         if (decision == null) {
             String commands = bySubject.values()
                     .stream()

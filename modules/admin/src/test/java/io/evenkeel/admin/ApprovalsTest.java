@@ -32,7 +32,7 @@ class ApprovalsTest {
         log.publish(new Topics().decisions(), new ActionVerdict(INCIDENT, "primary/d1", Action.REPLACE_INSTANCE,
                 verdict, "the node is UP", gates, T0, 1, "r1"));
 
-        assertThatThrownBy(() -> orders.approve(INCIDENT, "", Duration.ofMinutes(1), new Author("ann", "looked")))
+        assertThatThrownBy(() -> orders.approve(INCIDENT, null, Duration.ofMinutes(1), new Author("ann", "looked")))
                 .hasMessage("nothing waits for approval of primary/d1: " + reason);
         assertThat(log.oneTimeOrders()).isEmpty();
     }

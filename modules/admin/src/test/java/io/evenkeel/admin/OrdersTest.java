@@ -71,9 +71,9 @@ class OrdersTest {
     @Test
     void aHoldOfEverythingEndsOnlyWithANameAndAReason() throws Exception {
         var hold = orders.hold("*", null, false, ANN);
-        assertThatThrownBy(() -> orders.release(Kind.HOLD, "*", "ann", ""))
+        assertThatThrownBy(() -> orders.release(Kind.HOLD, "*", "ann", null))
                 .hasMessageContaining("evenkeel release '*' --by NAME --reason TEXT --id " + hold.id());
-        assertThatThrownBy(() -> orders.releaseEverything(new Author("bob", "fixed"), ""))
+        assertThatThrownBy(() -> orders.releaseEverything(new Author("bob", "fixed"), null))
                 .hasMessageContaining("Others have");
 
         orders.releaseEverything(new Author("bob", "fixed"), hold.id());
@@ -86,7 +86,7 @@ class OrdersTest {
         orders.hold("primary", HOUR, false, ANN);
         var bobs = orders.hold("primary", HOUR, false, new Author("bob", "new disks"));
 
-        assertThat(orders.release(Kind.HOLD, "primary", "ann", "").remaining()).containsExactly(bobs);
+        assertThat(orders.release(Kind.HOLD, "primary", "ann", null).remaining()).containsExactly(bobs);
         assertThat(fleet.orders().all()).containsExactly(bobs);
     }
 
@@ -105,7 +105,7 @@ class OrdersTest {
         decide(SampleAlerts.INCIDENT, "search");
         decide(SampleAlerts.INCIDENT, "catalogue");
 
-        assertThatThrownBy(() -> orders.approve(SampleAlerts.INCIDENT, "", HOUR, ANN))
+        assertThatThrownBy(() -> orders.approve(SampleAlerts.INCIDENT, null, HOUR, ANN))
                 .hasMessageContainingAll("say which action", "search", "catalogue");
         orders.approve(SampleAlerts.INCIDENT, "search", HOUR, ANN);
 
@@ -133,7 +133,7 @@ class OrdersTest {
         now = SampleAlerts.T0;
         decide(SampleAlerts.INCIDENT, "search");
 
-        orders.approve(SampleAlerts.INCIDENT, "", HOUR, ANN);
+        orders.approve(SampleAlerts.INCIDENT, null, HOUR, ANN);
 
         assertThat(log.recordsRead()).isOne();
     }

@@ -89,7 +89,7 @@ class SecretsStaySecretTest {
                 new WebhookChannel(secretUrl, Receiver.secret(KEY), Receiver.poster(),
                         InstantSource.fixed(Receiver.NOW)),
                 new HeartbeatChannel(secretUrl, HeartbeatChannel.Method.POST, Receiver.poster()),
-                AwsChannels.cloudWatch(new AwsChannels.Metric("Evenkeel", "PipelineHeartbeat", "evenkeel"), "", aws),
+                AwsChannels.cloudWatch(new AwsChannels.Metric("Evenkeel", "PipelineHeartbeat", "evenkeel"), null, aws),
                 AwsChannels.sns("arn:aws:sns:eu-central-1:123456789012:alerts", aws));
     }
 

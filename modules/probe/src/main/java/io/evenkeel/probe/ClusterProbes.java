@@ -113,7 +113,8 @@ final class ClusterProbes implements AutoCloseable {
     }
 
     /** Starts, changes or ends the probes of a target. RETIRING nodes are probed until they are gone. */
-    void changed(String key, @Nullable Target target) { int cost = target instanceof NodeTarget node && node.isWatched() && node.watchedUrl().startsWith("https:")
+    void changed(String key, @Nullable Target target) {
+        int cost = target instanceof NodeTarget node && node.isWatched() && node.watchedUrl().startsWith("https:")
                 ? ProbeSchedule.HANDSHAKE
                 : 1;
         changed(key, target, (name, interval, probe) -> schedule.put(name, interval, cost, probe));

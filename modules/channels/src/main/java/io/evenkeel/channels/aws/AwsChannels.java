@@ -76,10 +76,10 @@ public final class AwsChannels {
     /**
      * A dead-man's switch.
      *
-     * @param region empty for the choice of the SDK
+     * @param region null for the choice of the SDK
      * @throws software.amazon.awssdk.core.exception.SdkClientException if no region is configured
      */
-    public static Channel cloudWatch(Metric metric, String region, Settings settings) {
+    public static Channel cloudWatch(Metric metric, @Nullable String region, Settings settings) {
         var http = http(settings);
         var client = build(CloudWatchClient.builder(), http, region, settings);
         return new CloudWatchChannel(client, metric, List.of(client, http));
@@ -104,15 +104,15 @@ public final class AwsChannels {
                 settings.callTimeout().dividedBy(2), settings.callTimeout()));
     }
 
-    /** @param region empty for the choice of the SDK */
+    /** @param region null for the choice of the SDK */
     static <B extends AwsClientBuilder<B, C> & SdkSyncClientBuilder<B, C>, C> C build(B builder, SdkHttpClient http,
-            String region, Settings settings) {
+            @Nullable String region, Settings settings) {
         var overrides = ClientOverrideConfiguration.builder()
                 .apiCallTimeout(settings.callTimeout())
                 .apiCallAttemptTimeout(settings.callTimeout())
                 .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder().maxAttempts(1).build())
                 .build();
-        UnaryOperator<B> placed = b -> region.isEmpty() ? b : b.region(Region.of(region));
+        UnaryOperator<B> placed = b -> region == null ? b : b.region(Region.of(region));
         UnaryOperator<B> endpointed = b -> settings.endpoint().map(b::endpointOverride).orElse(b);
         if (settings.role() != null) {
             var sts = build(StsClient.builder(), http, region,
@@ -125,10 +125,12 @@ public final class AwsChannels {
         return endpointed.apply(placed.apply(builder.httpClient(http).overrideConfiguration(overrides))).build();
     }
 
-    /** Empty if the text is no ARN, or names no Region. */
-    private static String region(String arn) {
+    /** Null if the text is no ARN, or names no Region. */
+    private static @Nullable String region(String arn) {
         String[] parts = arn.split(":", -1);
-        return parts.length > REGION_OF_ARN && parts[0].equals("arn") ? parts[REGION_OF_ARN] : "";
+        return parts.length > REGION_OF_ARN && parts[0].equals("arn") && !parts[REGION_OF_ARN].isEmpty()
+                ? parts[REGION_OF_ARN]
+                : null;
     }
 
     static void closeAll(List<AutoCloseable> owned) {

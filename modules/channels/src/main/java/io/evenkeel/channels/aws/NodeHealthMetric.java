@@ -32,7 +32,7 @@ public final class NodeHealthMetric implements AutoCloseable {
     /** @throws IllegalStateException if the SDK finds no Region */
     public NodeHealthMetric(String cluster, String instanceId) {
         try {
-            this.cloudWatch = AwsChannels.build(CloudWatchClient.builder(), http, "", SETTINGS);
+            this.cloudWatch = AwsChannels.build(CloudWatchClient.builder(), http, null, SETTINGS);
         } catch (SdkException e) {
             throw new IllegalStateException("failed to create the client of CloudWatch: set AWS_REGION", e);
         }

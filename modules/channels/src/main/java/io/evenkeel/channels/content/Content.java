@@ -9,21 +9,22 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a notification says to people, in the order in which they need it. Each channel gives it a form. Every text is
  * one line, and nothing is escaped.
  *
  * @param headline what is broken, and for which service: at most {@value #MAX_HEADLINE} characters
- * @param summary what Evenkeel does about the most urgent alert, or why it does nothing; empty if there is no alert
+ * @param summary what Evenkeel does about the most urgent alert, or why it does nothing; null if there is no alert
  * @param commands to type next; empty if there is nothing to do
  * @param facts since when, where, who has acknowledged it
  * @param items the alerts, firing before resolved
- * @param more how many alerts are not described; empty if all are
+ * @param more how many alerts are not described; null if all are
  * @param footer identifies the notification
  */
-public record Content(String headline, String summary, List<String> commands, List<Fact> facts, List<Item> items,
-        String more, List<Link> links, String footer) {
+public record Content(String headline, @Nullable String summary, List<String> commands, List<Fact> facts,
+        List<Item> items, @Nullable String more, List<Link> links, String footer) {
 
     /** A title has up to 100. */
     public static final int MAX_HEADLINE = 150;
@@ -72,13 +73,13 @@ public record Content(String headline, String summary, List<String> commands, Li
                 MAX_HEADLINE);
     }
 
-    private static String summary(Notification notification) {
+    private static @Nullable String summary(Notification notification) {
         return notification.alerts()
                 .stream()
                 .limit(1)
                 .flatMap(alert -> lines(alert.lines()).stream())
                 .findFirst()
-                .orElse("");
+                .orElse(null);
     }
 
     private static List<Fact> facts(Notification notification) {
@@ -129,7 +130,7 @@ public record Content(String headline, String summary, List<String> commands, Li
         return lines;
     }
 
-    private static String more(Notification notification) {
+    private static @Nullable String more(Notification notification) {
         int firing = notification.firing() - shown(notification, Alert.Status.FIRING);
         int resolved = notification.resolved() - shown(notification, Alert.Status.RESOLVED);
         var parts = new ArrayList<String>();
@@ -139,7 +140,7 @@ public record Content(String headline, String summary, List<String> commands, Li
         if (resolved > 0) {
             parts.add("and " + resolved + " more resolved");
         }
-        return String.join(", ", parts);
+        return parts.isEmpty() ? null : String.join(", ", parts);
     }
 
     private static int shown(Notification notification, Alert.Status status) {

@@ -16,11 +16,11 @@ public final class PlainText {
     public static String of(Content content) {
         var text = new PlainText();
         text.paragraph(List.of(content.headline()));
-        text.paragraph(content.summary().isEmpty() ? List.of() : List.of(content.summary()));
+        text.paragraph(content.summary() == null ? List.of() : List.of(content.summary()));
         text.paragraph(content.commands().stream().map(command -> "  " + command).toList());
         text.paragraph(facts(content.facts()));
         content.items().forEach(item -> text.paragraph(item(item)));
-        text.paragraph(content.more().isEmpty() ? List.of() : List.of(content.more()));
+        text.paragraph(content.more() == null ? List.of() : List.of(content.more()));
         text.paragraph(content.links().stream().map(link -> link.text() + ": " + link.url()).toList());
         text.lines.add("-- evenkeel, " + content.footer());
         return String.join("\n", text.lines.stream().map(line -> TextLimits.cut(line, MAX_LINE)).toList()) + "\n";

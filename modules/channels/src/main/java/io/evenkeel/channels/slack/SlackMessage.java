@@ -28,7 +28,7 @@ final class SlackMessage {
         var message = JSON.createObjectNode().put("text", Mrkdwn.line(content.headline()));
         var blocks = message.putArray("blocks");
         header(blocks, TextLimits.cut(symbol(notification) + " " + content.headline(), MAX_HEADER));
-        if (!content.summary().isEmpty()) {
+        if (content.summary() != null) {
             section(blocks, Mrkdwn.line(content.summary()));
         }
         if (!content.commands().isEmpty()) {
@@ -39,7 +39,7 @@ final class SlackMessage {
             blocks.addObject().put("type", "divider");
         }
         content.items().forEach(item -> section(blocks, text(item)));
-        if (!content.more().isEmpty()) {
+        if (content.more() != null) {
             section(blocks, "*" + Mrkdwn.line(content.more()) + "*");
         }
         if (!content.links().isEmpty()) {

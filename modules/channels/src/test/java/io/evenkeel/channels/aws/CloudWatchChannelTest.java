@@ -16,6 +16,7 @@ import io.evenkeel.core.notification.Notification.Kind;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -45,10 +46,10 @@ class CloudWatchChannelTest {
     }
 
     private static Channel channel(String url) {
-        return channel(url, "", Duration.ofSeconds(10));
+        return channel(url, null, Duration.ofSeconds(10));
     }
 
-    private static Channel channel(String url, String region, Duration callTimeout) {
+    private static Channel channel(String url, @Nullable String region, Duration callTimeout) {
         return AwsChannels.cloudWatch(METRIC, region,
                 new AwsChannels.Settings(callTimeout, Optional.of(URI.create(url)), null));
     }
@@ -126,7 +127,7 @@ class CloudWatchChannelTest {
 
     @Test
     void anUnreachableServiceIsRetried() {
-        try (var server = Receiver.silent(); var channel = channel(server.url(""), "", Duration.ofMillis(500))) {
+        try (var server = Receiver.silent(); var channel = channel(server.url(""), null, Duration.ofMillis(500))) {
             assertThat(channel.send(BEAT)).isInstanceOf(RetryLater.class);
         }
         try (var channel = channel(Receiver.dead())) {

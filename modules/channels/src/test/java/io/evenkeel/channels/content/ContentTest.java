@@ -35,7 +35,7 @@ class ContentTest {
     @Test
     void omittedAlertsAreCounted() {
         assertThat(Content.of(Notifications.ofEveryName()).more()).isEqualTo("and 4 more firing, and 1 more resolved");
-        assertThat(Content.of(Notifications.of(Kind.FIRING)).more()).isEmpty();
+        assertThat(Content.of(Notifications.of(Kind.FIRING)).more()).isNull();
     }
 
     @Test

@@ -48,7 +48,7 @@ final class DrillRunCommand implements Callable<Integer> {
     private String name = "";
 
     @Option(names = "--service", paramLabel = "NAME", description = "default: the only one")
-    private String service = "";
+    private @Nullable String service;
 
     @Option(names = "--node", paramLabel = "[CLUSTER/]NODE",
             description = "default: a data node that the active cluster can afford to lose")
@@ -56,7 +56,7 @@ final class DrillRunCommand implements Callable<Integer> {
 
     @Option(names = "--compare", paramLabel = "DNS_NAME",
             description = "also measure a client of this other name for the same clusters")
-    private String compared = "";
+    private @Nullable String compared;
 
     @Option(names = "--wait", paramLabel = "DURATION",
             description = "how long to wait until it may start; default: not at all")

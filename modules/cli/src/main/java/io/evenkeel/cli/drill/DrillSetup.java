@@ -33,11 +33,10 @@ final class DrillSetup implements AutoCloseable {
     private final EvenkeelConfig.Service service;
     private @Nullable Rehearsals aws;
 
-    /** @param name of the service; may be empty if there is only one */
-    DrillSetup(EvenkeelConfig config, String name) {
+    /** @param name of the service; may be null if there is only one */
+    DrillSetup(EvenkeelConfig config, @Nullable String name) {
         this.config = config;
-        var found =
-                config.services().stream().filter(each -> name.isEmpty() || each.id().value().equals(name)).toList();
+        var found = config.services().stream().filter(each -> name == null || each.id().value().equals(name)).toList();
         if (found.size() != 1) {
             throw refused(config.services().isEmpty()
                     ? "a drill needs a service in the configuration"
@@ -70,8 +69,8 @@ final class DrillSetup implements AutoCloseable {
         return fault;
     }
 
-    /** @param compared another DNS name for the same clusters; empty for none */
-    Site site(String compared) {
+    /** @param compared another DNS name for the same clusters; null for none */
+    Site site(@Nullable String compared) {
         var policy = config.policies().decision().service(service.id().value()).orElseThrow();
         var queue = config.writes()
                 .indices()
@@ -89,7 +88,7 @@ final class DrillSetup implements AutoCloseable {
                 : new DrillClient.Plan("DNS", url, false, WriteKind.QUEUED, queue.orElseThrow().name(), true));
         queue.ifPresent(
                 index -> clients.add(new DrillClient.Plan("Kafka", url, true, WriteKind.QUEUED, index.name(), true)));
-        if (!compared.isEmpty()) {
+        if (compared != null) {
             clients.add(
                     new DrillClient.Plan(compared, url(compared), false, WriteKind.DIRECT, INDEX + ".compared", false));
         }

@@ -4,6 +4,7 @@ import io.evenkeel.admin.FleetView;
 import io.evenkeel.admin.log.ReadFailedException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,7 +26,7 @@ public final class ApproveCommand implements Callable<Integer> {
     private String incident = "";
     @Parameters(index = "1", arity = "0..1", paramLabel = "SERVICE",
             description = "needed if several services use the cluster that failed")
-    private String service = "";
+    private @Nullable String service;
     @Option(names = "--for", paramLabel = "DURATION", defaultValue = "30m", converter = OrderDuration.class,
             description = "when it expires, 1s to 30d; default: ${DEFAULT-VALUE}")
     private Duration lasting = Duration.ZERO;

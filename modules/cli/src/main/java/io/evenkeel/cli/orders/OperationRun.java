@@ -22,6 +22,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -81,8 +82,8 @@ final class OperationRun {
         return dryRun || report.state() == OperationState.DONE ? 0 : 1;
     }
 
-    /** @param name id of the cluster that the name of the service leads to at the end; empty if unknown */
-    record DirectReport(String service, String to, OperationState state, String name, String detail) {}
+    /** @param name id of the cluster that the name of the service leads to at the end; null if unknown */
+    record DirectReport(String service, String to, OperationState state, @Nullable String name, String detail) {}
 
     private DirectReport moveIfConfirmed(DirectSwitch direct, boolean confirmed, Duration within)
             throws InterruptedException, IOException {

@@ -5,6 +5,7 @@ import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,7 +27,7 @@ public final class ReleaseCommand implements Callable<Integer> {
     @ArgGroup
     private What what = new What();
     @Option(names = "--id", paramLabel = "ID", description = "end this order, even if another operator gave it")
-    private String id = "";
+    private @Nullable String id;
     @Option(names = "--reason", paramLabel = "TEXT",
             description = "why; a hold of * needs it and --by, others do not record it")
     private String reason = "";

@@ -40,7 +40,7 @@ public final class SwitchCommand implements Callable<Integer> {
     private String service = "";
 
     @Option(names = "--to", paramLabel = "CLUSTER", description = "primary, standby, or the id of one of them")
-    private String to = "";
+    private @Nullable String to;
 
     @Option(names = "--unblock", description = "instead, remove the write block that a switch has left")
     private boolean unblock;
@@ -61,7 +61,7 @@ public final class SwitchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        if (unblock != to.isEmpty()) {
+        if (unblock != (to == null)) {
             throw options.refused("give either --to CLUSTER or --unblock");
         }
         var author = options.author(reason.text());
@@ -71,7 +71,7 @@ public final class SwitchCommand implements Callable<Integer> {
         try (var session = options.openSession(options.read())) {
             var orders = session.orders();
             return operation.run(session,
-                    unblock
+                    to == null
                             ? orders.draftUnblock(service, author)
                             : orders.draftSwitch(service, to, forced,
                                     Objects.requireNonNullElse(within, CATCH_UP_WITHIN), author));
@@ -79,7 +79,7 @@ public final class SwitchCommand implements Callable<Integer> {
     }
 
     private int switchDirectly() throws InterruptedException, IOException {
-        if (unblock || !forced.isEmpty()) {
+        if (to == null || !forced.isEmpty()) {
             throw options.refused("--direct only changes DNS. It takes neither --unblock nor --force");
         }
         var read = options.read();

@@ -21,7 +21,7 @@ final class ClusterOptions {
     private String url = "";
     @Option(names = "--user", paramLabel = "NAME",
             description = "log in with this name; the password is $" + PASSWORD + ", or you are asked for it")
-    private String user = "";
+    private @Nullable String user;
     @Option(names = "--api-key-file", paramLabel = "FILE", description = "log in with the API key in this file")
     private @Nullable Path apiKey;
     @Option(names = "--ca-certificate", paramLabel = "FILE", description = "PEM file with the CA of the nodes")
@@ -32,7 +32,7 @@ final class ClusterOptions {
     @Option(names = "--standby", paramLabel = "URL",
             description = "a second cluster that could take the traffic; its password is $" + STANDBY_PASSWORD
                     + ", or the same")
-    private String standby = "";
+    private @Nullable String standby;
     @Option(names = "--standby-api-key-file", paramLabel = "FILE", description = "default: the same as the first")
     private @Nullable Path standbyApiKey;
     @Option(names = "--standby-ca-certificate", paramLabel = "FILE", description = "default: the same as the first")
@@ -47,12 +47,12 @@ final class ClusterOptions {
      * @throws ConfigException with one sentence, if an address, a login or a CA is wrong
      */
     List<NamedCluster> connect() {
-        if (!user.isEmpty() && apiKey != null) {
+        if (user != null && apiKey != null) {
             throw NamedCluster.refused("Use --user or --api-key-file, not both.");
         }
         var clusters = new ArrayList<>(List.of(new NamedCluster("primary", address(url), login(apiKey, PASSWORD),
                 Optional.ofNullable(ca), index, "")));
-        if (!standby.isEmpty()) {
+        if (standby != null) {
             clusters.add(new NamedCluster("standby", address(standby),
                     login(standbyApiKey == null ? apiKey : standbyApiKey,
                             System.getenv(STANDBY_PASSWORD) == null ? PASSWORD : STANDBY_PASSWORD),
@@ -75,21 +75,22 @@ final class ClusterOptions {
         if (key != null) {
             return new NamedCluster.Login.ApiKey(key.toAbsolutePath());
         }
-        if (user.isEmpty()) {
+        if (user == null) {
             return new NamedCluster.Login.None();
         }
         if (password == null) {
-            password = Optional.ofNullable(System.getenv(PASSWORD)).orElseGet(this::askForPassword);
+            String given = System.getenv(PASSWORD);
+            password = given == null ? askForPassword(user) : given;
         }
         return new NamedCluster.Login.Password(user, passwordVariable);
     }
 
     @SuppressWarnings("SystemConsoleNull") // Since JDK 25 it is null again without a terminal.
-    private String askForPassword() {
+    private String askForPassword(String name) {
         var console = System.console();
-        char[] typed = console == null ? null : console.readPassword("Password of %s: ", user);
+        char[] typed = console == null ? null : console.readPassword("Password of %s: ", name);
         if (typed == null) {
-            throw NamedCluster.refused("Set " + PASSWORD + " to the password of " + user + ".");
+            throw NamedCluster.refused("Set " + PASSWORD + " to the password of " + name + ".");
         }
         return new String(typed);
     }

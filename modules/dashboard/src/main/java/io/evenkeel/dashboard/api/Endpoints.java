@@ -168,7 +168,7 @@ final class Endpoints {
         String by = given.text("by", call.caller().name());
         List<StandingOrder> found;
         try {
-            found = ports.orders().release(StandingOrder.Kind.SILENCE, subject, by, "").ended();
+            found = ports.orders().release(StandingOrder.Kind.SILENCE, subject, by, null).ended();
         } catch (OrderRefusedException _) {
             return ApiResponse.error(404, "there is no silence of '" + subject + "' by " + by,
                     "GET /api/v1/silences lists them. To end the silence of somebody else, add by=NAME");

@@ -60,7 +60,7 @@ record OrderEndpoints(Orders orders) {
     private ApiResponse release(ApiRequest call, Given given) throws InterruptedException {
         String subject = given.text("subject");
         String by = call.caller().name();
-        String id = given.text("id", "");
+        String id = given.optional("id").filter(text -> !text.isEmpty()).orElse(null);
         var released = subject.equals(StandingOrder.EVERYTHING)
                 ? orders.releaseEverything(new Author(by, given.text("reason", "")), id)
                 : orders.release(StandingOrder.Kind.HOLD, subject, by, id);

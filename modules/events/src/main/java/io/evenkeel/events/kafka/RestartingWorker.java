@@ -38,7 +38,7 @@ public final class RestartingWorker implements AutoCloseable {
     private final CountDownLatch stop = new CountDownLatch(1);
     private final Thread thread;
     private volatile @Nullable Task current;
-    private String lastError = "";
+    private @Nullable String lastError;
     private long warnedNanos;
 
     /** @param tasks returns a new task at each call */

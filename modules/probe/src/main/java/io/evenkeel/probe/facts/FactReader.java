@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,7 +66,7 @@ public final class FactReader {
     private final Map<String, String> names = new HashMap<>();
     private final SortedMap<FactGroup, String> problems = new TreeMap<>();
     private Optional<Scaling> scaling = Optional.empty();
-    private String lastUrl = "";
+    private @Nullable String lastUrl;
     private int turn;
 
     /** @param nanoTime the agent's monotonic clock */
@@ -136,7 +137,7 @@ public final class FactReader {
         var all = new ArrayList<>(urls);
         Collections.rotate(all, -turn);
         turn = all.isEmpty() ? 0 : (turn + TRIES) % all.size();
-        if (all.remove(lastUrl)) {
+        if (lastUrl != null && all.remove(lastUrl)) {
             all.addFirst(lastUrl);
         }
         return all.subList(0, Math.min(TRIES, all.size()));

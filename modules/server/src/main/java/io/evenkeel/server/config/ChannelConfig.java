@@ -64,7 +64,7 @@ public sealed interface ChannelConfig {
     /**
      * Writes a metric for each heartbeat, for a CloudWatch alarm on missing data.
      *
-     * @param region empty for that of the process
+     * @param region null for that of the process
      */
-    record CloudWatch(AwsChannels.Metric metric, String region) implements ChannelConfig {}
+    record CloudWatch(AwsChannels.Metric metric, @Nullable String region) implements ChannelConfig {}
 }

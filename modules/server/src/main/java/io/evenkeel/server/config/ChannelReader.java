@@ -88,8 +88,10 @@ final class ChannelReader {
             case "eventbridge" -> new ChannelConfig.EventBridge(section.text("bus"), section.textOrNull("role"));
             case "heartbeat" -> new ChannelConfig.DeadManSwitch(secrets.required(section, "url"));
             case "cloudwatch" -> new ChannelConfig.CloudWatch(metric(section),
-                    section.parsed("region", "", "must be a Region, such as us-east-2",
-                            text -> Optional.of(text).filter(REGION.asMatchPredicate())));
+                    section.optionalText("region").isEmpty()
+                            ? null
+                            : section.parsed("region", UNKNOWN, "must be a Region, such as us-east-2",
+                                    text -> Optional.of(text).filter(REGION.asMatchPredicate())));
             default -> {
                 section.acceptAllKeys();
                 yield new ChannelConfig.Sns(UNKNOWN, null);
