@@ -12,10 +12,10 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.topology.DrivenProcessor;
 import io.evenkeel.topology.commit.PromptCommits;
-import io.evenkeel.topology.decode.Tombstone;
 import io.evenkeel.topology.policy.PolicySource;
 import java.time.Instant;
 import java.util.List;
@@ -58,13 +58,13 @@ class IsolationTest {
     }
 
     @Test
-    void aClusterStaysIsolatedAfterATakeoverUntilAPersonReleasesIt() {
+    void aClusterStaysIsolatedAfterATakeoverUntilAPersonResumesIt() {
         moved(ClusterState.UNKNOWN, "NullPointerException");
         anotherTakesOver();
         moved(ClusterState.FAILED, null);
         assertThat(decisions()).singleElement()
                 .satisfies(decision -> assertThat(decision.decidedBy()).contains(GateName.RULE_ERROR));
-        write(new Tombstone("standing-orders", "hold/bad"));
+        write(OneTimeOrder.resumption("order-1", "bad", "ann", "checked", T0));
         anotherTakesOver();
         moved(ClusterState.HEALTHY, null);
         moved(ClusterState.FAILED, null);
