@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 
 /** The newest state of each node, cluster and alert, as the pipeline published it. */
@@ -53,7 +54,9 @@ public final class LabView {
                 .stream()
                 .map(seen -> ((DataComparison) seen.event()).problem())
                 .toList();
-        return problems.contains("") ? List.of() : List.of(problems.isEmpty() ? "no result yet" : problems.getLast());
+        return problems.stream().anyMatch(Objects::isNull)
+                ? List.of()
+                : List.of(problems.isEmpty() ? "no result yet" : problems.getLast());
     }
 
     private static void addUnlessUp(Map<String, NodeTransition> newest, ClusterId cluster, ElasticsearchNode node,

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,11 +22,11 @@ final class AlertReportTest {
             # asked | the command of the alert | printed
             a/n1    | evenkeel approve a/n1@1  | evenkeel approve a/n1@1
             a/n1    | evenkeel why a/n1        | evenkeel why a/n1@1
-            a/n1    | ''                       | evenkeel why a/n1@1
+            a/n1    |                          | evenkeel why a/n1@1
             search  | evenkeel why a/n1        | evenkeel why a/n1
-            a/n1@1  | ''                       | ''
+            a/n1@1  |                          | ''
             """)
-    void theNextCommandIsNeverTheOneJustTyped(String asked, String command, String printed) {
+    void theNextCommandIsNeverTheOneJustTyped(String asked, @Nullable String command, String printed) {
         var alert = new Alert("a/n1@1", 1, Alert.Status.FIRING, Alert.Severity.WARN, "a/n1", new TreeMap<>(),
                 "a/n1 is down", List.of(), command, Instant.EPOCH, Instant.EPOCH);
         var out = new StringWriter();
