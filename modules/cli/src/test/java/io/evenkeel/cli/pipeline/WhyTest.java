@@ -3,6 +3,7 @@ package io.evenkeel.cli.pipeline;
 import static io.evenkeel.cli.pipeline.InMemoryPipeline.TOPICS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.admin.History;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert;
@@ -68,6 +69,9 @@ final class WhyTest {
         pipeline.publish(TOPICS.decisions(), new ActionVerdict("primary@1795342504000000", "search", Action.FAIL_OVER,
                 Verdict.WAIT, "approval", List.of(gate), SampleAlerts.T0, 2, "r1"));
         assertThat(pipeline.call(0, "why " + SampleAlerts.INCIDENT)).contains("a person must approve it");
+        assertThat(pipeline.call(0, "why primary@1795342504000000 --output html")).startsWith("<!doctype html>")
+                .contains("<h1>Incident of primary</h1>");
+        assertThat(pipeline.call(2, "why primary@1 --output html")).contains(History.unknown("primary@1"));
         assertThat(pipeline.call(0, "approve " + SampleAlerts.INCIDENT + " --reason r"))
                 .contains("failover of search is approved");
 
