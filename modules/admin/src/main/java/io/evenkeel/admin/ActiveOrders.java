@@ -3,6 +3,7 @@ package io.evenkeel.admin;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -35,7 +36,7 @@ public record ActiveOrders(Instant now, List<StandingOrder> all) {
     /** One line for each order: the command that ends it, and who gave it. */
     public static String releaseCommands(List<StandingOrder> orders) {
         return orders.stream()
-                .map(order -> "%n  %s  # %s of %s by %s%s".formatted(CommandLine.of(order.remedy()),
+                .map(order -> "%n  %s  # %s of %s by %s%s".formatted(CommandLine.of(Remedy.ending(order)),
                         order.kind().label(), order.subject(), order.by(),
                         order.reason().isEmpty() ? "" : ": " + order.reason()))
                 .collect(Collectors.joining());

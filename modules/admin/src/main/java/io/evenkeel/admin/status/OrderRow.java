@@ -2,6 +2,7 @@ package io.evenkeel.admin.status;
 
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,7 @@ public record OrderRow(String id, StandingOrder.Kind kind, boolean silencing, St
     public static OrderRow of(StandingOrder order) {
         return new OrderRow(order.id(), order.kind(), order instanceof StandingOrder.Hold hold && hold.silencing(),
                 order.subject(), order.by(), order.reason(), order.setAt(), order.expiresAt().orElse(null),
-                CommandLine.of(order.remedy()));
+                CommandLine.of(Remedy.ending(order)));
     }
 
     /** The command that gave it, such as {@code hold --silence}. */

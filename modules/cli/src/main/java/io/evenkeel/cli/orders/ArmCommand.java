@@ -40,7 +40,7 @@ public final class ArmCommand implements Callable<Integer> {
             var result = session.orders().arm(armed.subject(), armed.action(), lasting, options.author(reason.text()));
             var order = result.order();
             options.print(order.subject() + " is armed" + order.expiresAt().map(end -> " until " + end).orElse("")
-                    + ". To end it: " + CommandLine.of(order.remedy()));
+                    + ". To end it: " + CommandLine.of(Remedy.ending(order)));
             if (!result.stillDisarmed().isEmpty()) {
                 options.print("These orders still disarm what they cover. To end them:"
                         + ActiveOrders.releaseCommands(result.stillDisarmed()));

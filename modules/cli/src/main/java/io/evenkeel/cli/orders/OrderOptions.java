@@ -6,6 +6,7 @@ import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.core.decision.OrderScope;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.server.config.EvenkeelConfig;
 import java.util.List;
 import picocli.CommandLine.Mixin;
@@ -58,7 +59,7 @@ final class OrderOptions {
         var scope = OrderScope.of(order, read.clusterIds(), read.policies().decision().services());
         printAll("Stopped", scope.stopped());
         printAll("Not stopped", scope.possible());
-        print("To end it: " + CommandLine.of(order.remedy()));
+        print("To end it: " + CommandLine.of(Remedy.ending(order)));
     }
 
     private void printAll(String title, List<String> lines) {

@@ -1,6 +1,5 @@
 package io.evenkeel.core.action;
 
-import io.evenkeel.core.order.StandingOrder;
 import java.time.Instant;
 import java.util.List;
 
@@ -16,9 +15,4 @@ public record Mandate(String by, Instant givenAt, List<GateName> waived) {
         waived = List.copyOf(waived);
     }
 
-    /** A hold can only be forced if it was there for the person to see, and a hold of everything never. */
-    public boolean overrides(StandingOrder order) {
-        return order instanceof StandingOrder.Hold hold && !hold.coversEverything() && waived.contains(GateName.HOLD)
-                && !hold.setAt().isAfter(givenAt);
-    }
 }

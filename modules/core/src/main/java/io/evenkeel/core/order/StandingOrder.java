@@ -1,8 +1,8 @@
 package io.evenkeel.core.order;
 
 import io.evenkeel.core.action.Action;
-import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.action.Mandate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -28,6 +28,12 @@ public sealed interface StandingOrder extends StandingOrderRecord {
         /** Nobody can force such a hold, and only a {@link HoldRelease} ends it early. */
         public boolean coversEverything() {
             return subject().equals(EVERYTHING);
+        }
+
+        /** A person can only force a hold that was there to be seen. */
+        public boolean isForcedBy(Mandate mandate) {
+            return !coversEverything() && mandate.waived().contains(GateName.HOLD)
+                    && !setAt().isAfter(mandate.givenAt());
         }
     }
 
@@ -174,12 +180,4 @@ public sealed interface StandingOrder extends StandingOrderRecord {
         return this instanceof Hold hold ? new Hold(next, hold.silencing()) : kind().with(next);
     }
 
-    /** How any operator can end it. */
-    default Remedy.Order remedy() {
-        if (!(this instanceof Arm arm)) {
-            return new Remedy.Release(kind(), Subject.parse(subject()), id().isEmpty() ? null : id());
-        }
-        var action = Arrays.stream(Action.values()).filter(each -> subject().endsWith("/" + each.label())).findFirst();
-        return new Remedy.Disarm(Subject.parse(arm.name()), action.orElse(null));
-    }
 }

@@ -7,6 +7,7 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.StandingOrder;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a person can do next. It knows no names of commands or options: {@link CommandLine} prints it. */
@@ -81,4 +82,13 @@ public sealed interface Remedy {
     record ListOrders() implements Remedy {}
 
     record ListTopics() implements Remedy {}
+
+    /** How any operator can end an order. */
+    static Order ending(StandingOrder order) {
+        if (!(order instanceof StandingOrder.Arm arm)) {
+            return new Release(order.kind(), Subject.parse(order.subject()), order.id().isEmpty() ? null : order.id());
+        }
+        var action = Stream.of(Action.values()).filter(each -> arm.subject().endsWith("/" + each.label())).findFirst();
+        return new Disarm(Subject.parse(arm.name()), action.orElse(null));
+    }
 }

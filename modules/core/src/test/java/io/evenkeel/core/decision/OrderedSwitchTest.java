@@ -247,7 +247,8 @@ class OrderedSwitchTest {
         assertThat(world.last().decidedBy()).contains(GateName.HOLD);
         assertThat(world.requests).isEmpty();
         var mandate = new Mandate("alex", world.now, List.of(GateName.HOLD));
-        assertThat(world.state.standingOrders().values()).filteredOn(mandate::overrides)
+        assertThat(world.state.standingOrders().values())
+                .filteredOn(order -> ((StandingOrder.Hold) order).isForcedBy(mandate))
                 .extracting(StandingOrder::subject)
                 .containsExactly("search");
     }

@@ -238,7 +238,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
         boolean old = order.kind() != StandingOrder.Kind.ARM && order.setAt().isBefore(now.minus(FORGOTTEN));
         return order instanceof StandingOrder.Hold hold && hold.coversEverything()
                 ? Finding.failed(hold.by() + " holds everything, so nothing acts: " + hold.reason(),
-                        CommandLine.of(hold.remedy()))
+                        CommandLine.of(Remedy.ending(hold)))
                 : Finding.warning(
                         order.kind().label() + " of " + order.subject() + " by " + order.by() + " is older than a day",
                         CommandLine.of(new Remedy.ListOrders())).when(old);

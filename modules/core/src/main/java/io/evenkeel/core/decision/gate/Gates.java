@@ -131,7 +131,10 @@ public final class Gates {
         if (command.cleansUp()) {
             return List.of();
         }
-        var binding = standingOrders.stream().filter(order -> mandate == null || !mandate.overrides(order)).toList();
+        var binding = standingOrders.stream()
+                .filter(order -> !(mandate != null && order instanceof StandingOrder.Hold hold
+                        && hold.isForcedBy(mandate)))
+                .toList();
         var orders = new OrdersInForce(binding, now);
         return List.of(OrderGates.hold(orders, command.names()),
                 OrderGates.disarm(orders, command.action(), command.names()));

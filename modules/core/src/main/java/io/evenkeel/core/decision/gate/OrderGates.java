@@ -47,7 +47,7 @@ final class OrderGates {
     }
 
     private static List<Remedy.Order> remedies(List<? extends StandingOrder> orders) {
-        return orders.stream().map(StandingOrder::remedy).toList();
+        return orders.stream().map(Remedy::ending).toList();
     }
 
     private static String described(List<? extends StandingOrder> orders, String verb, Instant now) {
