@@ -185,10 +185,11 @@ final class StopsTest {
     void releaseAndResumeNameEachOther() {
         assertThat(pipeline.call(2, "release shop")).contains("there is no hold of shop").doesNotContain("resume");
         var now = pipeline.now();
+        long version = pipeline.fleet().decision().state().cluster(new ClusterId("shop")).version();
         pipeline.publish(TOPICS.clusterTransitions(),
                 new ClusterTransition(new ClusterId("shop"), ClusterState.HEALTHY, ClusterState.UNKNOWN,
-                        ClusterCause.NONE, now, 1_000, 999, now, "a rule threw", Voters.of(0, 0), List.of(), List.of(),
-                        "r1", "NullPointerException"));
+                        ClusterCause.NONE, now, version + 1, version, now, "a rule threw", Voters.of(0, 0), List.of(),
+                        List.of(), "r1", "NullPointerException"));
         assertThat(pipeline.call(2, "release shop")).contains("a rule error", "evenkeel resume shop --reason TEXT");
 
         pipeline.call(0, "hold shop --reason r");

@@ -49,14 +49,14 @@ class ApiConfigTest {
                   host: 0.0.0.0
                   port: 70000
                   tokens:
-                    - {name: evenkeel, token: {env: A}}
+                    - {name: "a/b", token: {env: A}}
                     - {name: "a b", token: {env: A, file: b}, access: write}
                     - {name: ann}
                     - {name: ann, token: {env: A}, acess: read}
                   cors: "*"
                 """, "evenkeel.yaml:6:9: api.host: must be loopback (127.0.0.1, localhost, ::1) without tls",
                 "evenkeel.yaml:7:9: api.port: must be a whole number from 0 to 65535, was '70000'",
-                "evenkeel.yaml:9:14: api.tokens[0].name: must be 1 to 64 letters", "and not evenkeel, was 'evenkeel'",
+                "evenkeel.yaml:9:14: api.tokens[0].name: must be 1 to 64 letters", "was 'a/b'",
                 "evenkeel.yaml:10:14: api.tokens[1].name: must be 1 to 64 letters", "was 'a b'",
                 "api.tokens[1].token: must have exactly one of env, file and secretsManager",
                 "api.tokens[1].access: must be one of read, operate, act, was 'write'",
