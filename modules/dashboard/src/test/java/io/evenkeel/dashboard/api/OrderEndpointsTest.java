@@ -64,7 +64,8 @@ class OrderEndpointsTest {
         assertThat(client.delete("/api/v1/holds?subject=*&reason=fixed").status()).isEqualTo(200);
         assertThat(world.log.view().orders().all()).isEmpty();
         assertThat(world.log.view().recentChanges()).extracting(Change::text)
-                .endsWith("ann released the hold on everything: fixed");
+                .containsExactlyInAnyOrder("ann set the hold on everything: bad image",
+                        "ann released the hold on everything: fixed");
     }
 
     @Test
