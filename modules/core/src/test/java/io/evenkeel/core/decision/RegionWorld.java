@@ -429,9 +429,9 @@ final class RegionWorld {
                 boolean steady = rules.filter(it -> it.isSteady(known, () -> primaryServes(WEST))).isPresent();
                 steadySince = steady ? Objects.requireNonNullElse(steadySince, now) : null;
                 var steadyFor = Duration.between(Objects.requireNonNullElse(steadySince, now), now);
-                rules.flatMap(it -> it.next(known, policy.armed(), steadyFor))
-                        .filter(_ -> !has(Trouble.METRIC_UNWRITABLE))
-                        .ifPresent(this::publish);
+                if (!has(Trouble.METRIC_UNWRITABLE)) {
+                    rules.flatMap(it -> it.next(known, policy.armed(), steadyFor)).ifPresent(this::publish);
+                }
             }
         }
 

@@ -205,7 +205,7 @@ final class TargetDiscoveryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10.0.0.2, 10.0.0.3, i-1, hot", "10.0.0.1, 10.0.0.3, e1,", "10.0.0.2, 10.0.0.1, e1, ''"})
+    @CsvSource({"10.0.0.2, 10.0.0.3, i-1, hot", "10.0.0.1, 10.0.0.3, e1,", "10.0.0.2, 10.0.0.1, e1,"})
     void aNodeWithoutAnIdBelongsToTheInstanceAtItsAddressIfNoOtherHasIt(String otherNode, String otherInstance,
             String incarnation, String group) throws InterruptedException {
         node.members(200, STATE.replace(",\"instance_id\":\"i-1\"}", "},\"transport_address\":\"10.0.0.1:9300\"")
