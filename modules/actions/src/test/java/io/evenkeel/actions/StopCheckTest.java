@@ -5,6 +5,7 @@ import static io.evenkeel.actions.Requests.T0;
 import static io.evenkeel.actions.Requests.replace;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
@@ -25,9 +26,9 @@ class StopCheckTest {
 
     @Test
     void aHoldThatKafkaHasButThisProcessHasNotReadYetStopsTheCall() {
-        var check = check(() -> CompletableFuture.runAsync(() -> signals.put(new StandingOrder.Hold(
-                new StandingOrder.Terms("1", PRIMARY.value(), "ann", "upgrade", T0, new Expiry.At(T0.plusSeconds(600))),
-                false))));
+        var check = check(() -> CompletableFuture.runAsync(
+                () -> signals.put(new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse(PRIMARY.value()),
+                        "ann", "upgrade", T0, new Expiry.At(T0.plusSeconds(600))), false))));
         assertThat(check.refusal(replace(), 0))
                 .hasValueSatisfying(refusal -> assertThat(refusal).startsWith("hold: ann holds primary"));
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.admin;
 
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import io.evenkeel.core.remedy.CommandLine;
@@ -19,12 +20,12 @@ public record ActiveOrders(Instant now, List<StandingOrder> all) {
         return all.stream().filter(order -> order.kind() == kind).toList();
     }
 
-    List<StandingOrder> of(Kind kind, String subject) {
+    List<StandingOrder> of(Kind kind, Subject subject) {
         return of(kind).stream().filter(order -> order.subject().equals(subject)).toList();
     }
 
     /** An error that lists the orders in force, with the command that ends each. */
-    OrderRefusedException missing(Kind kind, String subject) {
+    OrderRefusedException missing(Kind kind, Subject subject) {
         // To end an arm, a person disarms the subject. That stops failovers, so it is not suggested here.
         var others = all.stream().filter(order -> order.kind() != Kind.ARM).toList();
         return new OrderRefusedException("there is no " + name(kind, subject)
@@ -43,7 +44,7 @@ public record ActiveOrders(Instant now, List<StandingOrder> all) {
     }
 
     /** Such as {@code hold of primary}. */
-    public static String name(Kind kind, String subject) {
+    public static String name(Kind kind, Subject subject) {
         return kind.label() + " of " + subject;
     }
 }

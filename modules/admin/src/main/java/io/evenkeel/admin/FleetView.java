@@ -127,7 +127,7 @@ public final class FleetView {
         var active = records.stream()
                 .flatMap(record -> order(record).stream())
                 .filter(order -> order.activeAt(now))
-                .sorted(Comparator.comparing(StandingOrder::kind).thenComparing(StandingOrder::subject))
+                .sorted(Comparator.comparing(StandingOrder::kind).thenComparing(order -> order.subject().toString()))
                 .toList();
         return new ActiveOrders(now, active);
     }

@@ -4,8 +4,8 @@ import io.evenkeel.core.action.Action;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.notification.Silences;
-import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.Subjects;
 import java.util.Arrays;
 import java.util.Collection;
@@ -14,10 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the subject of an order, and returns it as orders name it. Reads Kafka only if the subject is a node. */
 record OrderSubjects(FleetView fleet) implements Subjects.Nodes {
-    private static final String ZONE = "zone:";
-
     /** Accepts a cluster, a service, a node or everything. */
-    String checkAny(String subject) {
+    Subject checkAny(Subject subject) {
         return check(() -> known().checkWithNodes(subject));
     }
 
@@ -30,21 +28,21 @@ record OrderSubjects(FleetView fleet) implements Subjects.Nodes {
         return service;
     }
 
-    NodeTarget findNode(String subject) {
-        String name = checkAny(subject);
+    NodeTarget findNode(Subject subject) {
+        var name = checkAny(subject);
         return all().stream()
-                .filter(target -> target.node().toString().equals(name))
+                .filter(target -> Subject.of(target.node()).equals(name))
                 .findFirst()
                 .orElseThrow(() -> new OrderRefusedException("'" + subject + "' is not a node. Write CLUSTER/NODE"));
     }
 
-    String checkSilenced(String subject) {
+    Subject checkSilenced(Subject subject) {
         return check(() -> Silences.check(subject, fleet.config().clusters(), this));
     }
 
     /** @param action null for all */
-    String checkArmed(String subject, @Nullable String action) {
-        String name = check(() -> known().check(subject));
+    Subject checkArmed(Subject subject, @Nullable String action) {
+        var name = check(() -> known().check(subject));
         if (action == null) {
             return name;
         }
@@ -53,12 +51,12 @@ record OrderSubjects(FleetView fleet) implements Subjects.Nodes {
             throw new OrderRefusedException(
                     "ACTION must be " + String.join(" or ", actions) + ", was '" + action + "'");
         }
-        return name + "/" + action;
+        return new Subject.ForAction(name, action);
     }
 
-    String checkResumed(String subject) {
-        if (!subject.startsWith(ZONE) && !subject.equals(StandingOrder.EVERYTHING)
-                && !fleet.config().hasCluster(subject)) {
+    Subject checkResumed(Subject subject) {
+        if (!(subject instanceof Subject.Zone) && !subject.equals(Subject.EVERYTHING)
+                && !fleet.config().hasCluster(subject.toString())) {
             var clusters = fleet.config().clusters().stream().map(ClusterId::value).toList();
             throw new OrderRefusedException("there is no cluster '" + subject + "' in the configuration. There are: "
                     + String.join(", ", clusters) + ", zone:NAME, *");
@@ -67,8 +65,8 @@ record OrderSubjects(FleetView fleet) implements Subjects.Nodes {
     }
 
     @Override
-    public boolean has(String name) {
-        return fleet.hasTarget(name);
+    public boolean has(Subject.Node node) {
+        return fleet.hasTarget(node.toString());
     }
 
     @Override
@@ -80,7 +78,7 @@ record OrderSubjects(FleetView fleet) implements Subjects.Nodes {
         return new Subjects(fleet.config().clusters(), fleet.config().services(), this);
     }
 
-    private static String check(Supplier<String> rule) {
+    private static Subject check(Supplier<Subject> rule) {
         try {
             return rule.get();
         } catch (IllegalArgumentException unknown) {

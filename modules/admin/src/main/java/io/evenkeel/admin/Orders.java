@@ -82,7 +82,7 @@ public final class Orders {
      * @param lasting null for ever
      * @param silencing whether it also suppresses the alerts that planned work causes
      */
-    public StandingOrder hold(String subject, @Nullable Duration lasting, boolean silencing, Author author)
+    public StandingOrder hold(Subject subject, @Nullable Duration lasting, boolean silencing, Author author)
             throws InterruptedException {
         if (silencing && lasting == null) {
             throw new OrderRefusedException(
@@ -93,12 +93,12 @@ public final class Orders {
     }
 
     /** Adds a silence beside all others. */
-    public StandingOrder silence(String subject, Duration lasting, Author author) throws InterruptedException {
+    public StandingOrder silence(Subject subject, Duration lasting, Author author) throws InterruptedException {
         return set(shortId(), Kind.SILENCE, subjects.checkSilenced(subject), lasting, author);
     }
 
     /** Keeps one silence for each author and subject, so that a program can safely repeat its request. */
-    public StandingOrder putSilence(String subject, Duration lasting, Author author) throws InterruptedException {
+    public StandingOrder putSilence(Subject subject, Duration lasting, Author author) throws InterruptedException {
         return set(author.name(), Kind.SILENCE, subjects.checkSilenced(subject), lasting, author);
     }
 
@@ -108,7 +108,7 @@ public final class Orders {
      * @param action null for all
      * @param lasting null for ever, which also ends the orders that disarm the same subject
      */
-    public Armed arm(String subject, @Nullable String action, @Nullable Duration lasting, Author author)
+    public Armed arm(Subject subject, @Nullable String action, @Nullable Duration lasting, Author author)
             throws InterruptedException {
         var order = set(shortId(), Kind.ARM, subjects.checkArmed(subject, action), lasting, author);
         var active = fleet.orders();
@@ -138,7 +138,7 @@ public final class Orders {
     }
 
     /** @param action null for all */
-    public StandingOrder disarm(String subject, @Nullable String action, Author author) throws InterruptedException {
+    public StandingOrder disarm(Subject subject, @Nullable String action, Author author) throws InterruptedException {
         var order = set(shortId(), Kind.DISARM, subjects.checkArmed(subject, action), null, author);
         end(fleet.orders().of(Kind.ARM, order.subject()));
         return order;
@@ -149,8 +149,8 @@ public final class Orders {
      *
      * @param id if not null, ends this order instead, whoever gave it
      */
-    public Released release(Kind kind, String subject, String by, @Nullable String id) throws InterruptedException {
-        if (kind == Kind.HOLD && subject.equals(StandingOrder.EVERYTHING)) {
+    public Released release(Kind kind, Subject subject, String by, @Nullable String id) throws InterruptedException {
+        if (kind == Kind.HOLD && subject.equals(Subject.EVERYTHING)) {
             throw new OrderRefusedException("to end a hold of everything, give your name and a reason:"
                     + ActiveOrders.releaseCommands(inForce(kind, subject)));
         }
@@ -161,14 +161,14 @@ public final class Orders {
 
     /** As {@link #release}, for holds of everything. Kafka keeps who ended them, and why. */
     public Released releaseEverything(Author author, @Nullable String id) throws InterruptedException {
-        var released = select(Kind.HOLD, StandingOrder.EVERYTHING, author.name(), id);
+        var released = select(Kind.HOLD, Subject.EVERYTHING, author.name(), id);
         for (var hold : released.ended()) {
             log.release(new HoldRelease(hold.id(), author.name(), author.reason()));
         }
         return released;
     }
 
-    private Released select(Kind kind, String subject, String by, @Nullable String id) {
+    private Released select(Kind kind, Subject subject, String by, @Nullable String id) {
         var all = inForce(kind, subject);
         var ended = all.stream().filter(order -> id == null ? order.by().equals(by) : order.id().equals(id)).toList();
         var others = all.stream().filter(order -> !ended.contains(order)).toList();
@@ -180,7 +180,7 @@ public final class Orders {
     }
 
     /** Not empty. */
-    private List<StandingOrder> inForce(Kind kind, String subject) {
+    private List<StandingOrder> inForce(Kind kind, Subject subject) {
         var active = fleet.orders();
         var all = active.of(kind, subject);
         if (!all.isEmpty()) {
@@ -191,17 +191,17 @@ public final class Orders {
                 ? active.missing(kind, subject)
                 : new OrderRefusedException("there is no " + ActiveOrders.name(kind, subject)
                         + ". Evenkeel has stopped by itself, because of " + String.join(" and ", stops)
-                        + ". To end that: " + CommandLine.of(new Remedy.Resume(Subject.parse(subject))));
+                        + ". To end that: " + CommandLine.of(new Remedy.Resume(subject)));
     }
 
     /**
      * Ends what Evenkeel has stopped by itself.
      *
-     * @param subject a cluster, {@code zone:NAME}, or {@code *} for the brake
+     * @param subject a cluster, a zone, or everything for the brake
      * @return the holds that still cover the subject
      */
-    public List<StandingOrder> resume(String subject, Author author) throws InterruptedException {
-        var holds = fleet.orders().of(Kind.HOLD).stream().filter(hold -> hold.covers(subject)).toList();
+    public List<StandingOrder> resume(Subject subject, Author author) throws InterruptedException {
+        var holds = fleet.orders().of(Kind.HOLD).stream().filter(hold -> hold.covers(subject.toString())).toList();
         if (!holds.isEmpty() && ownStops(subject).filter(List::isEmpty).isPresent()) {
             throw new OrderRefusedException("there is nothing to resume: a person holds " + subject + ". To end that:"
                     + ActiveOrders.releaseCommands(holds));
@@ -212,7 +212,7 @@ public final class Orders {
     }
 
     /** Empty while the state of DECISION cannot be read, which must not keep a person from giving an order. */
-    private Optional<List<String>> ownStops(String subject) {
+    private Optional<List<String>> ownStops(Subject subject) {
         try {
             var decision = fleet.decision();
             return Optional
@@ -269,7 +269,7 @@ public final class Orders {
      * @param node {@code cluster/node} or {@code cluster/instance}
      * @param forced labels of gates
      */
-    public OrderDraft draftReplacement(String node, List<String> forced, Duration within, Author author) {
+    public OrderDraft draftReplacement(Subject node, List<String> forced, Duration within, Author author) {
         var gates = gates(forced, Instruction.Replace.FORCEABLE);
         var target = subjects.findNode(node);
         String name = target.node().toString();
@@ -411,12 +411,12 @@ public final class Orders {
         log.give(new OneTimeOrder(uniqueId(), approval, author.name(), author.reason(), now, now.plus(lasting)));
     }
 
-    private StandingOrder set(String id, Kind kind, String subject, @Nullable Duration lasting, Author author)
+    private StandingOrder set(String id, Kind kind, Subject subject, @Nullable Duration lasting, Author author)
             throws InterruptedException {
         return log.set(kind.with(terms(id, subject, lasting, author)));
     }
 
-    private StandingOrder.Terms terms(String id, String subject, @Nullable Duration lasting, Author author) {
+    private StandingOrder.Terms terms(String id, Subject subject, @Nullable Duration lasting, Author author) {
         var now = now();
         return new StandingOrder.Terms(id, subject, author.name(), author.reason(), now,
                 Expiry.after(now, Optional.ofNullable(lasting)));

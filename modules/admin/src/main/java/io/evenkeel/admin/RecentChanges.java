@@ -2,6 +2,7 @@ package io.evenkeel.admin;
 
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.health.event.ClusterTransition;
@@ -101,9 +102,9 @@ final class RecentChanges {
     }
 
     private static Optional<String> describeOrder(LogRecord<StandingOrderRecord> record) {
-        String kind = record.key().split("/", 2)[0];
-        String subject = OrderKeys.subject(record.key());
-        String name = "the " + kind + " on " + (subject.equals(StandingOrder.EVERYTHING) ? "everything" : subject);
+        String kind = OrderKeys.kindLabel(record.key());
+        var subject = OrderKeys.subject(record.key());
+        String name = "the " + kind + " on " + (subject.equals(Subject.EVERYTHING) ? "everything" : subject);
         if (record.isTombstone()) {
             return OrderKeys.endsByTombstone(record.key()) ? Optional.of(name + " has ended") : Optional.empty();
         }

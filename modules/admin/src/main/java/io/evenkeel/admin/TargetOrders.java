@@ -5,6 +5,7 @@ import io.evenkeel.core.cluster.ClusterUuids;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.health.event.NodeState;
@@ -38,21 +39,15 @@ public final class TargetOrders {
     }
 
     /** Retires a node that is dead, or a cluster that is no longer configured. Returns its name. */
-    public String retire(String subject) throws InterruptedException {
-        return subject.indexOf('/') > 0 ? retireNode(subject) : retireCluster(subject);
+    public String retire(Subject subject) throws InterruptedException {
+        return subject instanceof Subject.Node ? retireNode(subject) : retireCluster(subject.toString());
     }
 
-    private String retireNode(String subject) throws InterruptedException {
-        String name = new OrderSubjects(fleet).checkAny(subject);
-        var target = fleet.nodeTargets()
-                .stream()
-                .filter(known -> known.node().toString().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new OrderRefusedException(
-                        "there is no node '" + subject + "'. Write it as CLUSTER/NODE"));
+    private String retireNode(Subject subject) throws InterruptedException {
+        var target = new OrderSubjects(fleet).findNode(subject);
         refuseIfAlive(target.node());
         publish(List.of(target.withPhase(Phase.RETIRED)));
-        return name;
+        return target.node().toString();
     }
 
     private void refuseIfAlive(NodeId node) {

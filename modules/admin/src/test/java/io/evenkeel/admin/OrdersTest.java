@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.admin.testing.InMemoryLog;
 import io.evenkeel.core.action.Action;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.order.Instruction;
@@ -35,8 +36,8 @@ class OrdersTest {
     @Test
     void holdsWorkWhileNothingCanBeRead() throws Exception {
         log.setReadable(false);
-        var hold = orders.hold("primary", HOUR, false, ANN);
-        var everything = orders.hold("*", null, false, ANN);
+        var hold = orders.hold(Subject.parse("primary"), HOUR, false, ANN);
+        var everything = orders.hold(Subject.EVERYTHING, null, false, ANN);
 
         log.setReadable(true);
         assertThat(fleet.orders().all()).containsExactly(everything, hold);
@@ -44,34 +45,36 @@ class OrdersTest {
 
     @Test
     void anOrderNeedsANameAndAReason() {
-        assertThatThrownBy(() -> orders.hold("*", null, false, new Author("ann", " ")))
+        assertThatThrownBy(() -> orders.hold(Subject.EVERYTHING, null, false, new Author("ann", " ")))
                 .hasMessageContaining("the reason is empty");
-        assertThatThrownBy(() -> orders.hold("*", null, false, new Author("", "upgrade")))
+        assertThatThrownBy(() -> orders.hold(Subject.EVERYTHING, null, false, new Author("", "upgrade")))
                 .hasMessageContaining("the name is empty");
     }
 
     @Test
     void aHoldThatSilencesAlertsMustExpire() {
-        assertThatThrownBy(() -> orders.hold("*", null, true, ANN)).hasMessageContainingAll("nothing is held", "--for");
+        assertThatThrownBy(() -> orders.hold(Subject.EVERYTHING, null, true, ANN))
+                .hasMessageContainingAll("nothing is held", "--for");
     }
 
     @Test
     void aMisspeltSubjectIsNotHeld() {
-        assertThatThrownBy(() -> orders.hold("primry", HOUR, false, ANN)).hasMessageContainingAll("primry", "primary");
+        assertThatThrownBy(() -> orders.hold(Subject.parse("primry"), HOUR, false, ANN))
+                .hasMessageContainingAll("primry", "primary");
         assertThat(fleet.orders().all()).isEmpty();
     }
 
     @Test
     void aShortHoldOfEverythingLeavesAnEndlessOne() throws Exception {
-        var endless = orders.hold("*", null, false, ANN);
-        var brief = orders.hold("*", HOUR, false, ANN);
+        var endless = orders.hold(Subject.EVERYTHING, null, false, ANN);
+        var brief = orders.hold(Subject.EVERYTHING, HOUR, false, ANN);
         assertThat(fleet.orders().all()).containsExactlyInAnyOrder(endless, brief);
     }
 
     @Test
     void aHoldOfEverythingEndsOnlyWithANameAndAReason() throws Exception {
-        var hold = orders.hold("*", null, false, ANN);
-        assertThatThrownBy(() -> orders.release(Kind.HOLD, "*", "ann", null))
+        var hold = orders.hold(Subject.EVERYTHING, null, false, ANN);
+        assertThatThrownBy(() -> orders.release(Kind.HOLD, Subject.EVERYTHING, "ann", null))
                 .hasMessageContaining("evenkeel release '*' --by NAME --reason TEXT --id " + hold.id());
         assertThatThrownBy(() -> orders.releaseEverything(new Author("bob", "fixed"), null))
                 .hasMessageContaining("Others have");
@@ -83,10 +86,10 @@ class OrdersTest {
 
     @Test
     void aReleaseLeavesTheOrdersOfOthers() throws Exception {
-        orders.hold("primary", HOUR, false, ANN);
-        var bobs = orders.hold("primary", HOUR, false, new Author("bob", "new disks"));
+        orders.hold(Subject.parse("primary"), HOUR, false, ANN);
+        var bobs = orders.hold(Subject.parse("primary"), HOUR, false, new Author("bob", "new disks"));
 
-        assertThat(orders.release(Kind.HOLD, "primary", "ann", null).remaining()).containsExactly(bobs);
+        assertThat(orders.release(Kind.HOLD, Subject.parse("primary"), "ann", null).remaining()).containsExactly(bobs);
         assertThat(fleet.orders().all()).containsExactly(bobs);
     }
 
@@ -95,7 +98,7 @@ class OrdersTest {
         log.append(TOPICS.standingOrders(), "hold/primary#1", new byte[0], _ -> "of a newer version");
         assertThat(fleet.orders().of(Kind.HOLD)).hasSize(1);
 
-        orders.release(Kind.HOLD, "primary", "ann", "1");
+        orders.release(Kind.HOLD, Subject.parse("primary"), "ann", "1");
 
         assertThat(fleet.orders().all()).isEmpty();
     }

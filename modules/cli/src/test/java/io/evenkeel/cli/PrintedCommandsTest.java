@@ -121,12 +121,12 @@ class PrintedCommandsTest {
             switch (parsed.commandSpec().name()) {
                 case "why", "acknowledge", "approve" -> {
                     if (!incidents.contains(subject)) {
-                        subjects.checkWithNodes(subject);
+                        subjects.checkWithNodes(Subject.parse(subject));
                     }
                 }
-                case "hold", "replace" -> subjects.checkWithNodes(subject);
-                case "arm", "can-failover", "switch" -> subjects.check(subject);
-                case "silence" -> Silences.check(subject, clusters, nodes::values);
+                case "hold", "replace" -> subjects.checkWithNodes(Subject.parse(subject));
+                case "arm", "can-failover", "switch" -> subjects.check(Subject.parse(subject));
+                case "silence" -> Silences.check(Subject.parse(subject), clusters, nodes::values);
                 case "resume" -> assertThat(subject).matches("c\\d+|zone:zone-[abc]|\\*");
                 case "release" -> assertThat(
                         parsed.hasMatchedOption("--id") && (!subject.equals("*") || parsed.hasMatchedOption("--by")

@@ -9,6 +9,7 @@ import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.DrillAlerts;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
@@ -52,8 +53,8 @@ record Situation(DataAge age, Optional<ClusterId> active, List<ClusterRow> clust
         var stops = fleet.orders()
                 .of(StandingOrder.Kind.HOLD)
                 .stream()
-                .filter(order -> order.subject().equals(StandingOrder.EVERYTHING)
-                        || names.contains(order.subject().split("/", 2)[0]))
+                .filter(order -> order.subject().equals(Subject.EVERYTHING)
+                        || names.contains(order.subject().withoutNode().toString()))
                 .toList();
         return new Situation(fleet.age(),
                 fleet.service(service.id()).filter(status -> !status.isSwitching()).map(ServiceStatus::active),

@@ -6,6 +6,7 @@ import io.evenkeel.admin.testing.InMemoryLog;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
@@ -42,7 +43,8 @@ class SituationTest {
     @Test
     void anotherDeadNodeAbortsEvenIfItIsSilenced() {
         runsOn(PRIMARY);
-        log.set(new StandingOrder.Silence(new StandingOrder.Terms("1", "primary", "ann", "drill", NOW, Expiry.NEVER)));
+        log.set(new StandingOrder.Silence(
+                new StandingOrder.Terms("1", Subject.parse("primary"), "ann", "drill", NOW, Expiry.NEVER)));
         log.publish(TOPICS.alerts(), SampleAlerts.of(AlertName.NODE_DOWN));
 
         assertThat(realFailure("data-2")).isEmpty();

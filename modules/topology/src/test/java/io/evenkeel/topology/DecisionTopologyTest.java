@@ -16,6 +16,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.ServiceStatus;
@@ -104,8 +105,8 @@ class DecisionTopologyTest {
     @Test
     void aReleasedHoldIsATombstoneThatReachesTheRules() throws Exception {
         try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, SOURCE).get())) {
-            var hold = new StandingOrder.Hold(new StandingOrder.Terms("1", CLUSTER.value(), "alex", "deploy", T0,
-                    new Expiry.At(T0.plusSeconds(3_600))), false);
+            var hold = new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse(CLUSTER.value()), "alex",
+                    "deploy", T0, new Expiry.At(T0.plusSeconds(3_600))), false);
             driver.write(TOPICS.standingOrders(), hold, T0);
             twoDataNodesOneDown(driver);
             driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(60));
@@ -159,7 +160,7 @@ class DecisionTopologyTest {
             assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).hasSize(1);
             assertThat(driver.read(TOPICS.decisions(), Decision.class))
                     .anyMatch(decision -> decision.subject().equals("*/brake"));
-            driver.write(TOPICS.oneTimeOrders(), OneTimeOrder.resumption("1", "*", "ann", "looked", T0),
+            driver.write(TOPICS.oneTimeOrders(), OneTimeOrder.resumption("1", Subject.EVERYTHING, "ann", "looked", T0),
                     T0.plusSeconds(7));
             driver.write(TOPICS.healthProgress(),
                     new HealthProgress(Partitioning.SPREAD.forCluster(STANDBY), T0.plusSeconds(12)),

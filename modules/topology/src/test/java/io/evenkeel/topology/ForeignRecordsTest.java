@@ -3,6 +3,7 @@ package io.evenkeel.topology;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
@@ -57,8 +58,9 @@ class ForeignRecordsTest {
     /** Orders have no schema, so they are not among the samples. */
     private static List<Object> events() {
         var events = new ArrayList<>(SampleEvents.events());
-        events.add(new StandingOrder.Arm(new StandingOrder.Terms("1", "*", "stranger", "", Samples.T0, Expiry.NEVER)));
-        events.add(OneTimeOrder.resumption("id", "primary", "stranger", "", Samples.T0));
+        events.add(new StandingOrder.Arm(
+                new StandingOrder.Terms("1", Subject.EVERYTHING, "stranger", "", Samples.T0, Expiry.NEVER)));
+        events.add(OneTimeOrder.resumption("id", Subject.parse("primary"), "stranger", "", Samples.T0));
         return events;
     }
 

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.evenkeel.actions.InstanceHealth.PreState;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Partitioning;
@@ -104,8 +105,9 @@ final class ActionConsumerFaultIT {
 
     @Test
     void aHoldOrABrakeFileRefuses() throws Exception {
-        parts.send(world.topics.standingOrders(), new StandingOrder.Hold(new StandingOrder.Terms("1", "primary", "ann",
-                "test", Instant.now(), new Expiry.At(Instant.now().plusSeconds(600))), false));
+        parts.send(world.topics.standingOrders(),
+                new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("primary"), "ann", "test",
+                        Instant.now(), new Expiry.At(Instant.now().plusSeconds(600))), false));
         try (var consumer = world.consumer()) {
             consumer.start();
             world.request("r1", "group-1", "i-1");

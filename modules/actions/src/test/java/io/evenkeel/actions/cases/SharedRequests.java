@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import java.io.IOException;
@@ -97,8 +98,10 @@ final class SharedRequests implements AutoCloseable {
         var now = Instant.now();
         world.parts()
                 .send(topics.topics.standingOrders(),
-                        new StandingOrder.Hold(new StandingOrder.Terms("1", ActionProcess.PRIMARY.value(), "test",
-                                "stop", now, new Expiry.At(now.plusSeconds(600))), false));
+                        new StandingOrder.Hold(
+                                new StandingOrder.Terms("1", Subject.parse(ActionProcess.PRIMARY.value()), "test",
+                                        "stop", now, new Expiry.At(now.plusSeconds(600))),
+                                false));
         return Instant.now();
     }
 

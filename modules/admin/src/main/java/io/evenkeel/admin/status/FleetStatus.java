@@ -3,8 +3,7 @@ package io.evenkeel.admin.status;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.evenkeel.admin.DataAge;
 import io.evenkeel.admin.FleetView;
-import io.evenkeel.core.notification.Matcher;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import java.time.Instant;
 import java.util.HashSet;
@@ -62,7 +61,7 @@ public record FleetStatus(DataAge age, String policy, List<AlertRow> alerts, Lis
             return Optional.empty();
         }
         var itsServices = filter(services, service -> service.uses(cluster));
-        var names = new HashSet<>(List.of(cluster, StandingOrder.EVERYTHING));
+        var names = new HashSet<>(List.of(cluster, Subject.EVERYTHING.toString()));
         itsServices.forEach(service -> names.add(service.name()));
         return Optional.of(new FleetStatus(age, policy,
                 filter(alerts, alert -> alert.cluster() == null || Objects.equals(alert.cluster(), cluster)),
@@ -73,7 +72,8 @@ public record FleetStatus(DataAge age, String policy, List<AlertRow> alerts, Lis
     }
 
     private static boolean mayCover(OrderRow order, Set<String> names) {
-        return Matcher.isList(order.subject()) || names.contains(order.subject().split("/", 2)[0]);
+        return order.subject() instanceof Subject.Matching
+                || names.contains(order.subject().withoutAction().withoutNode().toString());
     }
 
     private static <T> List<T> filter(List<T> rows, Predicate<T> wanted) {

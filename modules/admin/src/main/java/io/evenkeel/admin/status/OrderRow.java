@@ -1,5 +1,6 @@
 package io.evenkeel.admin.status;
 
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param silencing whether it is a hold that also suppresses alerts
  * @param until null if only a person can end it
  */
-public record OrderRow(String id, StandingOrder.Kind kind, boolean silencing, String subject, String by, String reason,
+public record OrderRow(String id, StandingOrder.Kind kind, boolean silencing, Subject subject, String by, String reason,
         Instant setAt, @Nullable Instant until, String releaseCommand) {
 
     public static OrderRow of(StandingOrder order) {

@@ -1,5 +1,6 @@
 package io.evenkeel.cli.orders;
 
+import io.evenkeel.core.cluster.Subject;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 
@@ -7,11 +8,11 @@ import picocli.CommandLine.Parameters;
 final class ArmedSubject {
 
     @Parameters(index = "0", paramLabel = "SUBJECT", description = "cluster id, service name, or * for everything")
-    private String subject = "";
+    private Subject subject;
     @Parameters(index = "1", arity = "0..1", paramLabel = "ACTION", description = "replace or failover; default: both")
     private @Nullable String action;
 
-    String subject() {
+    Subject subject() {
         return subject;
     }
 

@@ -1,7 +1,7 @@
 package io.evenkeel.cli.orders;
 
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.DurationLimits;
-import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ public final class HoldCommand implements Callable<Integer> {
     private ReasonOption reason = new ReasonOption();
 
     @Parameters(paramLabel = "SUBJECT", description = "cluster id, service name, CLUSTER/NODE, or * for everything")
-    private String subject = "";
+    private Subject subject;
 
     @Option(names = "--for", paramLabel = "DURATION", converter = Lasting.class,
             description = "when it expires, 1s to 30d, or forever; default: 4h, and forever for *")
@@ -53,7 +53,7 @@ public final class HoldCommand implements Callable<Integer> {
     }
 
     private boolean isEverything() {
-        return subject.equals(StandingOrder.EVERYTHING);
+        return subject.equals(Subject.EVERYTHING);
     }
 
     /** Returns null for ever. */

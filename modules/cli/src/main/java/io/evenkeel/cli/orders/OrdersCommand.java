@@ -52,7 +52,7 @@ public final class OrdersCommand implements Callable<Integer> {
             return;
         }
         var table = new TextTable("ORDER", "SUBJECT", "EXPIRES", "GIVEN", "BY", "ID", "REASON");
-        active.forEach(order -> table.row(order.label(), order.subject(),
+        active.forEach(order -> table.row(order.label(), order.subject().toString(),
                 order.until() == null ? "never" : ReportTimes.relative(order.until(), now),
                 ReportTimes.relative(order.setAt(), now), order.by(), order.id(), order.reason()));
         table.print(out);

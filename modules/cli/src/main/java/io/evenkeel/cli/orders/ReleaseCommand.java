@@ -1,6 +1,7 @@
 package io.evenkeel.cli.orders;
 
 import io.evenkeel.admin.ActiveOrders;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class ReleaseCommand implements Callable<Integer> {
     @Mixin
     private OrderOptions options = new OrderOptions();
     @Parameters(paramLabel = "SUBJECT", description = "as 'evenkeel orders' shows it")
-    private String subject = "";
+    private String named = "";
     @ArgGroup
     private What what = new What();
     @Option(names = "--id", paramLabel = "ID", description = "end this order, even if another operator gave it")
@@ -55,7 +56,8 @@ public final class ReleaseCommand implements Callable<Integer> {
         var kind = what.kind();
         boolean isSigned = options.has("--by") && !reason.isBlank();
         try (var session = options.openSession(options.read())) {
-            var released = kind == Kind.HOLD && subject.equals(StandingOrder.EVERYTHING) && isSigned
+            var subject = kind.subject(named);
+            var released = kind == Kind.HOLD && subject.equals(Subject.EVERYTHING) && isSigned
                     ? session.orders().releaseEverything(options.author(reason), id)
                     : session.orders().release(kind, subject, options.by(), id);
             options.print(ActiveOrders.name(kind, subject) + " is released" + left(released.remaining()));

@@ -1,6 +1,7 @@
 package io.evenkeel.cli.orders;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.core.cluster.Subject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ public final class ReplaceCommand implements Callable<Integer> {
     private OperationRun operation = new OperationRun();
 
     @Parameters(paramLabel = "CLUSTER/NODE", description = "the node, by its name or its instance id")
-    private String node = "";
+    private Subject node;
 
     @Option(names = "--force", paramLabel = "GATE", split = ",",
             description = "override this gate once: only hold, and never a hold of *")

@@ -2,7 +2,6 @@ package io.evenkeel.cli.orders;
 
 import io.evenkeel.admin.ActiveOrders;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.util.concurrent.Callable;
@@ -20,23 +19,21 @@ import picocli.CommandLine.Parameters;
                 evenkeel resume zone:us-east-1a --reason "the network is back\"""")
 public final class ResumeCommand implements Callable<Integer> {
 
-    private static final String ZONE = "zone:";
-
     @Mixin
     private OrderOptions options = new OrderOptions();
     @Mixin
     private ReasonOption reason = new ReasonOption();
     @Parameters(paramLabel = "SUBJECT", description = "cluster id, zone:NAME, or * for the brake")
-    private String subject = "";
+    private Subject subject;
 
     @Override
     public Integer call() throws InterruptedException {
         try (var session = options.openSession(options.read())) {
             var holds = session.orders().resume(subject, options.author(reason.text()));
             options.print("Evenkeel may replace the failing nodes of "
-                    + (subject.equals(StandingOrder.EVERYTHING) ? "all clusters" : subject)
-                    + " one after the other. To stop that: " + CommandLine.of(
-                            new Remedy.Hold(subject.startsWith(ZONE) ? Subject.EVERYTHING : Subject.parse(subject))));
+                    + (subject.equals(Subject.EVERYTHING) ? "all clusters" : subject)
+                    + " one after the other. To stop that: "
+                    + CommandLine.of(new Remedy.Hold(subject instanceof Subject.Zone ? Subject.EVERYTHING : subject)));
             if (!holds.isEmpty()) {
                 options.print("These holds still stop it. To end them:" + ActiveOrders.releaseCommands(holds));
             }

@@ -1,5 +1,6 @@
 package io.evenkeel.cli.orders;
 
+import io.evenkeel.core.cluster.Subject;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +18,7 @@ final class RetireCommand implements Callable<Integer> {
     @Mixin
     private OrderOptions options = new OrderOptions();
     @Parameters(paramLabel = "SUBJECT", description = "CLUSTER/NODE, as alerts show it, or CLUSTER")
-    private String subject = "";
+    private Subject subject;
 
     @Override
     public Integer call() throws InterruptedException {

@@ -1,5 +1,6 @@
 package io.evenkeel.cli.orders;
 
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.notification.Silences;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -24,7 +25,7 @@ public final class SilenceCommand implements Callable<Integer> {
             cluster id (with all in it), CLUSTER/NODE, * for everything, or conditions on \
             labels, separated by commas: LABEL=VALUE, LABEL!=VALUE, LABEL=~REGEX, LABEL!~REGEX. Labels: name, \
             severity, cluster, service, zone, node, vantage, channel""")
-    private String subject = "";
+    private Subject subject;
     @Option(names = "--for", paramLabel = "DURATION", defaultValue = Silences.DEFAULT_DURATION,
             converter = OrderDuration.class, description = "when it expires, 1s to 30d; default: ${DEFAULT-VALUE}")
     private Duration lasting = Duration.ZERO;

@@ -39,7 +39,7 @@ public final class WhatIfCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
     @Parameters(paramLabel = "SUBJECT", description = "CLUSTER/NODE, cluster id, zone:NAME, or region:NAME")
-    private Subject subject = Subject.EVERYTHING;
+    private Subject subject;
     @Option(names = "--ahead", paramLabel = "DURATION", defaultValue = "10m",
             description = "how far to look ahead, 1s to 2h; default: ${DEFAULT-VALUE}")
     private Duration horizon = Duration.ZERO;

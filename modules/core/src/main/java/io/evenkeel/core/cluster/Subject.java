@@ -76,6 +76,19 @@ public sealed interface Subject {
         }
     }
 
+    /**
+     * One action of a cluster, a service or everything, as orders arm and disarm it: {@code name/action}.
+     *
+     * @param action its label, such as {@code replace}
+     */
+    record ForAction(Subject name, String action) implements Subject {
+
+        @Override
+        public String toString() {
+            return name + "/" + action;
+        }
+    }
+
     static Subject of(ClusterId cluster) {
         return new Named(cluster.value());
     }
@@ -107,6 +120,16 @@ public sealed interface Subject {
             return new Region(text.substring(Region.PREFIX.length()));
         }
         return text.equals(EVERYTHING.toString()) ? EVERYTHING : new Named(text);
+    }
+
+    /** As {@link #parse}, where an action may follow the name. Elsewhere the same text is a node. */
+    static Subject parseWithAction(String text) {
+        int slash = text.indexOf('/');
+        return slash < 0 ? parse(text) : new ForAction(parse(text.substring(0, slash)), text.substring(slash + 1));
+    }
+
+    default Subject withoutAction() {
+        return this instanceof ForAction one ? one.name() : this;
     }
 
     /** The cluster of a node. Any other subject is its own. */

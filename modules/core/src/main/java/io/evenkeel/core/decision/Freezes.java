@@ -15,7 +15,6 @@ import io.evenkeel.core.decision.state.NodeSituation;
 import io.evenkeel.core.decision.state.RecentAction;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
@@ -112,7 +111,7 @@ final class Freezes {
         var brake = step.policy().safety().brake();
         var since = step.now().minus(brake.window());
         var from = step.state()
-                .resumption(StandingOrder.EVERYTHING)
+                .resumption(Subject.EVERYTHING)
                 .map(OneTimeOrder::givenAt)
                 .filter(since::isBefore)
                 .orElse(since);
@@ -173,19 +172,21 @@ final class Freezes {
     }
 
     /** Ends the block. The failing nodes of a storm no longer block one another's replacement. */
-    void resume(String subject, String reason) {
+    void resume(Subject subject, String reason) {
         step.state()
                 .freezes()
                 .values()
                 .stream()
-                .filter(freeze -> freeze.orderSubject().equals(Subject.parse(subject)) && !freeze.resumed())
+                .filter(freeze -> freeze.orderSubject().equals(subject) && !freeze.resumed())
                 .forEach(freeze -> {
                     switch (freeze.kind()) {
                         case STORM -> resume(freeze, failing(step.state().cluster(new ClusterId(freeze.subject()))));
                         case ZONE -> resume(freeze, new TreeSet<>());
                         case BRAKE -> {
                             step.state().freezes().remove(freeze.key());
-                            step.state().endedStops().put(subject, new EndedStop(subject, step.now()));
+                            step.state()
+                                    .endedStops()
+                                    .put(subject.toString(), new EndedStop(subject.toString(), step.now()));
                         }
                     }
                     publish(freeze, Stop.Status.ENDED, reason);

@@ -1,5 +1,6 @@
 package io.evenkeel.core.decision;
 
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
@@ -62,17 +63,17 @@ final class OperatorInputs {
     }
 
     private void resume(OneTimeOrder order, Instruction.Resume resume) {
-        String subject = resume.subject();
-        if (subject.equals(StandingOrder.EVERYTHING) && step.state().brake().isEmpty()) {
+        var subject = resume.subject();
+        if (subject.equals(Subject.EVERYTHING) && step.state().brake().isEmpty()) {
             // A stored resumption would restart the count of the brake.
             return;
         }
         String reason = "resumed by " + order.by() + ": " + order.reason();
         new Freezes(step).resume(subject, reason);
-        new ReplacementRules(step).resume(subject, reason);
-        var isolation = step.state().isolations().get(subject);
+        new ReplacementRules(step).resume(subject.toString(), reason);
+        var isolation = step.state().isolations().get(subject.toString());
         if (isolation != null) {
-            step.state().isolations().remove(subject);
+            step.state().isolations().remove(subject.toString());
             step.publish(isolation.incident(), isolation.cause(), Stop.Status.ENDED, reason);
         }
         step.state().put(order, resume);

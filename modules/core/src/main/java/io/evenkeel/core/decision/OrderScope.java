@@ -2,6 +2,7 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.order.OrdersInForce;
 import io.evenkeel.core.order.StandingOrder;
@@ -30,9 +31,9 @@ public record OrderScope(List<String> stopped, List<String> possible) {
     private record Line(boolean stopped, String text) {}
 
     public static OrderScope of(StandingOrder order, Collection<ClusterId> clusters, Collection<Service> services) {
-        String subject = order instanceof StandingOrder.Mode mode ? mode.name() : order.subject();
+        var subject = order.subject().withoutAction();
         // Conditions on labels, as silences have, can match anything.
-        boolean isEverything = subject.equals(StandingOrder.EVERYTHING) || subject.contains("=");
+        boolean isEverything = subject.equals(Subject.EVERYTHING) || subject instanceof Subject.Matching;
         var lines = new ArrayList<>(isEverything ? everything(order) : lines(order, subject, clusters, services));
         services.forEach(service -> route53(order, service).ifPresent(lines::add));
         return new OrderScope(texts(lines, true), texts(lines, false));
@@ -56,17 +57,17 @@ public record OrderScope(List<String> stopped, List<String> possible) {
     }
 
     private static List<Line> everything(StandingOrder order) {
-        var all = List.of(StandingOrder.EVERYTHING);
+        var all = List.of(Subject.EVERYTHING.toString());
         return List.of(line(order, Action.REPLACE_INSTANCE, all, "no node is replaced", "nodes may still be replaced"),
                 line(order, Action.FAIL_OVER, all, "no service fails over", "services may still fail over"));
     }
 
-    private static List<Line> lines(StandingOrder order, String subject, Collection<ClusterId> clusters,
+    private static List<Line> lines(StandingOrder order, Subject subject, Collection<ClusterId> clusters,
             Collection<Service> services) {
         var lines = new ArrayList<Line>();
-        boolean isNode = subject.contains("/");
+        boolean isNode = subject instanceof Subject.Node;
         if (isNode) {
-            lines.add(line(order, Action.REPLACE_INSTANCE, List.of(subject), subject + " is not replaced",
+            lines.add(line(order, Action.REPLACE_INSTANCE, List.of(subject.toString()), subject + " is not replaced",
                     subject + " may still be replaced"));
         }
         var related = related(subject, services);
@@ -98,15 +99,14 @@ public record OrderScope(List<String> stopped, List<String> possible) {
     }
 
     /** The clusters that the subject has to do with, and those on the other side of their services. */
-    private static Set<String> related(String subject, Collection<Service> services) {
+    private static Set<String> related(Subject subject, Collection<Service> services) {
         var related = new TreeSet<String>();
-        related.add(subject.contains("/") ? subject.substring(0, subject.indexOf('/')) : subject);
-        if (!subject.contains("/")) {
-            services.stream()
-                    .filter(service -> service.id().value().equals(subject) || service.primary().value().equals(subject)
-                            || service.standby().value().equals(subject))
-                    .forEach(service -> related.addAll(List.of(service.primary().value(), service.standby().value())));
-        }
+        related.add(subject.withoutNode().toString());
+        services.stream()
+                .filter(service -> List
+                        .of(Subject.of(service.id()), Subject.of(service.primary()), Subject.of(service.standby()))
+                        .contains(subject))
+                .forEach(service -> related.addAll(List.of(service.primary().value(), service.standby().value())));
         return related;
     }
 }

@@ -13,10 +13,10 @@ import java.util.List;
 public record OwnStops(DecisionState state, DecisionPolicy policy, Instant now) {
 
     /** @return names for people, such as {@code a storm}; empty if there is nothing to resume */
-    public List<String> of(String subject) {
+    public List<String> of(Subject subject) {
         var stops = new ArrayList<String>();
         for (var freeze : state.freezes().values()) {
-            if (freeze.orderSubject().equals(Subject.parse(subject)) && !freeze.resumed()) {
+            if (freeze.orderSubject().equals(subject) && !freeze.resumed()) {
                 stops.add(switch (freeze.kind()) {
                     case STORM -> "a storm";
                     case ZONE -> "an impaired zone";
@@ -24,12 +24,12 @@ public record OwnStops(DecisionState state, DecisionPolicy policy, Instant now) 
                 });
             }
         }
-        if (state.isolations().contains(subject)) {
+        if (state.isolations().contains(subject.toString())) {
             stops.add("a rule error");
         }
         if (state.operations(Operation.Replacement.class)
                 .stream()
-                .anyMatch(each -> each.cluster().value().equals(subject) && each.progress().isPastDeadline(now))) {
+                .anyMatch(each -> Subject.of(each.cluster()).equals(subject) && each.progress().isPastDeadline(now))) {
             stops.add("an overdue replacement");
         }
         if (isInBlockPeriod(subject)) {
@@ -38,13 +38,13 @@ public record OwnStops(DecisionState state, DecisionPolicy policy, Instant now) 
         return stops;
     }
 
-    private boolean isInBlockPeriod(String cluster) {
+    private boolean isInBlockPeriod(Subject cluster) {
         var since = now.minus(policy.safety().blockPeriod());
         var from = state.resumption(cluster).map(OneTimeOrder::givenAt).filter(since::isBefore).orElse(since);
         return state.recentActions()
                 .values()
                 .stream()
-                .anyMatch(action -> action.cluster().value().equals(cluster) && action.isReplacementIn(action.cluster())
-                        && !action.at().isBefore(from));
+                .anyMatch(action -> Subject.of(action.cluster()).equals(cluster)
+                        && action.isReplacementIn(action.cluster()) && !action.at().isBefore(from));
     }
 }

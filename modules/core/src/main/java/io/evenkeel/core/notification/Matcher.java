@@ -59,11 +59,6 @@ public record Matcher(String label, Operator operator, String value, Pattern pat
         }
     }
 
-    /** Whether a text has conditions. Otherwise it is a subject, which has no equals sign. */
-    public static boolean isList(String text) {
-        return text.indexOf('=') >= 0 || text.indexOf('~') >= 0;
-    }
-
     /**
      * Reads conditions separated by commas.
      *

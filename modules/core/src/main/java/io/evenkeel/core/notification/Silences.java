@@ -4,6 +4,7 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.Subjects;
 import java.util.Collection;
 import java.util.List;
@@ -23,9 +24,9 @@ public final class Silences {
      * @return the name of the node in alerts, otherwise the same subject
      * @throws IllegalArgumentException that lists what is accepted
      */
-    public static String check(String subject, Collection<ClusterId> clusters, Subjects.Nodes nodes) {
-        if (Matcher.isList(subject)) {
-            conditions(subject).forEach(matcher -> checkValue(matcher, clusters));
+    public static Subject check(Subject subject, Collection<ClusterId> clusters, Subjects.Nodes nodes) {
+        if (subject instanceof Subject.Matching(var text)) {
+            conditions(text).forEach(matcher -> checkValue(matcher, clusters));
             return subject;
         }
         return new Subjects(clusters, List.of(), nodes).checkWithNodes(subject);

@@ -3,6 +3,7 @@ package io.evenkeel.core.notification;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Instant;
 import java.util.Collection;
@@ -82,8 +83,8 @@ public final class Suppression {
     }
 
     private static boolean matches(StandingOrder.Silence silence, Alert alert) {
-        return Matcher.isList(silence.subject())
-                ? Matcher.list(silence.subject()).stream().allMatch(matcher -> matcher.matches(alert))
+        return silence.subject() instanceof Subject.Matching(var conditions)
+                ? Matcher.list(conditions).stream().allMatch(matcher -> matcher.matches(alert))
                 : silence.silences(alert.subject());
     }
 

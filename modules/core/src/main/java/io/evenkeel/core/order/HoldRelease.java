@@ -1,5 +1,7 @@
 package io.evenkeel.core.order;
 
+import io.evenkeel.core.cluster.Subject;
+
 /**
  * Ends a hold of everything. Other orders end with a tombstone, but a tombstone cannot name the person.
  *
@@ -16,6 +18,6 @@ public record HoldRelease(String id, String by, String reason) implements Standi
 
     @Override
     public String key() {
-        return OrderKeys.of(StandingOrder.Kind.HOLD, StandingOrder.EVERYTHING, id);
+        return OrderKeys.of(StandingOrder.Kind.HOLD, Subject.EVERYTHING, id);
     }
 }

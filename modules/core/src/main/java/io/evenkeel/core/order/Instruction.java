@@ -1,6 +1,7 @@
 package io.evenkeel.core.order;
 
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.Subject;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -29,9 +30,9 @@ public sealed interface Instruction {
     /**
      * Ends what Evenkeel has stopped by itself.
      *
-     * @param subject a cluster, {@code zone:NAME}, or {@code *} for the brake
+     * @param subject a cluster, a zone, or everything for the brake
      */
-    record Resume(String subject) implements Instruction {}
+    record Resume(Subject subject) implements Instruction {}
 
     /** Starts an operation. */
     sealed interface Start extends Instruction {

@@ -1,5 +1,6 @@
 package io.evenkeel.core.order;
 
+import io.evenkeel.core.cluster.Subject;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -34,7 +35,7 @@ public record OneTimeOrder(String id, Instruction instruction, String by, String
         return new OneTimeOrder(id, new Instruction.Acknowledge(incident), by, reason, now, now.plus(TAKEN_WITHIN));
     }
 
-    public static OneTimeOrder resumption(String id, String subject, String by, String reason, Instant now) {
+    public static OneTimeOrder resumption(String id, Subject subject, String by, String reason, Instant now) {
         return new OneTimeOrder(id, new Instruction.Resume(subject), by, reason, now, now.plus(TAKEN_WITHIN));
     }
 

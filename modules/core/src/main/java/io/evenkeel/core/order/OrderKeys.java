@@ -1,5 +1,6 @@
 package io.evenkeel.core.order;
 
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import java.util.Arrays;
 import java.util.Optional;
@@ -8,7 +9,7 @@ import java.util.Optional;
 public final class OrderKeys {
 
     /** The key of {@link StandingOrder#afterLoss}. */
-    public static final String AFTER_LOSS = of(Kind.DISARM, StandingOrder.EVERYTHING, OrderKeys.AFTER_LOSS_ID);
+    public static final String AFTER_LOSS = of(Kind.DISARM, Subject.EVERYTHING, OrderKeys.AFTER_LOSS_ID);
 
     static final String AFTER_LOSS_ID = "orders-lost";
 
@@ -17,8 +18,13 @@ public final class OrderKeys {
     private OrderKeys() {}
 
     /** @param id another program may have written an order without one */
-    public static String of(Kind kind, String subject, String id) {
+    public static String of(Kind kind, Subject subject, String id) {
         return kind.label() + "/" + subject + (id.isEmpty() ? "" : ID + id);
+    }
+
+    /** Also of a kind that this version does not know. */
+    public static String kindLabel(String key) {
+        return key.split("/", 2)[0];
     }
 
     /** Empty for a kind of a newer version. */
@@ -26,9 +32,10 @@ public final class OrderKeys {
         return Arrays.stream(Kind.values()).filter(kind -> key.startsWith(kind.label() + "/")).findFirst();
     }
 
-    public static String subject(String key) {
+    public static Subject subject(String key) {
         int end = key.lastIndexOf(ID);
-        return key.substring(key.indexOf('/') + 1, end < 0 ? key.length() : end);
+        String text = key.substring(key.indexOf('/') + 1, end < 0 ? key.length() : end);
+        return kind(key).map(kind -> kind.subject(text)).orElseGet(() -> Subject.parse(text));
     }
 
     static String id(String key) {
@@ -38,6 +45,6 @@ public final class OrderKeys {
 
     /** False for a hold of everything: only a {@link HoldRelease} ends it. */
     public static boolean endsByTombstone(String key) {
-        return !key.equals(of(Kind.HOLD, StandingOrder.EVERYTHING, id(key)));
+        return !key.equals(of(Kind.HOLD, Subject.EVERYTHING, id(key)));
     }
 }

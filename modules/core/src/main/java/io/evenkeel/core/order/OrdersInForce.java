@@ -46,8 +46,8 @@ public record OrdersInForce(Collection<StandingOrder> orders, Instant now) {
 
     /** A person has armed exactly this subject later. */
     private boolean isArmedAgain(Disarm disarm, Action action) {
-        return active(Arm.class).anyMatch(arm -> arm.name().equals(disarm.name())
-                && arm.appliesTo(disarm.name(), action) && arm.setAt().isAfter(disarm.setAt()));
+        return active(Arm.class).anyMatch(
+                arm -> arm.name().equals(disarm.name()) && arm.includes(action) && arm.setAt().isAfter(disarm.setAt()));
     }
 
     private <T extends StandingOrder> Stream<T> active(Class<T> type) {

@@ -3,9 +3,9 @@ package io.evenkeel.core.order;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.action.Mandate;
+import io.evenkeel.core.cluster.Subject;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -14,9 +14,6 @@ import java.util.Optional;
  * {@link OrdersInForce} decides which one wins.
  */
 public sealed interface StandingOrder extends StandingOrderRecord {
-
-    /** The subject that covers all clusters, nodes and services. */
-    String EVERYTHING = "*";
 
     /**
      * Stops the actions on a cluster, a service, a node or everything.
@@ -27,7 +24,7 @@ public sealed interface StandingOrder extends StandingOrderRecord {
 
         /** Nobody can force such a hold, and only a {@link HoldRelease} ends it early. */
         public boolean coversEverything() {
-            return subject().equals(EVERYTHING);
+            return subject().equals(Subject.EVERYTHING);
         }
 
         /** A person can only force a hold that was there to be seen. */
@@ -46,24 +43,21 @@ public sealed interface StandingOrder extends StandingOrderRecord {
         }
     }
 
-    /** Begins or ends a dry run. Its subject is a name, or {@code name/action} for one action only. */
+    /** Begins or ends a dry run. Its subject is a name, or one action of a name. */
     sealed interface Mode extends StandingOrder {
 
         /** The subject without the action. */
-        default String name() {
-            return Arrays.stream(Action.values())
-                    .map(action -> "/" + action.label())
-                    .filter(subject()::endsWith)
-                    .map(end -> subject().substring(0, subject().length() - end.length()))
-                    .findFirst()
-                    .orElse(subject());
+        default Subject name() {
+            return subject().withoutAction();
         }
 
         /** Whether it is about this action of the name, or about all of its actions. */
         default boolean appliesTo(String name, Action action) {
-            String named = name();
-            return (named.equals(EVERYTHING) || named.equals(name))
-                    && (named.equals(subject()) || subject().equals(named + "/" + action.label()));
+            return (name().equals(Subject.EVERYTHING) || name().toString().equals(name)) && includes(action);
+        }
+
+        default boolean includes(Action action) {
+            return !(subject() instanceof Subject.ForAction one) || one.action().equals(action.label());
         }
     }
 
@@ -78,7 +72,7 @@ public sealed interface StandingOrder extends StandingOrderRecord {
      * @param by name of the person
      * @param setAt append time of its record; before that, the sender's clock
      */
-    record Terms(String id, String subject, String by, String reason, Instant setAt, Expiry expiry) {}
+    record Terms(String id, Subject subject, String by, String reason, Instant setAt, Expiry expiry) {}
 
     /** The name of a case in keys, in JSON and on the command line. */
     enum Kind {
@@ -86,6 +80,11 @@ public sealed interface StandingOrder extends StandingOrderRecord {
 
         public String label() {
             return name().toLowerCase(Locale.ROOT);
+        }
+
+        /** Reads the subject of an order of this kind. */
+        public Subject subject(String text) {
+            return this == ARM || this == DISARM ? Subject.parseWithAction(text) : Subject.parse(text);
         }
 
         /** A hold that is made here suppresses no alert. */
@@ -113,7 +112,8 @@ public sealed interface StandingOrder extends StandingOrderRecord {
 
     /** Keeps everything in dry run until a person has checked the orders. */
     static StandingOrder afterLoss(String evidence, Instant now) {
-        return new Disarm(new Terms(OrderKeys.AFTER_LOSS_ID, EVERYTHING, "evenkeel", evidence, now, Expiry.NEVER));
+        return new Disarm(
+                new Terms(OrderKeys.AFTER_LOSS_ID, Subject.EVERYTHING, "evenkeel", evidence, now, Expiry.NEVER));
     }
 
     Terms terms();
@@ -131,7 +131,7 @@ public sealed interface StandingOrder extends StandingOrderRecord {
         return terms().id();
     }
 
-    default String subject() {
+    default Subject subject() {
         return terms().subject();
     }
 
@@ -167,7 +167,7 @@ public sealed interface StandingOrder extends StandingOrderRecord {
     }
 
     default boolean covers(String name) {
-        return subject().equals(EVERYTHING) || subject().equals(name);
+        return subject().equals(Subject.EVERYTHING) || subject().toString().equals(name);
     }
 
     /** The same order, which lasts as long from the time at which Kafka has it. The sender's clock may be wrong. */

@@ -15,15 +15,15 @@ import java.util.stream.Stream;
  */
 public record Subjects(Collection<ClusterId> clusters, Collection<ServiceId> services, Nodes nodes) {
 
-    /** The nodes that agents have found. Asked only about subjects with a slash. */
+    /** The nodes that agents have found. Asked only about subjects that are nodes. */
     @FunctionalInterface
     public interface Nodes {
 
         Collection<NodeTarget> all();
 
-        /** Whether a node has this name, such as {@code primary/data-1}. */
-        default boolean has(String name) {
-            return all().stream().anyMatch(target -> target.node().toString().equals(name));
+        /** Whether a node has this name in our topics. */
+        default boolean has(Subject.Node node) {
+            return all().stream().anyMatch(target -> Subject.of(target.node()).equals(node));
         }
     }
 
@@ -32,14 +32,14 @@ public record Subjects(Collection<ClusterId> clusters, Collection<ServiceId> ser
      *
      * @throws IllegalArgumentException that lists what is accepted
      */
-    public String check(String subject) {
+    public Subject check(Subject subject) {
         return check(subject, "");
     }
 
-    private String check(String subject, String hint) {
+    private Subject check(Subject subject, String hint) {
         var known = Stream.concat(Stream.concat(clusters.stream(), services.stream()).map(Object::toString),
-                Stream.of(StandingOrder.EVERYTHING)).toList();
-        if (!known.contains(subject)) {
+                Stream.of(Subject.EVERYTHING.toString())).toList();
+        if (!known.contains(subject.toString())) {
             throw new IllegalArgumentException("there is no cluster " + (services.isEmpty() ? "" : "or service ") + "'"
                     + subject + "' in the configuration. There are: " + String.join(", ", known) + hint);
         }
@@ -51,18 +51,14 @@ public record Subjects(Collection<ClusterId> clusters, Collection<ServiceId> ser
      *
      * @throws IllegalArgumentException that lists what is accepted
      */
-    public String checkWithNodes(String subject) {
-        int slash = subject.indexOf('/');
-        var cluster =
-                clusters.stream().filter(id -> slash > 0 && id.value().equals(subject.substring(0, slash))).findFirst();
-        if (cluster.isEmpty()) {
+    public Subject checkWithNodes(Subject subject) {
+        if (!(subject instanceof Subject.Node node) || !clusters.contains(node.cluster())) {
             return check(subject, ". For a node, write CLUSTER/NODE");
         }
-        return nodes.has(subject)
-                ? subject
-                : NodeSearch.find(new Subject.Node(cluster.get(), subject.substring(slash + 1)),
-                        nodes.all().stream().filter(target -> target.node().cluster().equals(cluster.get())).toList())
-                        .node()
-                        .toString();
+        if (nodes.has(node)) {
+            return node;
+        }
+        var candidates = nodes.all().stream().filter(target -> target.node().cluster().equals(node.cluster())).toList();
+        return Subject.of(NodeSearch.find(node, candidates).node());
     }
 }

@@ -86,9 +86,11 @@ public sealed interface Remedy {
     /** How any operator can end an order. */
     static Order ending(StandingOrder order) {
         if (!(order instanceof StandingOrder.Arm arm)) {
-            return new Release(order.kind(), Subject.parse(order.subject()), order.id().isEmpty() ? null : order.id());
+            return new Release(order.kind(), order.subject(), order.id().isEmpty() ? null : order.id());
         }
-        var action = Stream.of(Action.values()).filter(each -> arm.subject().endsWith("/" + each.label())).findFirst();
-        return new Disarm(Subject.parse(arm.name()), action.orElse(null));
+        var action = Stream.of(Action.values())
+                .filter(each -> arm.subject() instanceof Subject.ForAction && arm.includes(each))
+                .findFirst();
+        return new Disarm(arm.name(), action.orElse(null));
     }
 }

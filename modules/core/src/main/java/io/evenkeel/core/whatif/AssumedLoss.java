@@ -43,7 +43,9 @@ public record AssumedLoss(Subject subject, SortedSet<NodeId> nodes, SortedSet<St
             case Subject.Node node -> ofNode(node, state);
             case Subject.Named _,
                     Subject.Everything _,
-                    Subject.Matching _ -> ofCluster(subject, state);
+                    Subject.Matching _,
+                    Subject.ForAction _ ->
+                ofCluster(subject, state);
         };
     }
 

@@ -34,4 +34,12 @@ class SubjectTest {
         assertThat(Subject.parse("primary/data-1").withoutNode()).isEqualTo(Subject.of(PRIMARY));
         assertThat(Subject.EVERYTHING.withoutNode()).isEqualTo(Subject.EVERYTHING);
     }
+
+    @Test
+    void onlyWhereAnActionMayFollowIsItToldFromANode() {
+        assertThat(Subject.parse("primary/replace")).isEqualTo(new Subject.Node(PRIMARY, "replace"));
+        assertThat(Subject.parseWithAction("*/replace")).isEqualTo(new Subject.ForAction(Subject.EVERYTHING, "replace"))
+                .hasToString("*/replace");
+        assertThat(Subject.parseWithAction("primary")).isEqualTo(Subject.of(PRIMARY));
+    }
 }

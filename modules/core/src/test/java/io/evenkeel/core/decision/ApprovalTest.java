@@ -9,6 +9,7 @@ import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
@@ -96,8 +97,8 @@ class ApprovalTest {
     }
 
     private static StandingOrder hold(Instant now) {
-        return new StandingOrder.Hold(new StandingOrder.Terms("1", "primary", "alex", "looking", now, Expiry.NEVER),
-                false);
+        return new StandingOrder.Hold(
+                new StandingOrder.Terms("1", Subject.parse("primary"), "alex", "looking", now, Expiry.NEVER), false);
     }
 
     private static DecisionWorld needing(Action action) {

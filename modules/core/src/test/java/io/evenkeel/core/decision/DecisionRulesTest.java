@@ -9,6 +9,7 @@ import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.OperationProgress;
@@ -175,8 +176,8 @@ class DecisionRulesTest {
         world.node("d1", NodeState.DOWN).later(60);
         world.outcome(world.requests.getFirst(), Status.SUCCEEDED).node("d1", NodeState.RETIRED).later(15 * 60);
         world.node("d2", NodeState.DOWN).node("d3", NodeState.UP).set(StandingOrder.Kind.SILENCE, "primary").later(60);
-        world.apply(new DecisionInput.StandingOrderReleased(OrderKeys.of(StandingOrder.Kind.SILENCE, "primary", "1")))
-                .later(60);
+        world.apply(new DecisionInput.StandingOrderReleased(
+                OrderKeys.of(StandingOrder.Kind.SILENCE, Subject.parse("primary"), "1"))).later(60);
         assertThat(world.requests).hasSize(1);
     }
 

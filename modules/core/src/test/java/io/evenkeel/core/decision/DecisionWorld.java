@@ -9,6 +9,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
@@ -162,13 +163,13 @@ public final class DecisionWorld {
     }
 
     DecisionWorld set(StandingOrder.Kind kind, String subject) {
-        return apply(new DecisionInput.StandingOrderSet(kind.with(new StandingOrder.Terms("1", subject, "alex",
-                "deploy", now, new Expiry.At(now.plus(Duration.ofHours(1)))))));
+        return apply(new DecisionInput.StandingOrderSet(kind.with(new StandingOrder.Terms("1", kind.subject(subject),
+                "alex", "deploy", now, new Expiry.At(now.plus(Duration.ofHours(1)))))));
     }
 
     DecisionWorld holdAndSilence(String subject) {
-        return apply(new DecisionInput.StandingOrderSet(new StandingOrder.Hold(new StandingOrder.Terms("1", subject,
-                "alex", "deploy", now, new Expiry.At(now.plus(Duration.ofHours(1)))), true)));
+        return apply(new DecisionInput.StandingOrderSet(new StandingOrder.Hold(new StandingOrder.Terms("1",
+                Subject.parse(subject), "alex", "deploy", now, new Expiry.At(now.plus(Duration.ofHours(1)))), true)));
     }
 
     DecisionWorld approve(String incident) {
@@ -190,7 +191,7 @@ public final class DecisionWorld {
 
     DecisionWorld resume(String subject) {
         return apply(new DecisionInput.OneTimeOrderGiven(
-                OneTimeOrder.resumption("order-" + version++, subject, "alex", "looked", now)));
+                OneTimeOrder.resumption("order-" + version++, Subject.parse(subject), "alex", "looked", now)));
     }
 
     DecisionWorld node(String name, NodeState to) {
@@ -231,7 +232,8 @@ public final class DecisionWorld {
     }
 
     DecisionWorld release(String subject) {
-        return apply(new DecisionInput.StandingOrderReleased(OrderKeys.of(StandingOrder.Kind.HOLD, subject, "1")));
+        return apply(new DecisionInput.StandingOrderReleased(
+                OrderKeys.of(StandingOrder.Kind.HOLD, Subject.parse(subject), "1")));
     }
 
     /** The newest decision, which must be a verdict. */

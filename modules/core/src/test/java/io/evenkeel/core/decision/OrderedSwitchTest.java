@@ -249,7 +249,7 @@ class OrderedSwitchTest {
         var mandate = new Mandate("alex", world.now, List.of(GateName.HOLD));
         assertThat(world.state.standingOrders().values())
                 .filteredOn(order -> ((StandingOrder.Hold) order).isForcedBy(mandate))
-                .extracting(StandingOrder::subject)
+                .extracting(order -> order.subject().toString())
                 .containsExactly("search");
     }
 

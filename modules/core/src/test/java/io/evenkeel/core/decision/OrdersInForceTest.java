@@ -31,7 +31,7 @@ class OrdersInForceTest {
     }
 
     private static StandingOrder order(String by, Kind kind, String subject, Instant now, Duration lasting) {
-        return kind.with(new StandingOrder.Terms(by, subject, by, "work", now,
+        return kind.with(new StandingOrder.Terms(by, kind.subject(subject), by, "work", now,
                 lasting.isZero() ? Expiry.NEVER : new Expiry.At(now.plus(lasting))));
     }
 

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.RegionWorld.Layout;
 import io.evenkeel.core.decision.event.Steering;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
@@ -171,7 +172,8 @@ class RegionScenariosTest {
     @ParameterizedTest
     @EnumSource(names = {"HOLD", "DISARM"})
     void eachOrderThatStopsAFailoverSaysWhetherRoute53MayStillMoveTraffic(Kind kind) {
-        var order = kind.with(new StandingOrder.Terms("1", "*", "ann", "test", DecisionWorld.T0, Expiry.NEVER));
+        var order = kind
+                .with(new StandingOrder.Terms("1", Subject.EVERYTHING, "ann", "test", DecisionWorld.T0, Expiry.NEVER));
         for (boolean fallback : List.of(true, false)) {
             var service = new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY, null, Placement.UNKNOWN,
                     new MetricPolicy("us-west-2", MetricPolicy.PERIOD, fallback));

@@ -12,6 +12,7 @@ import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Regions;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
@@ -186,8 +187,8 @@ final class RegionWorld {
     }
 
     RegionWorld order(StandingOrder.Kind kind, int minutes) {
-        decide(new DecisionInput.StandingOrderSet(kind.with(new StandingOrder.Terms("1", "*", "ann", "test", now,
-                new Expiry.At(now.plus(Duration.ofMinutes(minutes)))))));
+        decide(new DecisionInput.StandingOrderSet(kind.with(new StandingOrder.Terms("1", Subject.EVERYTHING, "ann",
+                "test", now, new Expiry.At(now.plus(Duration.ofMinutes(minutes)))))));
         return this;
     }
 

@@ -9,6 +9,7 @@ import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.HoldRelease;
@@ -111,7 +112,7 @@ class StopSignalsTest {
         signals.put(order(StandingOrder.Kind.HOLD, "primary", T0.plusSeconds(60)));
         signals.release("hold/primary#1");
         assertThat(signals.refusal(REPLACE, 0)).isEmpty();
-        signals.put(order(StandingOrder.Kind.HOLD, StandingOrder.EVERYTHING, T0.plusSeconds(60)));
+        signals.put(order(StandingOrder.Kind.HOLD, "*", T0.plusSeconds(60)));
         signals.release("hold/*#1");
         assertThat(gate(REPLACE)).hasValue("hold");
         signals.put(new HoldRelease("1", "ann", "test"));
@@ -154,13 +155,13 @@ class StopSignalsTest {
         unarmed.tick(T0);
         unarmed.ordersComplete(nanos);
         assertThat(unarmed.refusal(REPLACE, 0)).hasValueSatisfying(why -> assertThat(why).startsWith("armed: "));
-        unarmed.put(new StandingOrder.Arm(
-                new StandingOrder.Terms("1", "primary/replace", "ann", "test", T0, Expiry.NEVER)));
+        unarmed.put(new StandingOrder.Arm(new StandingOrder.Terms("1", Subject.parseWithAction("primary/replace"),
+                "ann", "test", T0, Expiry.NEVER)));
         assertThat(unarmed.refusal(REPLACE, 0)).isEmpty();
         assertThat(unarmed.refusal(failOver(7), 0)).isPresent();
     }
 
     private static StandingOrder order(StandingOrder.Kind kind, String subject, Instant until) {
-        return kind.with(new StandingOrder.Terms("1", subject, "ann", "test", T0, new Expiry.At(until)));
+        return kind.with(new StandingOrder.Terms("1", kind.subject(subject), "ann", "test", T0, new Expiry.At(until)));
     }
 }

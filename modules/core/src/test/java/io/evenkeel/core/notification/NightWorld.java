@@ -13,6 +13,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionOutput;
@@ -184,13 +185,17 @@ final class NightWorld {
     }
 
     NightWorld hold(String subject, boolean silencing, String until, String reason) {
-        read(new DecisionInput.StandingOrderSet(new StandingOrder.Hold(new StandingOrder.Terms(ORDER, subject, "ann",
-                reason, now, new Expiry.At(MIDNIGHT.plusSeconds(LocalTime.parse(until).toSecondOfDay()))), silencing)));
+        read(new DecisionInput.StandingOrderSet(
+                new StandingOrder.Hold(
+                        new StandingOrder.Terms(ORDER, Subject.parse(subject), "ann", reason, now,
+                                new Expiry.At(MIDNIGHT.plusSeconds(LocalTime.parse(until).toSecondOfDay()))),
+                        silencing)));
         return this;
     }
 
     NightWorld release(String subject) {
-        read(new DecisionInput.StandingOrderReleased(OrderKeys.of(StandingOrder.Kind.HOLD, subject, ORDER)));
+        read(new DecisionInput.StandingOrderReleased(
+                OrderKeys.of(StandingOrder.Kind.HOLD, Subject.parse(subject), ORDER)));
         return this;
     }
 

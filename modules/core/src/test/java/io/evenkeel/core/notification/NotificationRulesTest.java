@@ -9,6 +9,7 @@ import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.notification.Notification.Kind;
 import io.evenkeel.core.order.Expiry;
@@ -349,8 +350,8 @@ class NotificationRulesTest {
 
     @Test
     void aSilencingHoldOfAServiceExplainsNoDeadNode() {
-        var order = new StandingOrder.Hold(new StandingOrder.Terms("1", "search", "ann", "", world.now, Expiry.NEVER),
-                true);
+        var order = new StandingOrder.Hold(
+                new StandingOrder.Terms("1", Subject.parse("search"), "ann", "", world.now, Expiry.NEVER), true);
         var alert = new Alert(
                 "primary/d1@1", 1, Alert.Status.FIRING, Severity.WARN, "primary", new TreeMap<>(Map.of(Labels.NAME,
                         AlertName.NODE_DOWN.label(), Labels.CLUSTER, "primary", Labels.SERVICE, "search")),

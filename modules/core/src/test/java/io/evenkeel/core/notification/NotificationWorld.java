@@ -8,6 +8,7 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OneTimeOrder;
@@ -116,12 +117,13 @@ final class NotificationWorld {
     }
 
     void silence(String subject, Duration lasting) {
-        apply(new DecisionInput.StandingOrderSet(new StandingOrder.Silence(
-                new StandingOrder.Terms("1", subject, "ann", "new disks", now, new Expiry.At(now.plus(lasting))))));
+        apply(new DecisionInput.StandingOrderSet(new StandingOrder.Silence(new StandingOrder.Terms("1",
+                Subject.parse(subject), "ann", "new disks", now, new Expiry.At(now.plus(lasting))))));
     }
 
     void release(String subject) {
-        apply(new DecisionInput.StandingOrderReleased(OrderKeys.of(StandingOrder.Kind.SILENCE, subject, "1")));
+        apply(new DecisionInput.StandingOrderReleased(
+                OrderKeys.of(StandingOrder.Kind.SILENCE, Subject.parse(subject), "1")));
     }
 
     void acknowledge(String incident) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.DurationLimits;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +26,7 @@ class SilencesTest {
     @ValueSource(strings = {"primary", "primary/data-1", "*", "cluster=primary", "name=NodeDown,cluster=~prod-.*",
             "severity!=page", "node=~d{1,2},cluster=primary"})
     void clustersNodesAndLabelsCanBeSilenced(String subject) {
-        assertThatCode(() -> Silences.check(subject, CLUSTERS, () -> NODES)).doesNotThrowAnyException();
+        assertThatCode(() -> Silences.check(Subject.parse(subject), CLUSTERS, () -> NODES)).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
@@ -37,7 +38,7 @@ class SilencesTest {
                     "cluster!=primry | must be one of primary, standby", "name=NodeDwn | must be one of NodeDown",
                     "severity!=paeg | must be one of page", "cluster=a,b | 'b' must be LABEL=VALUE"})
     void aMisspeltNameIsRejectedWithTheKnownNames(String subject, String said) {
-        assertThatThrownBy(() -> Silences.check(subject, CLUSTERS, () -> NODES))
+        assertThatThrownBy(() -> Silences.check(Subject.parse(subject), CLUSTERS, () -> NODES))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(said);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +15,8 @@ class SubjectsTest {
 
     @Test
     void anInstanceWithoutItsClusterIsRefusedWithWhatIsAccepted() {
-        assertThatIllegalArgumentException().isThrownBy(() -> SUBJECTS.checkWithNodes("i-0e6bb09e1e1d548bc"))
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> SUBJECTS.checkWithNodes(Subject.parse("i-0e6bb09e1e1d548bc")))
                 .withMessage("there is no cluster or service 'i-0e6bb09e1e1d548bc' in the configuration."
                         + " There are: primary, search, *. For a node, write CLUSTER/NODE");
     }

@@ -3,6 +3,7 @@ package io.evenkeel.core.simulator;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert.Severity;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.OperationProgress;
@@ -63,25 +64,25 @@ final class Operators {
         world.services().forEach(service -> subjects.add(service.id().value()));
         world.recurring(0.1 * subjects.size(),
                 () -> give(StandingOrder.Kind.HOLD, chance.oneOf(subjects), 60 * MINUTE));
-        world.recurring(0.05 * subjects.size(),
-                () -> give(terms -> new StandingOrder.Hold(terms, true), chance.oneOf(subjects), 60 * MINUTE, true));
+        world.recurring(0.05 * subjects.size(), () -> give(terms -> new StandingOrder.Hold(terms, true),
+                Subject.parse(chance.oneOf(subjects)), 60 * MINUTE, true));
         world.recurring(0.05 * world.clusters().size(),
                 () -> give(StandingOrder.Kind.SILENCE, chance.oneOf(world.clusters()).id().value(), 60 * MINUTE));
         world.recurring(0.05 * world.clusters().size(), () -> give(StandingOrder.Kind.HOLD,
                 chance.oneOf(chance.oneOf(world.clusters()).nodes()).id().toString(), 60 * MINUTE));
-        world.recurring(0.1, () -> give(StandingOrder.Kind.HOLD, StandingOrder.EVERYTHING, 60 * MINUTE));
-        world.recurring(0.1, () -> give(StandingOrder.Kind.HOLD::with, StandingOrder.EVERYTHING, 60 * MINUTE, false));
+        world.recurring(0.1, () -> give(StandingOrder.Kind.HOLD, "*", 60 * MINUTE));
+        world.recurring(0.1, () -> give(StandingOrder.Kind.HOLD::with, Subject.EVERYTHING, 60 * MINUTE, false));
         if (mode.arming() == Arming.BY_OPERATORS) {
             var armed = new ArrayList<>(subjects);
             subjects.forEach(subject -> armed.addAll(List.of(subject + "/" + Action.REPLACE_INSTANCE.label(),
                     subject + "/" + Action.FAIL_OVER.label())));
             world.recurring(0.2 * subjects.size(),
                     () -> give(StandingOrder.Kind.ARM, chance.oneOf(armed), 6 * 60 * MINUTE));
-            world.recurring(0.3, () -> give(StandingOrder.Kind.ARM, StandingOrder.EVERYTHING, 3 * 60 * MINUTE));
+            world.recurring(0.3, () -> give(StandingOrder.Kind.ARM, "*", 3 * 60 * MINUTE));
             world.recurring(0.1 * subjects.size(),
                     () -> give(StandingOrder.Kind.DISARM, chance.oneOf(armed), 60 * MINUTE));
         }
-        world.recurring(0.1, () -> give(StandingOrder.Kind.DISARM, StandingOrder.EVERYTHING, 60 * MINUTE));
+        world.recurring(0.1, () -> give(StandingOrder.Kind.DISARM, "*", 60 * MINUTE));
     }
 
     /** They order switches and replacements at random, whatever the state is. The gates must refuse the wrong ones. */
@@ -115,10 +116,10 @@ final class Operators {
     }
 
     private void give(StandingOrder.Kind kind, String subject, long longest) {
-        give(kind::with, subject, longest, true);
+        give(kind::with, kind.subject(subject), longest, true);
     }
 
-    private void give(Function<StandingOrder.Terms, StandingOrder> kind, String subject, long longest,
+    private void give(Function<StandingOrder.Terms, StandingOrder> kind, Subject subject, long longest,
             boolean expires) {
         long lasts = chance.between(MINUTE, longest);
         var sentAt = onAWrongClock();
@@ -144,18 +145,17 @@ final class Operators {
         } else if (decision instanceof Stop stop && stop.status() == Stop.Status.IMPOSED
                 && stop.cause().kind() == StopCause.Kind.BRAKE) {
             world.timeline()
-                    .in(chance.between(MINUTE, 60 * MINUTE),
-                            () -> order(new Instruction.Resume(StandingOrder.EVERYTHING)));
+                    .in(chance.between(MINUTE, 60 * MINUTE), () -> order(new Instruction.Resume(Subject.EVERYTHING)));
         } else if (decision instanceof OperationProgress progress
                 && progress.status() == OperationProgress.Status.OVERDUE
                 && progress.action() == Action.REPLACE_INSTANCE) {
             world.timeline()
                     .in(chance.between(MINUTE, 60 * MINUTE),
-                            () -> order(new Instruction.Resume(resumable(decision.subject()))));
+                            () -> order(new Instruction.Resume(Subject.parse(resumable(decision.subject())))));
         } else if (chance.happens(resumed(decision))) {
             world.timeline()
                     .in(chance.between(MINUTE / 2, 15 * MINUTE),
-                            () -> order(new Instruction.Resume(resumable(decision.subject()))));
+                            () -> order(new Instruction.Resume(Subject.parse(resumable(decision.subject())))));
         }
     }
 

@@ -140,8 +140,8 @@ final class Fleet {
     }
 
     Fleet hold(String subject) {
-        return apply(new DecisionInput.StandingOrderSet(new StandingOrder.Hold(new StandingOrder.Terms("1", subject,
-                "alex", "upgrade", now, new Expiry.At(now.plus(Duration.ofHours(4)))), false)));
+        return apply(new DecisionInput.StandingOrderSet(new StandingOrder.Hold(new StandingOrder.Terms("1",
+                Subject.parse(subject), "alex", "upgrade", now, new Expiry.At(now.plus(Duration.ofHours(4)))), false)));
     }
 
     /** The members that the elected master of the primary lists. */

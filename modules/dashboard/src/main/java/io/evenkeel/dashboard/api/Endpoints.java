@@ -3,6 +3,7 @@ package io.evenkeel.dashboard.api;
 import io.evenkeel.admin.Author;
 import io.evenkeel.admin.OrderRefusedException;
 import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.notification.Matcher;
 import io.evenkeel.core.notification.Silences;
 import io.evenkeel.core.order.DurationLimits;
@@ -141,7 +142,7 @@ final class Endpoints {
         }
         StandingOrder order;
         try {
-            order = ports.orders().putSilence(given.text("subject"), duration, author(call, given));
+            order = ports.orders().putSilence(Subject.parse(given.text("subject")), duration, author(call, given));
         } catch (OrderRefusedException refused) {
             return ApiResponse.error(400, "subject: " + refused.getMessage());
         }
@@ -164,7 +165,7 @@ final class Endpoints {
 
     /** Ends the silences of one person: those of others stay. */
     private ApiResponse endSilence(ApiRequest call, Given given) throws InterruptedException {
-        String subject = given.text("subject");
+        var subject = Subject.parse(given.text("subject"));
         String by = given.text("by", call.caller().name());
         List<StandingOrder> found;
         try {

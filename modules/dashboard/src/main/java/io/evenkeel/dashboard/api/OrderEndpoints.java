@@ -6,6 +6,7 @@ import io.evenkeel.admin.OrderRefusedException;
 import io.evenkeel.admin.Orders;
 import io.evenkeel.admin.Preview;
 import io.evenkeel.admin.status.OrderRow;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.order.DurationLimits;
 import io.evenkeel.core.order.StandingOrder;
@@ -54,14 +55,14 @@ record OrderEndpoints(Orders orders) {
     private ApiResponse hold(ApiRequest call, Given given) throws InterruptedException {
         var lasting = given.text("for").equals(DurationLimits.FOREVER) ? null : duration(given, "for", "");
         return ApiResponse.of(201,
-                OrderRow.of(orders.hold(given.text("subject"), lasting, false, author(call, given))));
+                OrderRow.of(orders.hold(Subject.parse(given.text("subject")), lasting, false, author(call, given))));
     }
 
     private ApiResponse release(ApiRequest call, Given given) throws InterruptedException {
-        String subject = given.text("subject");
+        var subject = Subject.parse(given.text("subject"));
         String by = call.caller().name();
         String id = given.optional("id").filter(text -> !text.isEmpty()).orElse(null);
-        var released = subject.equals(StandingOrder.EVERYTHING)
+        var released = subject.equals(Subject.EVERYTHING)
                 ? orders.releaseEverything(new Author(by, given.text("reason", "")), id)
                 : orders.release(StandingOrder.Kind.HOLD, subject, by, id);
         return ApiResponse.of(200, released.ended().stream().map(OrderRow::of).toList());

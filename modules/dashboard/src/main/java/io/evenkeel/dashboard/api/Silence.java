@@ -17,6 +17,7 @@ record Silence(String subject, String by, String reason, Instant setAt, @Nullabl
                     .thenComparing(Silence::subject);
 
     static Silence of(StandingOrder order) {
-        return new Silence(order.subject(), order.by(), order.reason(), order.setAt(), order.expiresAt().orElse(null));
+        return new Silence(order.subject().toString(), order.by(), order.reason(), order.setAt(),
+                order.expiresAt().orElse(null));
     }
 }

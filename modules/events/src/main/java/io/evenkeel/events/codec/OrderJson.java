@@ -3,6 +3,7 @@ package io.evenkeel.events.codec;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.Instruction;
@@ -66,7 +67,7 @@ public final class OrderJson {
         var fields = new LinkedHashMap<String, Object>();
         fields.put("id", order.id());
         fields.put("kind", order.kind().name());
-        fields.put("subject", order.subject());
+        fields.put("subject", order.subject().toString());
         fields.put("by", order.by());
         fields.put("reason", order.reason());
         fields.put("sentAt", order.setAt().toString());
@@ -89,7 +90,7 @@ public final class OrderJson {
         fields.putAll(switch (order.instruction()) {
             case Approve approve -> fields(approve);
             case Acknowledge(var incident) -> Map.of("order", "ACKNOWLEDGE", "incident", incident);
-            case Resume(var subject) -> Map.of("order", "RESUME", "subject", subject);
+            case Resume(var subject) -> Map.of("order", "RESUME", "subject", subject.toString());
             case Unblock(var incident, var subject) ->
                 Map.of("order", "UNBLOCK", "incident", incident, "subject", subject);
             case Switch move -> fields("SWITCH", move, move.to(), move.within());
@@ -128,9 +129,10 @@ public final class OrderJson {
         }
         var sent = Instant.parse(text(json, "sentAt"));
         var expiry = json.has(LASTS) ? new Expiry.At(sent.plus(duration(json, LASTS))) : Expiry.NEVER;
-        var terms = new StandingOrder.Terms(text(json, "id"), text(json, "subject"), text(json, "by"),
-                text(json, "reason"), sent, expiry);
         var kind = StandingOrder.Kind.valueOf(text(json, "kind"));
+        var terms = new StandingOrder.Terms(text(json, "id"), kind.subject(text(json, "subject")), text(json, "by"),
+                text(json, "reason"), sent, expiry);
+
         return kind == StandingOrder.Kind.HOLD
                 ? new StandingOrder.Hold(terms, json.path(SILENCE).asBoolean())
                 : kind.with(terms);
@@ -149,7 +151,7 @@ public final class OrderJson {
             case "APPROVE" ->
                 new Approve(incident, subject, json.has("version") ? json.path("version").asLong() : null);
             case "ACKNOWLEDGE" -> new Acknowledge(incident);
-            case "RESUME" -> new Resume(subject);
+            case "RESUME" -> new Resume(Subject.parse(subject));
             case "UNBLOCK" -> new Unblock(incident, subject);
             case "SWITCH" ->
                 new Switch(incident, subject, text(json, "target"), forced(json), duration(json, "within"));

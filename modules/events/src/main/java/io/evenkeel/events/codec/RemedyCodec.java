@@ -57,8 +57,10 @@ final class RemedyCodec {
             case ARM -> new Remedy.Arm(Subject.parse(subject), action(avro));
             case DISARM -> new Remedy.Disarm(Subject.parse(subject), action(avro));
             case HOLD -> new Remedy.Hold(Subject.parse(subject));
-            case RELEASE -> new Remedy.Release(StandingOrder.Kind.valueOf(avro.getOrderKind()), Subject.parse(subject),
-                    avro.getOrderId());
+            case RELEASE -> {
+                var kind = StandingOrder.Kind.valueOf(avro.getOrderKind());
+                yield new Remedy.Release(kind, kind.subject(subject), avro.getOrderId());
+            }
             case RESUME -> new Remedy.Resume(Subject.parse(subject));
             case SWITCH -> new Remedy.Switch(new ServiceId(subject), new ClusterId(avro.getTo()),
                     avro.getForced() == null ? null : GateName.parse(avro.getForced()).orElse(GateName.UNKNOWN));

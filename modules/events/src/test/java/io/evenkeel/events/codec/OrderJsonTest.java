@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.Instruction;
@@ -29,12 +30,12 @@ class OrderJsonTest {
 
     static Stream<Object> orders() {
         return Stream.of(
-                new StandingOrder.Hold(new StandingOrder.Terms("3f9a", "primary", "ann", "a \"disk\"", T0,
-                        new Expiry.At(T0.plusSeconds(60))), false),
-                new StandingOrder.Disarm(new StandingOrder.Terms("3f9b", "*", "ann", "", T0, Expiry.NEVER)),
-                new StandingOrder.Hold(
-                        new StandingOrder.Terms("3f9c", "primary", "ann", "", T0, new Expiry.At(T0.plusSeconds(60))),
-                        true),
+                new StandingOrder.Hold(new StandingOrder.Terms("3f9a", Subject.parse("primary"), "ann", "a \"disk\"",
+                        T0, new Expiry.At(T0.plusSeconds(60))), false),
+                new StandingOrder.Disarm(
+                        new StandingOrder.Terms("3f9b", Subject.EVERYTHING, "ann", "", T0, Expiry.NEVER)),
+                new StandingOrder.Hold(new StandingOrder.Terms("3f9c", Subject.parse("primary"), "ann", "", T0,
+                        new Expiry.At(T0.plusSeconds(60))), true),
                 new HoldRelease("3f9d", "ann", "fixed"));
     }
 
@@ -43,7 +44,7 @@ class OrderJsonTest {
         return Stream
                 .<Instruction>of(new Instruction.Approve("inc-1", "search", 12L),
                         new Instruction.Approve("inc-1", "search", null), new Instruction.Acknowledge("inc-1"),
-                        new Instruction.Resume("*"), new Instruction.Unblock("inc-1", "search"),
+                        new Instruction.Resume(Subject.EVERYTHING), new Instruction.Unblock("inc-1", "search"),
                         new Instruction.Switch("inc-1", "search", "standby", forced, Duration.ofMinutes(2)),
                         new Instruction.Replace("inc-1", "primary/d1", "i-1", forced, Duration.ofHours(4)))
                 .map(instruction -> new OneTimeOrder("order-1", instruction, "ann", "looked", T0, T0.plusSeconds(60)));
@@ -61,8 +62,9 @@ class OrderJsonTest {
     @Test
     void anOrderOfASlowClockLastsAsLongAsItSays() {
         var slow = T0.minus(Duration.ofMinutes(15));
-        var hold = (StandingOrder) AppendTime.applied(new StandingOrder.Hold(new StandingOrder.Terms("a", "primary",
-                "ann", "upgrade", slow, new Expiry.At(slow.plus(Duration.ofMinutes(10)))), false), T0);
+        var hold = (StandingOrder) AppendTime
+                .applied(new StandingOrder.Hold(new StandingOrder.Terms("a", Subject.parse("primary"), "ann", "upgrade",
+                        slow, new Expiry.At(slow.plus(Duration.ofMinutes(10)))), false), T0);
         assertThat(hold.activeAt(T0.plus(Duration.ofMinutes(10)).minusMillis(1))).isTrue();
         assertThat(hold.activeAt(T0.plus(Duration.ofMinutes(10)))).isFalse();
     }

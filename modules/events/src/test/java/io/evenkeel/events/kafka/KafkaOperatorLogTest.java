@@ -3,6 +3,7 @@ package io.evenkeel.events.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
@@ -20,8 +21,8 @@ class KafkaOperatorLogTest {
     private static final Instant NOW = Instant.parse("2026-11-22T10:00:00Z");
     private static final Serializer<Object> TEXT =
             (_, event) -> event == null ? null : event.toString().getBytes(StandardCharsets.UTF_8);
-    private static final StandingOrder SILENCE = new StandingOrder.Silence(
-            new StandingOrder.Terms("1", "primary", "ann", "disk", NOW, new Expiry.At(NOW.plusSeconds(60))));
+    private static final StandingOrder SILENCE = new StandingOrder.Silence(new StandingOrder.Terms("1",
+            Subject.parse("primary"), "ann", "disk", NOW, new Expiry.At(NOW.plusSeconds(60))));
 
     private final Topics topics = new Topics();
     private final MockProducer<String, Object> kafka = new MockProducer<>(true, null, new StringSerializer(), TEXT);

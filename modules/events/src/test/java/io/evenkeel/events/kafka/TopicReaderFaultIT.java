@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Topics;
@@ -33,7 +34,8 @@ final class TopicReaderFaultIT {
     void aRecordBehindAnOpenTransactionIsWaitedFor() throws Exception {
         var topic = new Topics(SharedKafka.topicPrefix()).standingOrders();
         var hold = new StandingOrder.Hold(
-                new StandingOrder.Terms("1", "shop", "anna", "maintenance", Instant.EPOCH, Expiry.NEVER), false);
+                new StandingOrder.Terms("1", Subject.parse("shop"), "anna", "maintenance", Instant.EPOCH, Expiry.NEVER),
+                false);
         var read = new CopyOnWriteArrayList<StandingOrder>();
         try (var parts = RealParts.start(folder.resolve("parts"))) {
             parts.createTopics(List.of(topic));
@@ -53,7 +55,7 @@ final class TopicReaderFaultIT {
                 other.abortTransaction();
 
                 assertThat(caughtUp).succeedsWithin(LIMIT);
-                assertThat(read).extracting(StandingOrder::subject).containsExactly("shop");
+                assertThat(read).extracting(order -> order.subject().toString()).containsExactly("shop");
                 // Now the topic ends with the marker of a transaction, which is no record.
                 assertThat(reader.awaitCaughtUp(LIMIT)).isTrue();
             }

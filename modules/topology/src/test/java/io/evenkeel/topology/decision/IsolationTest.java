@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.event.ClusterCause;
@@ -64,7 +65,7 @@ class IsolationTest {
         moved(ClusterState.FAILED, null);
         assertThat(decisions()).singleElement()
                 .satisfies(decision -> assertThat(decision.decidedBy()).contains(GateName.RULE_ERROR));
-        write(OneTimeOrder.resumption("order-1", "bad", "ann", "checked", T0));
+        write(OneTimeOrder.resumption("order-1", Subject.parse("bad"), "ann", "checked", T0));
         anotherTakesOver();
         moved(ClusterState.HEALTHY, null);
         moved(ClusterState.FAILED, null);

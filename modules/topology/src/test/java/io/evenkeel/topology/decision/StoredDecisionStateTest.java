@@ -10,6 +10,7 @@ import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
@@ -109,9 +110,8 @@ class StoredDecisionStateTest {
                                 new ServiceStatus(new ServiceId("search"), CLUSTER,
                                         new ServicePhase.Switching(new ClusterId("standby")), T0, 5),
                                 CLUSTER, T0, "inc-1")),
-                Map.entry("standing-order",
-                        new StandingOrder.Hold(new StandingOrder.Terms("1", "*", "ann", "bad image", T0, Expiry.NEVER),
-                                false)),
+                Map.entry("standing-order", new StandingOrder.Hold(
+                        new StandingOrder.Terms("1", Subject.EVERYTHING, "ann", "bad image", T0, Expiry.NEVER), false)),
                 Map.entry("fault", new Fault("inc-1", Action.REPLACE_INSTANCE, CLUSTER, "d1", T0, 3,
                         new Fault.Requests(2, 1, 1, T0, new Fault.Delay(1, T0, "Throttling")),
                         new Fault.Judgement(Verdict.WAIT,

@@ -2,6 +2,7 @@ package io.evenkeel.core.decision.gate;
 
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.order.OrdersInForce;
 import io.evenkeel.core.order.StandingOrder;
@@ -56,7 +57,7 @@ final class OrderGates {
 
     /** Such as {@code ann holds search until 20:37 UTC (index rebuild)}. */
     private static String described(StandingOrder order, String verb, Instant now) {
-        String subject = order.subject().equals(StandingOrder.EVERYTHING) ? "everything" : order.subject();
+        String subject = order.subject().equals(Subject.EVERYTHING) ? "everything" : order.subject().toString();
         return order.by() + " " + verb + " " + subject
                 + order.expiresAt().map(end -> " until " + Times.minute(end, now)).orElse("")
                 + (order.reason().isEmpty() ? "" : " (" + order.reason() + ")");

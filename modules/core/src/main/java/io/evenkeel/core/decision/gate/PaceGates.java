@@ -98,7 +98,7 @@ final class PaceGates {
         }
         String cluster = context.fault().cluster().value();
         return context.state()
-                .resumption(cluster)
+                .resumption(Subject.of(context.clusterId()))
                 .filter(order -> order.givenAt().isAfter(action.at()))
                 .map(order -> yes(GateName.BLOCK_PERIOD, "resumed by " + order.by() + ": " + order.reason()))
                 .orElseGet(() -> waitUntil(over, GateName.BLOCK_PERIOD,

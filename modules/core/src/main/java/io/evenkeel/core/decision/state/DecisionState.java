@@ -3,6 +3,7 @@ package io.evenkeel.core.decision.state;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.KnownFacts;
@@ -120,13 +121,13 @@ public final class DecisionState {
     /** The order stops nothing from this time on. */
     public void end(StandingOrder stop, Instant at) {
         if (stop instanceof StandingOrder.Hold) {
-            endedStops.put(stop.subject(), new EndedStop(stop.subject(), at));
+            endedStops.put(stop.subject().toString(), new EndedStop(stop.subject().toString(), at));
         }
     }
 
     /** When the newest stop on one of these subjects ended; empty if there was none. */
     public Optional<Instant> lastStopEnded(List<String> subjects) {
-        return Stream.concat(subjects.stream(), Stream.of(StandingOrder.EVERYTHING))
+        return Stream.concat(subjects.stream(), Stream.of(Subject.EVERYTHING.toString()))
                 .map(endedStops::get)
                 .filter(Objects::nonNull)
                 .map(EndedStop::at)
@@ -198,7 +199,7 @@ public final class DecisionState {
 
     /** The brake, while it stops the replacements of all clusters. */
     public Optional<Freeze> brake() {
-        return freeze(Freeze.Kind.BRAKE, StandingOrder.EVERYTHING);
+        return freeze(Freeze.Kind.BRAKE, Subject.EVERYTHING.toString());
     }
 
     public void put(Freeze freeze) {
@@ -223,7 +224,7 @@ public final class DecisionState {
         oneTimeOrders.put(APPROVAL + approval.incident() + "/" + approval.subject(), order);
     }
 
-    public Optional<OneTimeOrder> resumption(String subject) {
+    public Optional<OneTimeOrder> resumption(Subject subject) {
         return Optional.ofNullable(oneTimeOrders.get(RESUMPTION + subject));
     }
 

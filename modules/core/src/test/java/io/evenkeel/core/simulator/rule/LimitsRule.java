@@ -11,7 +11,6 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.simulator.world.Node;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -112,8 +111,8 @@ final class LimitsRule extends Rule {
                 ended(history(replace.node().cluster()), outcome);
             case DecisionInput.OneTimeOrderGiven(var order) when order
                     .instruction() instanceof Instruction.Resume(var subject) -> {
-                resumed(subject);
-                forgetOverdue(subject, now);
+                resumed(subject.toString());
+                forgetOverdue(subject.toString(), now);
             }
             default -> {
                 // Not about limits.
@@ -160,7 +159,7 @@ final class LimitsRule extends Rule {
     }
 
     private void resumed(String subject) {
-        braked &= !subject.equals(StandingOrder.EVERYTHING);
+        braked &= !subject.equals("*");
         histories.forEach((cluster, history) -> {
             if (cluster.value().equals(subject) && !history.storm.isEmpty()) {
                 history.storm = "";

@@ -43,12 +43,13 @@ final class OrderCoverage {
 
     private static boolean isAbout(StandingOrder order, Command command, List<String> names) {
         String action = "/" + command.action().label();
-        return Stream.concat(names.stream(), Stream.of(StandingOrder.EVERYTHING))
-                .anyMatch(name -> order.subject().equals(name) || order.subject().equals(name + action));
+        return Stream.concat(names.stream(), Stream.of("*"))
+                .anyMatch(name -> order.subject().toString().equals(name)
+                        || order.subject().toString().equals(name + action));
     }
 
     /** The cluster, service or {@code *} that an order arms or disarms. */
     static String name(StandingOrder order) {
-        return order.subject().split("/", 2)[0];
+        return order.subject().toString().split("/", 2)[0];
     }
 }

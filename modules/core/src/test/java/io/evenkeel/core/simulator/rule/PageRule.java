@@ -206,9 +206,9 @@ final class PageRule extends Rule {
                 .stream()
                 .filter(silence -> silence.activeAt(at))
                 .anyMatch(silence -> silence.kind() == StandingOrder.Kind.SILENCE
-                        ? silence.subject().equals(cluster)
+                        ? silence.subject().toString().equals(cluster)
                         : PLANNED.contains(alert.label(Labels.NAME))
-                                && (silence.covers(cluster) || isUsedBy(silence.subject(), cluster)));
+                                && (silence.covers(cluster) || isUsedBy(silence.subject().toString(), cluster)));
     }
 
     private boolean isUsedBy(String service, String cluster) {
