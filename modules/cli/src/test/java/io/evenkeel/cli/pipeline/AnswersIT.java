@@ -8,6 +8,7 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.testkit.aws.AutoScalingGroupSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,6 +73,14 @@ final class AnswersIT {
     @Test
     void aBrakeFileThatStopsAFailoverIsNamedEverywhere() throws IOException {
         List.of("primary", "standby").forEach(agent::findCluster);
+        // The standby does not listen, so the process would publish its own first check only after 10 s.
+        shared.bench()
+                .publisher()
+                .send(SharedPipeline.TOPICS.decisionInputs(),
+                        new TrafficCheck(new ServiceId("search"), Duration.ZERO, "primary", null, false, List.of(),
+                                List.of()))
+                .toCompletableFuture()
+                .join();
         eventually(() -> assertThat(shared.fleet().service(new ServiceId("search"))).isPresent());
         // With services in its file, doctor would call the real AWS.
         var withoutServices = fileWith("services: ", "# ");
