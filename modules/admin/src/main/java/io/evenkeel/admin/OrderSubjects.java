@@ -55,7 +55,7 @@ record OrderSubjects(FleetView fleet) implements Subjects.Nodes {
     }
 
     Subject checkResumed(Subject subject) {
-        if (!(subject instanceof Subject.Zone) && !subject.equals(Subject.EVERYTHING)
+        if (!(subject instanceof Subject.Zone) && !subject.equals(Subject.everything())
                 && !fleet.config().hasCluster(subject.toString())) {
             var clusters = fleet.config().clusters().stream().map(ClusterId::value).toList();
             throw new OrderRefusedException("there is no cluster '" + subject + "' in the configuration. There are: "

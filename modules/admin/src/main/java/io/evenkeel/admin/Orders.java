@@ -150,7 +150,7 @@ public final class Orders {
      * @param id if not null, ends this order instead, whoever gave it
      */
     public Released release(Kind kind, Subject subject, String by, @Nullable String id) throws InterruptedException {
-        if (kind == Kind.HOLD && subject.equals(Subject.EVERYTHING)) {
+        if (kind == Kind.HOLD && subject.equals(Subject.everything())) {
             throw new OrderRefusedException("to end a hold of everything, give your name and a reason:"
                     + ActiveOrders.releaseCommands(inForce(kind, subject)));
         }
@@ -161,7 +161,7 @@ public final class Orders {
 
     /** As {@link #release}, for holds of everything. Kafka keeps who ended them, and why. */
     public Released releaseEverything(Author author, @Nullable String id) throws InterruptedException {
-        var released = select(Kind.HOLD, Subject.EVERYTHING, author.name(), id);
+        var released = select(Kind.HOLD, Subject.everything(), author.name(), id);
         for (var hold : released.ended()) {
             log.release(new HoldRelease(hold.id(), author.name(), author.reason()));
         }

@@ -104,7 +104,7 @@ final class RecentChanges {
     private static Optional<String> describeOrder(LogRecord<StandingOrderRecord> record) {
         String kind = OrderKeys.kindLabel(record.key());
         var subject = OrderKeys.subject(record.key());
-        String name = "the " + kind + " on " + (subject.equals(Subject.EVERYTHING) ? "everything" : subject);
+        String name = "the " + kind + " on " + (subject.equals(Subject.everything()) ? "everything" : subject);
         if (record.isTombstone()) {
             return OrderKeys.endsByTombstone(record.key()) ? Optional.of(name + " has ended") : Optional.empty();
         }

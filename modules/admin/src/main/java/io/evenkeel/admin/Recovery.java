@@ -70,7 +70,7 @@ public final class Recovery {
     public void disarm(String evidence) {
         LOG.atWarn()
                 .addKeyValue("reason", evidence)
-                .addKeyValue("next", CommandLine.of(new Remedy.Arm(Subject.EVERYTHING, null)))
+                .addKeyValue("next", CommandLine.of(new Remedy.Arm(Subject.everything(), null)))
                 .log("orders may have been lost, dry run until a person arms");
         publish(topics.standingOrders(), StandingOrder.afterLoss(evidence, fleet.now()));
     }

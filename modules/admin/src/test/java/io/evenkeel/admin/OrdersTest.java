@@ -37,7 +37,7 @@ class OrdersTest {
     void holdsWorkWhileNothingCanBeRead() throws Exception {
         log.setReadable(false);
         var hold = orders.hold(Subject.parse("primary"), HOUR, false, ANN);
-        var everything = orders.hold(Subject.EVERYTHING, null, false, ANN);
+        var everything = orders.hold(Subject.everything(), null, false, ANN);
 
         log.setReadable(true);
         assertThat(fleet.orders().all()).containsExactly(everything, hold);
@@ -45,15 +45,15 @@ class OrdersTest {
 
     @Test
     void anOrderNeedsANameAndAReason() {
-        assertThatThrownBy(() -> orders.hold(Subject.EVERYTHING, null, false, new Author("ann", " ")))
+        assertThatThrownBy(() -> orders.hold(Subject.everything(), null, false, new Author("ann", " ")))
                 .hasMessageContaining("the reason is empty");
-        assertThatThrownBy(() -> orders.hold(Subject.EVERYTHING, null, false, new Author("", "upgrade")))
+        assertThatThrownBy(() -> orders.hold(Subject.everything(), null, false, new Author("", "upgrade")))
                 .hasMessageContaining("the name is empty");
     }
 
     @Test
     void aHoldThatSilencesAlertsMustExpire() {
-        assertThatThrownBy(() -> orders.hold(Subject.EVERYTHING, null, true, ANN))
+        assertThatThrownBy(() -> orders.hold(Subject.everything(), null, true, ANN))
                 .hasMessageContainingAll("nothing is held", "--for");
     }
 
@@ -66,15 +66,15 @@ class OrdersTest {
 
     @Test
     void aShortHoldOfEverythingLeavesAnEndlessOne() throws Exception {
-        var endless = orders.hold(Subject.EVERYTHING, null, false, ANN);
-        var brief = orders.hold(Subject.EVERYTHING, HOUR, false, ANN);
+        var endless = orders.hold(Subject.everything(), null, false, ANN);
+        var brief = orders.hold(Subject.everything(), HOUR, false, ANN);
         assertThat(fleet.orders().all()).containsExactlyInAnyOrder(endless, brief);
     }
 
     @Test
     void aHoldOfEverythingEndsOnlyWithANameAndAReason() throws Exception {
-        var hold = orders.hold(Subject.EVERYTHING, null, false, ANN);
-        assertThatThrownBy(() -> orders.release(Kind.HOLD, Subject.EVERYTHING, "ann", null))
+        var hold = orders.hold(Subject.everything(), null, false, ANN);
+        assertThatThrownBy(() -> orders.release(Kind.HOLD, Subject.everything(), "ann", null))
                 .hasMessageContaining("evenkeel release '*' --by NAME --reason TEXT --id " + hold.id());
         assertThatThrownBy(() -> orders.releaseEverything(new Author("bob", "fixed"), null))
                 .hasMessageContaining("Others have");

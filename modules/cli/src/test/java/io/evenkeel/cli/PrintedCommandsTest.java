@@ -154,7 +154,7 @@ class PrintedCommandsTest {
         var subject = Subject.of(cluster);
         var parser = Evenkeel.commandLine();
         var remedies = new ArrayList<Remedy>(List.of(new Remedy.Approve("primary@1", service),
-                new Remedy.Arm(Subject.EVERYTHING, null), new Remedy.Arm(subject, Action.REPLACE_INSTANCE),
+                new Remedy.Arm(Subject.everything(), null), new Remedy.Arm(subject, Action.REPLACE_INSTANCE),
                 new Remedy.Disarm(subject, Action.FAIL_OVER), new Remedy.Hold(subject),
                 new Remedy.Resume(new Subject.Zone("a")), new Remedy.Switch(service, cluster, GateName.CATCH_UP),
                 new Remedy.SwitchDirectly(service, cluster), new Remedy.Unblock(service),

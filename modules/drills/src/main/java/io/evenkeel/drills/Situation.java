@@ -53,7 +53,7 @@ record Situation(DataAge age, Optional<ClusterId> active, List<ClusterRow> clust
         var stops = fleet.orders()
                 .of(StandingOrder.Kind.HOLD)
                 .stream()
-                .filter(order -> order.subject().equals(Subject.EVERYTHING)
+                .filter(order -> order.subject().equals(Subject.everything())
                         || names.contains(order.subject().withoutNode().toString()))
                 .toList();
         return new Situation(fleet.age(),

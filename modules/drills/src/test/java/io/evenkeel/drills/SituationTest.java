@@ -44,7 +44,7 @@ class SituationTest {
     void anotherDeadNodeAbortsEvenIfItIsSilenced() {
         runsOn(PRIMARY);
         log.set(new StandingOrder.Silence(
-                new StandingOrder.Terms("1", Subject.parse("primary"), "ann", "drill", NOW, Expiry.NEVER)));
+                new StandingOrder.Terms("1", Subject.parse("primary"), "ann", "drill", NOW, Expiry.never())));
         log.publish(TOPICS.alerts(), SampleAlerts.of(AlertName.NODE_DOWN));
 
         assertThat(realFailure("data-2")).isEmpty();

@@ -160,8 +160,8 @@ class DecisionTopologyTest {
             assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).hasSize(1);
             assertThat(driver.read(TOPICS.decisions(), Decision.class))
                     .anyMatch(decision -> decision.subject().equals("*/brake"));
-            driver.write(TOPICS.oneTimeOrders(), OneTimeOrder.resumption("1", Subject.EVERYTHING, "ann", "looked", T0),
-                    T0.plusSeconds(7));
+            driver.write(TOPICS.oneTimeOrders(),
+                    OneTimeOrder.resumption("1", Subject.everything(), "ann", "looked", T0), T0.plusSeconds(7));
             driver.write(TOPICS.healthProgress(),
                     new HealthProgress(Partitioning.SPREAD.forCluster(STANDBY), T0.plusSeconds(12)),
                     T0.plusSeconds(12));

@@ -59,7 +59,7 @@ class ForeignRecordsTest {
     private static List<Object> events() {
         var events = new ArrayList<>(SampleEvents.events());
         events.add(new StandingOrder.Arm(
-                new StandingOrder.Terms("1", Subject.EVERYTHING, "stranger", "", Samples.T0, Expiry.NEVER)));
+                new StandingOrder.Terms("1", Subject.everything(), "stranger", "", Samples.T0, Expiry.never())));
         events.add(OneTimeOrder.resumption("id", Subject.parse("primary"), "stranger", "", Samples.T0));
         return events;
     }

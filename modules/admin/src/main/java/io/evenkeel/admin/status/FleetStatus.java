@@ -61,7 +61,7 @@ public record FleetStatus(DataAge age, String policy, List<AlertRow> alerts, Lis
             return Optional.empty();
         }
         var itsServices = filter(services, service -> service.uses(cluster));
-        var names = new HashSet<>(List.of(cluster, Subject.EVERYTHING.toString()));
+        var names = new HashSet<>(List.of(cluster, Subject.everything().toString()));
         itsServices.forEach(service -> names.add(service.name()));
         return Optional.of(new FleetStatus(age, policy,
                 filter(alerts, alert -> alert.cluster() == null || Objects.equals(alert.cluster(), cluster)),

@@ -31,10 +31,10 @@ public final class ArmCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var session = options.openSession(options.read())) {
-            if (armed.subject().equals(Subject.EVERYTHING) && armed.action() == null && lasting == null
+            if (armed.subject().equals(Subject.everything()) && armed.action() == null && lasting == null
                     && session.orders().confirmOrders()) {
                 options.print("Evenkeel is armed, as its policy says. To end it: "
-                        + CommandLine.of(new Remedy.Disarm(Subject.EVERYTHING, null)));
+                        + CommandLine.of(new Remedy.Disarm(Subject.everything(), null)));
                 return 0;
             }
             var result = session.orders().arm(armed.subject(), armed.action(), lasting, options.author(reason.text()));

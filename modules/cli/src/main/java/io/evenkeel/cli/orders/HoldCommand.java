@@ -53,7 +53,7 @@ public final class HoldCommand implements Callable<Integer> {
     }
 
     private boolean isEverything() {
-        return subject.equals(Subject.EVERYTHING);
+        return subject.equals(Subject.everything());
     }
 
     /** Returns null for ever. */

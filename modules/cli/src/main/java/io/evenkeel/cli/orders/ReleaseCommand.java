@@ -57,7 +57,7 @@ public final class ReleaseCommand implements Callable<Integer> {
         boolean isSigned = options.has("--by") && !reason.isBlank();
         try (var session = options.openSession(options.read())) {
             var subject = kind.subject(named);
-            var released = kind == Kind.HOLD && subject.equals(Subject.EVERYTHING) && isSigned
+            var released = kind == Kind.HOLD && subject.equals(Subject.everything()) && isSigned
                     ? session.orders().releaseEverything(options.author(reason), id)
                     : session.orders().release(kind, subject, options.by(), id);
             options.print(ActiveOrders.name(kind, subject) + " is released" + left(released.remaining()));

@@ -31,9 +31,9 @@ public final class ResumeCommand implements Callable<Integer> {
         try (var session = options.openSession(options.read())) {
             var holds = session.orders().resume(subject, options.author(reason.text()));
             options.print("Evenkeel may replace the failing nodes of "
-                    + (subject.equals(Subject.EVERYTHING) ? "all clusters" : subject)
-                    + " one after the other. To stop that: "
-                    + CommandLine.of(new Remedy.Hold(subject instanceof Subject.Zone ? Subject.EVERYTHING : subject)));
+                    + (subject.equals(Subject.everything()) ? "all clusters" : subject)
+                    + " one after the other. To stop that: " + CommandLine
+                            .of(new Remedy.Hold(subject instanceof Subject.Zone ? Subject.everything() : subject)));
             if (!holds.isEmpty()) {
                 options.print("These holds still stop it. To end them:" + ActiveOrders.releaseCommands(holds));
             }

@@ -135,7 +135,7 @@ final class AlertTexts {
     static AlertText braked(String incident, StopCause stop) {
         return AlertText.of("Evenkeel has stopped all replacements: " + stop.finding(),
                 new Remedy.ExplainIncident(incident), "Services still fail over. No node is replaced until you run: "
-                        + CommandLine.of(new Remedy.Resume(Subject.EVERYTHING)));
+                        + CommandLine.of(new Remedy.Resume(Subject.everything())));
     }
 
     static AlertText factsMissing(String cluster, String problem) {

@@ -68,6 +68,6 @@ public final class RunProblems {
         return ProblemReported.firing(AlertName.ORDERS_LOST, "orders", Severity.PAGE,
                 "Evenkeel is in dry run until you arm it, because orders may have been lost",
                 List.of("First set the holds and disarms again that you still need", "Reason: " + evidence),
-                new Remedy.Arm(Subject.EVERYTHING, null));
+                new Remedy.Arm(Subject.everything(), null));
     }
 }

@@ -6,8 +6,6 @@ package io.evenkeel.core.cluster;
  */
 public sealed interface Subject {
 
-    Subject EVERYTHING = new Everything();
-
     /** All clusters, nodes and services: {@code *}. */
     record Everything() implements Subject {
 
@@ -89,6 +87,10 @@ public sealed interface Subject {
         }
     }
 
+    static Subject everything() {
+        return new Everything();
+    }
+
     static Subject of(ClusterId cluster) {
         return new Named(cluster.value());
     }
@@ -119,7 +121,7 @@ public sealed interface Subject {
         if (text.startsWith(Region.PREFIX)) {
             return new Region(text.substring(Region.PREFIX.length()));
         }
-        return text.equals(EVERYTHING.toString()) ? EVERYTHING : new Named(text);
+        return text.equals(everything().toString()) ? everything() : new Named(text);
     }
 
     /** As {@link #parse}, where an action may follow the name. Elsewhere the same text is a node. */

@@ -111,7 +111,7 @@ final class Freezes {
         var brake = step.policy().safety().brake();
         var since = step.now().minus(brake.window());
         var from = step.state()
-                .resumption(Subject.EVERYTHING)
+                .resumption(Subject.everything())
                 .map(OneTimeOrder::givenAt)
                 .filter(since::isBefore)
                 .orElse(since);

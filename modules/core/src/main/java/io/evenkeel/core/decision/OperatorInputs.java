@@ -64,7 +64,7 @@ final class OperatorInputs {
 
     private void resume(OneTimeOrder order, Instruction.Resume resume) {
         var subject = resume.subject();
-        if (subject.equals(Subject.EVERYTHING) && step.state().brake().isEmpty()) {
+        if (subject.equals(Subject.everything()) && step.state().brake().isEmpty()) {
             // A stored resumption would restart the count of the brake.
             return;
         }

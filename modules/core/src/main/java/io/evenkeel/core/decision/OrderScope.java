@@ -33,7 +33,7 @@ public record OrderScope(List<String> stopped, List<String> possible) {
     public static OrderScope of(StandingOrder order, Collection<ClusterId> clusters, Collection<Service> services) {
         var subject = order.subject().withoutAction();
         // Conditions on labels, as silences have, can match anything.
-        boolean isEverything = subject.equals(Subject.EVERYTHING) || subject instanceof Subject.Matching;
+        boolean isEverything = subject.equals(Subject.everything()) || subject instanceof Subject.Matching;
         var lines = new ArrayList<>(isEverything ? everything(order) : lines(order, subject, clusters, services));
         services.forEach(service -> route53(order, service).ifPresent(lines::add));
         return new OrderScope(texts(lines, true), texts(lines, false));
@@ -57,7 +57,7 @@ public record OrderScope(List<String> stopped, List<String> possible) {
     }
 
     private static List<Line> everything(StandingOrder order) {
-        var all = List.of(Subject.EVERYTHING.toString());
+        var all = List.of(Subject.everything().toString());
         return List.of(line(order, Action.REPLACE_INSTANCE, all, "no node is replaced", "nodes may still be replaced"),
                 line(order, Action.FAIL_OVER, all, "no service fails over", "services may still fail over"));
     }

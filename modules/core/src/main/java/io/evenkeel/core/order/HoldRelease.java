@@ -18,6 +18,6 @@ public record HoldRelease(String id, String by, String reason) implements Standi
 
     @Override
     public String key() {
-        return OrderKeys.of(StandingOrder.Kind.HOLD, Subject.EVERYTHING, id);
+        return OrderKeys.of(StandingOrder.Kind.HOLD, Subject.everything(), id);
     }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 public final class OrderKeys {
 
     /** The key of {@link StandingOrder#afterLoss}. */
-    public static final String AFTER_LOSS = of(Kind.DISARM, Subject.EVERYTHING, OrderKeys.AFTER_LOSS_ID);
+    public static final String AFTER_LOSS = of(Kind.DISARM, Subject.everything(), OrderKeys.AFTER_LOSS_ID);
 
     static final String AFTER_LOSS_ID = "orders-lost";
 
@@ -45,6 +45,6 @@ public final class OrderKeys {
 
     /** False for a hold of everything: only a {@link HoldRelease} ends it. */
     public static boolean endsByTombstone(String key) {
-        return !key.equals(of(Kind.HOLD, Subject.EVERYTHING, id(key)));
+        return !key.equals(of(Kind.HOLD, Subject.everything(), id(key)));
     }
 }

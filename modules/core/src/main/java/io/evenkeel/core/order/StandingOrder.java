@@ -24,7 +24,7 @@ public sealed interface StandingOrder extends StandingOrderRecord {
 
         /** Nobody can force such a hold, and only a {@link HoldRelease} ends it early. */
         public boolean coversEverything() {
-            return subject().equals(Subject.EVERYTHING);
+            return subject().equals(Subject.everything());
         }
 
         /** A person can only force a hold that was there to be seen. */
@@ -53,7 +53,7 @@ public sealed interface StandingOrder extends StandingOrderRecord {
 
         /** Whether it is about this action of the name, or about all of its actions. */
         default boolean appliesTo(String name, Action action) {
-            return (name().equals(Subject.EVERYTHING) || name().toString().equals(name)) && includes(action);
+            return (name().equals(Subject.everything()) || name().toString().equals(name)) && includes(action);
         }
 
         default boolean includes(Action action) {
@@ -107,13 +107,13 @@ public sealed interface StandingOrder extends StandingOrderRecord {
         return OrderKeys.kind(key)
                 .filter(kind -> kind != Kind.ARM)
                 .map(kind -> kind.with(new Terms(OrderKeys.id(key), OrderKeys.subject(key), "unknown",
-                        "the record of this order can't be decoded", appendedAt, Expiry.NEVER)));
+                        "the record of this order can't be decoded", appendedAt, Expiry.never())));
     }
 
     /** Keeps everything in dry run until a person has checked the orders. */
     static StandingOrder afterLoss(String evidence, Instant now) {
         return new Disarm(
-                new Terms(OrderKeys.AFTER_LOSS_ID, Subject.EVERYTHING, "evenkeel", evidence, now, Expiry.NEVER));
+                new Terms(OrderKeys.AFTER_LOSS_ID, Subject.everything(), "evenkeel", evidence, now, Expiry.never()));
     }
 
     Terms terms();
@@ -167,7 +167,7 @@ public sealed interface StandingOrder extends StandingOrderRecord {
     }
 
     default boolean covers(String name) {
-        return subject().equals(Subject.EVERYTHING) || subject().toString().equals(name);
+        return subject().equals(Subject.everything()) || subject().toString().equals(name);
     }
 
     /** The same order, which lasts as long from the time at which Kafka has it. The sender's clock may be wrong. */

@@ -38,7 +38,7 @@ public record Subjects(Collection<ClusterId> clusters, Collection<ServiceId> ser
 
     private Subject check(Subject subject, String hint) {
         var known = Stream.concat(Stream.concat(clusters.stream(), services.stream()).map(Object::toString),
-                Stream.of(Subject.EVERYTHING.toString())).toList();
+                Stream.of(Subject.everything().toString())).toList();
         if (!known.contains(subject.toString())) {
             throw new IllegalArgumentException("there is no cluster " + (services.isEmpty() ? "" : "or service ") + "'"
                     + subject + "' in the configuration. There are: " + String.join(", ", known) + hint);

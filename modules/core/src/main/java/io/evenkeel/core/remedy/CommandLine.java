@@ -69,7 +69,8 @@ public final class CommandLine {
 
     private static String release(StandingOrder.Kind kind, Subject subject) {
         return switch (kind) {
-            case HOLD -> words("release", subject) + (subject.equals(Subject.EVERYTHING) ? " --by NAME" + REASON : "");
+            case HOLD ->
+                words("release", subject) + (subject.equals(Subject.everything()) ? " --by NAME" + REASON : "");
             case SILENCE, DISARM -> words("release", subject, "--" + kind.label());
             case ARM -> throw new IllegalArgumentException("only disarming ends the arming of " + subject);
         };

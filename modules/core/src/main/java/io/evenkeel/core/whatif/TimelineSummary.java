@@ -82,7 +82,7 @@ final class TimelineSummary {
         var most = decided.values()
                 .stream()
                 .filter(last -> last.decision().subject().equals(id))
-                .min(Comparator.comparing(last -> rank(last.decision())));
+                .min(Comparator.comparingInt(last -> rank(last.decision())));
         if (most.isEmpty()) {
             return new Outlook(id, "nothing", null, null, "the active cluster " + active + " is " + stateOf(active));
         }
@@ -102,9 +102,11 @@ final class TimelineSummary {
         };
     }
 
-    /** The progress of an earlier operation counts least. */
+    /** Verdicts count in their order. The progress of an earlier operation counts least. */
     private static int rank(Decision decision) {
-        return decision instanceof ActionVerdict verdict ? verdict.verdict().ordinal() : Integer.MAX_VALUE;
+        return decision instanceof ActionVerdict verdict
+                ? List.of(Verdict.values()).indexOf(verdict.verdict())
+                : Integer.MAX_VALUE;
     }
 
     private static boolean acts(Decision decision) {

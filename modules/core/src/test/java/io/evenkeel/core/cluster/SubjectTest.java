@@ -11,7 +11,7 @@ class SubjectTest {
 
     @Test
     void eachTextHasOneSubjectAndIsWrittenAsItWasRead() {
-        Map.of("*", Subject.EVERYTHING, "primary", Subject.of(PRIMARY), "primary/data-1",
+        Map.of("*", Subject.everything(), "primary", Subject.of(PRIMARY), "primary/data-1",
                 Subject.of(new NodeId(PRIMARY, "data-1")), "zone:eu-west-1a", new Subject.Zone("eu-west-1a"),
                 "region:eu-west-1", new Subject.Region("eu-west-1"), "cluster=~prod-.*,node!=a/b",
                 new Subject.Matching("cluster=~prod-.*,node!=a/b"))
@@ -32,13 +32,14 @@ class SubjectTest {
     @Test
     void withoutItsNodeASubjectIsTheCluster() {
         assertThat(Subject.parse("primary/data-1").withoutNode()).isEqualTo(Subject.of(PRIMARY));
-        assertThat(Subject.EVERYTHING.withoutNode()).isEqualTo(Subject.EVERYTHING);
+        assertThat(Subject.everything().withoutNode()).isEqualTo(Subject.everything());
     }
 
     @Test
     void onlyWhereAnActionMayFollowIsItToldFromANode() {
         assertThat(Subject.parse("primary/replace")).isEqualTo(new Subject.Node(PRIMARY, "replace"));
-        assertThat(Subject.parseWithAction("*/replace")).isEqualTo(new Subject.ForAction(Subject.EVERYTHING, "replace"))
+        assertThat(Subject.parseWithAction("*/replace"))
+                .isEqualTo(new Subject.ForAction(Subject.everything(), "replace"))
                 .hasToString("*/replace");
         assertThat(Subject.parseWithAction("primary")).isEqualTo(Subject.of(PRIMARY));
     }

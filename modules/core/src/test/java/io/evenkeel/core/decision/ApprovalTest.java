@@ -98,7 +98,7 @@ class ApprovalTest {
 
     private static StandingOrder hold(Instant now) {
         return new StandingOrder.Hold(
-                new StandingOrder.Terms("1", Subject.parse("primary"), "alex", "looking", now, Expiry.NEVER), false);
+                new StandingOrder.Terms("1", Subject.parse("primary"), "alex", "looking", now, Expiry.never()), false);
     }
 
     private static DecisionWorld needing(Action action) {

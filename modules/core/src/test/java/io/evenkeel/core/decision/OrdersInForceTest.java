@@ -32,7 +32,7 @@ class OrdersInForceTest {
 
     private static StandingOrder order(String by, Kind kind, String subject, Instant now, Duration lasting) {
         return kind.with(new StandingOrder.Terms(by, kind.subject(subject), by, "work", now,
-                lasting.isZero() ? Expiry.NEVER : new Expiry.At(now.plus(lasting))));
+                lasting.isZero() ? Expiry.never() : new Expiry.At(now.plus(lasting))));
     }
 
     private static DecisionWorld give(DecisionWorld world, String by, Kind kind, String subject) {

@@ -172,8 +172,8 @@ class RegionScenariosTest {
     @ParameterizedTest
     @EnumSource(names = {"HOLD", "DISARM"})
     void eachOrderThatStopsAFailoverSaysWhetherRoute53MayStillMoveTraffic(Kind kind) {
-        var order = kind
-                .with(new StandingOrder.Terms("1", Subject.EVERYTHING, "ann", "test", DecisionWorld.T0, Expiry.NEVER));
+        var order = kind.with(
+                new StandingOrder.Terms("1", Subject.everything(), "ann", "test", DecisionWorld.T0, Expiry.never()));
         for (boolean fallback : List.of(true, false)) {
             var service = new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY, null, Placement.UNKNOWN,
                     new MetricPolicy("us-west-2", MetricPolicy.PERIOD, fallback));

@@ -187,7 +187,7 @@ final class RegionWorld {
     }
 
     RegionWorld order(StandingOrder.Kind kind, int minutes) {
-        decide(new DecisionInput.StandingOrderSet(kind.with(new StandingOrder.Terms("1", Subject.EVERYTHING, "ann",
+        decide(new DecisionInput.StandingOrderSet(kind.with(new StandingOrder.Terms("1", Subject.everything(), "ann",
                 "test", now, new Expiry.At(now.plus(Duration.ofMinutes(minutes)))))));
         return this;
     }

@@ -156,7 +156,7 @@ class StopSignalsTest {
         unarmed.ordersComplete(nanos);
         assertThat(unarmed.refusal(REPLACE, 0)).hasValueSatisfying(why -> assertThat(why).startsWith("armed: "));
         unarmed.put(new StandingOrder.Arm(new StandingOrder.Terms("1", Subject.parseWithAction("primary/replace"),
-                "ann", "test", T0, Expiry.NEVER)));
+                "ann", "test", T0, Expiry.never())));
         assertThat(unarmed.refusal(REPLACE, 0)).isEmpty();
         assertThat(unarmed.refusal(failOver(7), 0)).isPresent();
     }

@@ -351,7 +351,7 @@ class NotificationRulesTest {
     @Test
     void aSilencingHoldOfAServiceExplainsNoDeadNode() {
         var order = new StandingOrder.Hold(
-                new StandingOrder.Terms("1", Subject.parse("search"), "ann", "", world.now, Expiry.NEVER), true);
+                new StandingOrder.Terms("1", Subject.parse("search"), "ann", "", world.now, Expiry.never()), true);
         var alert = new Alert(
                 "primary/d1@1", 1, Alert.Status.FIRING, Severity.WARN, "primary", new TreeMap<>(Map.of(Labels.NAME,
                         AlertName.NODE_DOWN.label(), Labels.CLUSTER, "primary", Labels.SERVICE, "search")),

@@ -438,7 +438,7 @@ class BrokenPartsTest {
     }
 
     private static StandingOrder withoutExpiry(StandingOrder real) {
-        return real.withTimes(real.setAt(), Expiry.NEVER);
+        return real.withTimes(real.setAt(), Expiry.never());
     }
 
     private static DecisionPolicy changed(DecisionPolicy real, boolean armed, Duration actAfter) {

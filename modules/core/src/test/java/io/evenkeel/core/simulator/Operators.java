@@ -71,7 +71,7 @@ final class Operators {
         world.recurring(0.05 * world.clusters().size(), () -> give(StandingOrder.Kind.HOLD,
                 chance.oneOf(chance.oneOf(world.clusters()).nodes()).id().toString(), 60 * MINUTE));
         world.recurring(0.1, () -> give(StandingOrder.Kind.HOLD, "*", 60 * MINUTE));
-        world.recurring(0.1, () -> give(StandingOrder.Kind.HOLD::with, Subject.EVERYTHING, 60 * MINUTE, false));
+        world.recurring(0.1, () -> give(StandingOrder.Kind.HOLD::with, Subject.everything(), 60 * MINUTE, false));
         if (mode.arming() == Arming.BY_OPERATORS) {
             var armed = new ArrayList<>(subjects);
             subjects.forEach(subject -> armed.addAll(List.of(subject + "/" + Action.REPLACE_INSTANCE.label(),
@@ -123,7 +123,7 @@ final class Operators {
             boolean expires) {
         long lasts = chance.between(MINUTE, longest);
         var sentAt = onAWrongClock();
-        var expiry = expires ? new Expiry.At(sentAt.plusMillis(lasts)) : Expiry.NEVER;
+        var expiry = expires ? new Expiry.At(sentAt.plusMillis(lasts)) : Expiry.never();
         var order = kind.apply(new StandingOrder.Terms("order-" + ++given, subject, NAME, REASON, sentAt, expiry));
         actions.give(order);
         if (!expires || chance.happens(0.7)) {
@@ -145,7 +145,7 @@ final class Operators {
         } else if (decision instanceof Stop stop && stop.status() == Stop.Status.IMPOSED
                 && stop.cause().kind() == StopCause.Kind.BRAKE) {
             world.timeline()
-                    .in(chance.between(MINUTE, 60 * MINUTE), () -> order(new Instruction.Resume(Subject.EVERYTHING)));
+                    .in(chance.between(MINUTE, 60 * MINUTE), () -> order(new Instruction.Resume(Subject.everything())));
         } else if (decision instanceof OperationProgress progress
                 && progress.status() == OperationProgress.Status.OVERDUE
                 && progress.action() == Action.REPLACE_INSTANCE) {

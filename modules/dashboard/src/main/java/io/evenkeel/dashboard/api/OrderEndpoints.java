@@ -62,7 +62,7 @@ record OrderEndpoints(Orders orders) {
         var subject = Subject.parse(given.text("subject"));
         String by = call.caller().name();
         String id = given.optional("id").filter(text -> !text.isEmpty()).orElse(null);
-        var released = subject.equals(Subject.EVERYTHING)
+        var released = subject.equals(Subject.everything())
                 ? orders.releaseEverything(new Author(by, given.text("reason", "")), id)
                 : orders.release(StandingOrder.Kind.HOLD, subject, by, id);
         return ApiResponse.of(200, released.ended().stream().map(OrderRow::of).toList());

@@ -128,7 +128,7 @@ public final class OrderJson {
             return new HoldRelease(text(json, "id"), text(json, "by"), text(json, "reason"));
         }
         var sent = Instant.parse(text(json, "sentAt"));
-        var expiry = json.has(LASTS) ? new Expiry.At(sent.plus(duration(json, LASTS))) : Expiry.NEVER;
+        var expiry = json.has(LASTS) ? new Expiry.At(sent.plus(duration(json, LASTS))) : Expiry.never();
         var kind = StandingOrder.Kind.valueOf(text(json, "kind"));
         var terms = new StandingOrder.Terms(text(json, "id"), kind.subject(text(json, "subject")), text(json, "by"),
                 text(json, "reason"), sent, expiry);

@@ -33,7 +33,7 @@ class OrderJsonTest {
                 new StandingOrder.Hold(new StandingOrder.Terms("3f9a", Subject.parse("primary"), "ann", "a \"disk\"",
                         T0, new Expiry.At(T0.plusSeconds(60))), false),
                 new StandingOrder.Disarm(
-                        new StandingOrder.Terms("3f9b", Subject.EVERYTHING, "ann", "", T0, Expiry.NEVER)),
+                        new StandingOrder.Terms("3f9b", Subject.everything(), "ann", "", T0, Expiry.never())),
                 new StandingOrder.Hold(new StandingOrder.Terms("3f9c", Subject.parse("primary"), "ann", "", T0,
                         new Expiry.At(T0.plusSeconds(60))), true),
                 new HoldRelease("3f9d", "ann", "fixed"));
@@ -44,7 +44,7 @@ class OrderJsonTest {
         return Stream
                 .<Instruction>of(new Instruction.Approve("inc-1", "search", 12L),
                         new Instruction.Approve("inc-1", "search", null), new Instruction.Acknowledge("inc-1"),
-                        new Instruction.Resume(Subject.EVERYTHING), new Instruction.Unblock("inc-1", "search"),
+                        new Instruction.Resume(Subject.everything()), new Instruction.Unblock("inc-1", "search"),
                         new Instruction.Switch("inc-1", "search", "standby", forced, Duration.ofMinutes(2)),
                         new Instruction.Replace("inc-1", "primary/d1", "i-1", forced, Duration.ofHours(4)))
                 .map(instruction -> new OneTimeOrder("order-1", instruction, "ann", "looked", T0, T0.plusSeconds(60)));

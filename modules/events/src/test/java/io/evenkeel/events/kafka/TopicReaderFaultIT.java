@@ -33,9 +33,8 @@ final class TopicReaderFaultIT {
     @Test
     void aRecordBehindAnOpenTransactionIsWaitedFor() throws Exception {
         var topic = new Topics(SharedKafka.topicPrefix()).standingOrders();
-        var hold = new StandingOrder.Hold(
-                new StandingOrder.Terms("1", Subject.parse("shop"), "anna", "maintenance", Instant.EPOCH, Expiry.NEVER),
-                false);
+        var hold = new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("shop"), "anna", "maintenance",
+                Instant.EPOCH, Expiry.never()), false);
         var read = new CopyOnWriteArrayList<StandingOrder>();
         try (var parts = RealParts.start(folder.resolve("parts"))) {
             parts.createTopics(List.of(topic));

@@ -195,7 +195,7 @@ public final class SampleEvents {
                                         T0.plusSeconds(59))
                                         .endedBy(List.of(new Remedy.Approve("inc-1", null),
                                                 new Remedy.Approve("inc-1", new ServiceId("search")),
-                                                new Remedy.Arm(Subject.EVERYTHING, null),
+                                                new Remedy.Arm(Subject.everything(), null),
                                                 new Remedy.Disarm(Subject.parse("search"), Action.FAIL_OVER),
                                                 new Remedy.Hold(Subject.parse("primary/data-1")),
                                                 new Remedy.Release(

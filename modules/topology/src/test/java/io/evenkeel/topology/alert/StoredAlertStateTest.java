@@ -22,7 +22,7 @@ class StoredAlertStateTest {
                 List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.WAIT, "ann holds search",
                         Instant.EPOCH.plusSeconds(60))
                         .endedBy(List.of(new Remedy.Release(StandingOrder.Kind.HOLD, new Subject.Named("search"), null),
-                                new Remedy.Arm(Subject.EVERYTHING, null)))),
+                                new Remedy.Arm(Subject.everything(), null)))),
                 "the last attempt failed");
         assertThat(StateJson.read(KnownDecision.class, StateJson.write(known))).isEqualTo(known);
     }

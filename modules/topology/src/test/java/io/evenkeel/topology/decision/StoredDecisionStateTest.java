@@ -110,8 +110,9 @@ class StoredDecisionStateTest {
                                 new ServiceStatus(new ServiceId("search"), CLUSTER,
                                         new ServicePhase.Switching(new ClusterId("standby")), T0, 5),
                                 CLUSTER, T0, "inc-1")),
-                Map.entry("standing-order", new StandingOrder.Hold(
-                        new StandingOrder.Terms("1", Subject.EVERYTHING, "ann", "bad image", T0, Expiry.NEVER), false)),
+                Map.entry("standing-order",
+                        new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.everything(), "ann", "bad image",
+                                T0, Expiry.never()), false)),
                 Map.entry("fault", new Fault("inc-1", Action.REPLACE_INSTANCE, CLUSTER, "d1", T0, 3,
                         new Fault.Requests(2, 1, 1, T0, new Fault.Delay(1, T0, "Throttling")),
                         new Fault.Judgement(Verdict.WAIT,

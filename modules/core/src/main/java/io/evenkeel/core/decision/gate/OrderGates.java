@@ -57,7 +57,7 @@ final class OrderGates {
 
     /** Such as {@code ann holds search until 20:37 UTC (index rebuild)}. */
     private static String described(StandingOrder order, String verb, Instant now) {
-        String subject = order.subject().equals(Subject.EVERYTHING) ? "everything" : order.subject().toString();
+        String subject = order.subject().equals(Subject.everything()) ? "everything" : order.subject().toString();
         return order.by() + " " + verb + " " + subject
                 + order.expiresAt().map(end -> " until " + Times.minute(end, now)).orElse("")
                 + (order.reason().isEmpty() ? "" : " (" + order.reason() + ")");

@@ -96,7 +96,6 @@ final class PaceGates {
         if (!context.now().isBefore(over)) {
             return yes(GateName.BLOCK_PERIOD, "last replacement at " + action.at());
         }
-        String cluster = context.fault().cluster().value();
         return context.state()
                 .resumption(Subject.of(context.clusterId()))
                 .filter(order -> order.givenAt().isAfter(action.at()))

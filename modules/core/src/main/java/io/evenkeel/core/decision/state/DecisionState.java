@@ -127,7 +127,7 @@ public final class DecisionState {
 
     /** When the newest stop on one of these subjects ended; empty if there was none. */
     public Optional<Instant> lastStopEnded(List<String> subjects) {
-        return Stream.concat(subjects.stream(), Stream.of(Subject.EVERYTHING.toString()))
+        return Stream.concat(subjects.stream(), Stream.of(Subject.everything().toString()))
                 .map(endedStops::get)
                 .filter(Objects::nonNull)
                 .map(EndedStop::at)
@@ -199,7 +199,7 @@ public final class DecisionState {
 
     /** The brake, while it stops the replacements of all clusters. */
     public Optional<Freeze> brake() {
-        return freeze(Freeze.Kind.BRAKE, Subject.EVERYTHING.toString());
+        return freeze(Freeze.Kind.BRAKE, Subject.everything().toString());
     }
 
     public void put(Freeze freeze) {

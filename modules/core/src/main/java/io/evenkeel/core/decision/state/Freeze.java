@@ -43,7 +43,7 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
     }
 
     public static Freeze brake(Instant since) {
-        return begun(Kind.BRAKE, Subject.EVERYTHING.toString(), since, NodeCount.NONE);
+        return begun(Kind.BRAKE, Subject.everything().toString(), since, NodeCount.NONE);
     }
 
     static String key(Kind kind, String subject) {
@@ -110,7 +110,7 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
         return switch (kind) {
             case STORM -> new Subject.Named(subject);
             case ZONE -> new Subject.Zone(subject);
-            case BRAKE -> Subject.EVERYTHING;
+            case BRAKE -> Subject.everything();
         };
     }
 }
