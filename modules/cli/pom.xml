@@ -32,7 +32,6 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-embedded</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-events</artifactId><type>test-jar</type><scope>test</scope></dependency>

@@ -33,7 +33,7 @@ final class LaunchedLab implements AutoCloseable {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));
         var launcher = Path.of("..", "..", "evenkeel").toAbsolutePath().normalize();
         // Maven has just packaged everything. A second build would delete jars that this one uses.
-        Files.writeString(Path.of("target", "dist", "built"), "");
+        Files.writeString(Path.of("../cli/target/dist/built"), "");
         var command = new ArrayList<>(List.of(launcher.toString(), "lab"));
         command.addAll(arguments);
         var builder = new ProcessBuilder(command).redirectOutput(temporary.resolve("out").toFile())
