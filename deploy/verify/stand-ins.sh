@@ -3,7 +3,7 @@
 # Debian's packages and from the parts of the lab: stand-ins.sh FOLDER. Needs debootstrap, a JDK 25, Maven and a built checkout.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-dist=$here/../../modules/cli/target/dist
+lib=$here/../../modules/lab/target/lib
 elasticsearch=$here/../../modules/testkit/target/elasticsearch
 work=$1
 jdk=${JAVA_HOME:?must name a JDK 25}
@@ -28,8 +28,8 @@ if ! has localhost/stand-in; then
   cp -aL "$jdk/." "$root/opt/java/"
   rm -f "$root/opt/java/lib/src.zip"
   cp -aL /usr/share/maven/. "$root/opt/maven/"
-  cp "$dist"/lib/*.jar "$root/opt/lab/"
-  "$jdk/bin/javac" -d "$root/opt/lab/classes" -cp "$dist/lib/*" "$here/StandIn.java"
+  cp "$lib"/*.jar "$root/opt/lab/"
+  "$jdk/bin/javac" -d "$root/opt/lab/classes" -cp "$lib/*" "$here/StandIn.java"
   (cd "$root/usr/share/elasticsearch" && "$jdk/bin/jar" -xf "$elasticsearch/elasticsearch.zip")
   mv "$root"/usr/share/elasticsearch/elasticsearch-*/* "$root/usr/share/elasticsearch/"
   plugin=$root/usr/share/elasticsearch/plugins/evenkeel-rest-root

@@ -4,6 +4,6 @@
     <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{0} %msg %kvp%n</pattern></encoder>
   </appender>
   <!-- A test makes it log a bug. -->
-  <logger name="io.evenkeel.dashboard.api.Requests" level="OFF"/>
+  <logger name="io.evenkeel.dashboard.api.RequestHandler" level="OFF"/>
   <root level="ERROR"><appender-ref ref="console"/></root>
 </configuration>

@@ -3,7 +3,5 @@
     <filter class="ch.qos.logback.classic.filter.ThresholdFilter"><level>ERROR</level></filter>
     <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{0} %msg %kvp%n</pattern></encoder>
   </appender>
-  <!-- A test makes it log a bug. -->
-  <logger name="io.evenkeel.dashboard.api.Requests" level="OFF"/>
   <root level="ERROR"><appender-ref ref="console"/></root>
 </configuration>
