@@ -116,7 +116,8 @@ public final class Recovery {
             disarm("the state of DECISION is lost, and " + topics.standingOrders() + " is empty");
         }
         orders.stream().filter(order -> !state.standingOrders().contains(order.key())).forEach(state::put);
-        if (hasWorked && state.clusters().values().isEmpty()) {
+        // The alert itself proves that DECISION has worked, however young the states are.
+        if (state.clusters().values().isEmpty()) {
             fleet.alerts()
                     .stream()
                     .filter(alert -> alert.label(Labels.NAME).equals(AlertName.BRAKE_TRIPPED.label()))

@@ -45,7 +45,8 @@ public final class EventPublisher implements AutoCloseable {
                 (topic, event) -> serializer.serialize(topic, event)));
     }
 
-    EventPublisher(Supplier<Producer<String, Object>> producers) {
+    /** @param producers is asked again when a producer has broken */
+    public EventPublisher(Supplier<Producer<String, Object>> producers) {
         this(producers, RENEWED_AFTER);
     }
 
