@@ -220,7 +220,7 @@ public final class FleetView {
     /** Empty if this version cannot read it. */
     Optional<PolicySet> newestPolicy() {
         var published = policies.get();
-        return published.find(published.newest());
+        return published.newest().flatMap(published::find);
     }
 
     /** A copy of DECISION's state, restored from its changelog as a process that takes over would. */

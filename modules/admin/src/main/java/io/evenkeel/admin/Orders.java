@@ -170,7 +170,7 @@ public final class Orders {
 
     private Released select(Kind kind, Subject subject, String by, @Nullable String id) {
         var all = inForce(kind, subject);
-        var ended = all.stream().filter(order -> id == null ? order.by().equals(by) : order.id().equals(id)).toList();
+        var ended = all.stream().filter(order -> id == null ? order.by().equals(by) : id.equals(order.id())).toList();
         var others = all.stream().filter(order -> !ended.contains(order)).toList();
         if (ended.isEmpty()) {
             throw new OrderRefusedException("you (" + by + ") have given no " + ActiveOrders.name(kind, subject)

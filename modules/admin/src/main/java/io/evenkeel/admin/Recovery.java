@@ -184,7 +184,7 @@ public final class Recovery {
                 LOG.atWarn().addKeyValue("cluster", cluster.id()).log("states were lost, and are published again");
                 var _ = publisher.send(topics.probeResults().carrying(Tick.class), "recovery",
                         Partitioning.SPREAD.forCluster(cluster.id()),
-                        new Tick("recovery", 1, Tick.PolicyPointer.NONE, cluster.id().value()));
+                        new Tick("recovery", 1, null, cluster.id().value()));
             }
         }
     }

@@ -69,7 +69,7 @@ public final class TargetOrders {
         }
         if (fleet.newestPolicy().map(policy -> policy.clusters().containsKey(name)).orElse(true)) {
             throw new OrderRefusedException(name + " is still in the policy in force. Check that your configuration"
-                    + " file is up to date, then type: evenkeel config publish");
+                    + " file is up to date, then type: " + CommandLine.of(new Remedy.PublishPolicy(null)));
         }
         var cluster = fleet.clusterTarget(name)
                 .orElseThrow(() -> new OrderRefusedException("there is no cluster '" + name + "'"))

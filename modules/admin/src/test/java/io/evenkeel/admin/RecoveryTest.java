@@ -57,7 +57,7 @@ class RecoveryTest {
 
     @Test
     void aTombstoneOnAHoldOfEverythingDisarmsAndBringsTheHoldBack() {
-        var hold = followedHold(Subject.EVERYTHING);
+        var hold = followedHold(Subject.everything());
         now = now.plusSeconds(60);
         log.release(hold.key());
 
@@ -72,7 +72,7 @@ class RecoveryTest {
 
     @Test
     void anOrderThatAPersonHasJustEndedIsNotLost() {
-        log.release(new HoldRelease(followedHold(Subject.EVERYTHING).id(), "ann", "the image is fixed"));
+        log.release(new HoldRelease(followedHold(Subject.everything()).id(), "ann", "the image is fixed"));
         log.release(followedHold(Subject.parse("primary")).key());
 
         checkOrders();
@@ -82,7 +82,7 @@ class RecoveryTest {
 
     @Test
     void aTombstoneOnAnExpiredHoldOfEverythingIsNoLoss() {
-        var hold = followedHold(Subject.EVERYTHING);
+        var hold = followedHold(Subject.everything());
         now = hold.expiresAt().orElseThrow();
         log.release(hold.key());
 

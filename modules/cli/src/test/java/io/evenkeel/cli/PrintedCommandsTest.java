@@ -161,9 +161,10 @@ class PrintedCommandsTest {
                 new Remedy.Replace(new NodeId(cluster, "data-1")), new Remedy.Acknowledge("primary@1"),
                 new Remedy.Silence(new Subject.Matching("cluster=~a b")), new Remedy.Restore(cluster),
                 new Remedy.ReplayWrites(cluster, "products"), new Remedy.PublishPolicy("my file.yaml"),
-                new Remedy.UndoDrill(), new Remedy.Explain(subject), new Remedy.ExplainIncident("primary@1"),
-                new Remedy.CheckFailover(service), new Remedy.TestChannel("pager"), new Remedy.Diagnose(),
-                new Remedy.ListAlerts(), new Remedy.ListOrders(), new Remedy.ListTopics()));
+                new Remedy.PublishPolicy(null), new Remedy.AcceptCluster(cluster), new Remedy.UndoDrill(),
+                new Remedy.Explain(subject), new Remedy.ExplainIncident("primary@1"), new Remedy.CheckFailover(service),
+                new Remedy.TestChannel("pager"), new Remedy.Diagnose(), new Remedy.ListAlerts(),
+                new Remedy.ListOrders(), new Remedy.ListTopics()));
         EnumSet.complementOf(EnumSet.of(StandingOrder.Kind.ARM))
                 .forEach(kind -> remedies.add(new Remedy.Release(kind, subject, "3f9a1c2b")));
 

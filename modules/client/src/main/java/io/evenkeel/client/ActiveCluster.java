@@ -29,7 +29,7 @@ final class ActiveCluster implements AutoCloseable {
             new ScheduledThreadPoolExecutor(1, new DaemonThreads("dns"), new ThreadPoolExecutor.DiscardPolicy());
     private final List<ConnectionPool> retired = new ArrayList<>();
     private volatile ConnectionPool pool;
-    private String resolvedHost = "";
+    private @Nullable String resolvedHost;
     private boolean isDnsFailing;
 
     ActiveCluster(ConnectionPool.Settings settings, Routing routing, NameResolver resolver, ClientMeters meters,

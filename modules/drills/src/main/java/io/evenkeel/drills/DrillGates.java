@@ -40,10 +40,10 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
     }
 
     /**
-     * @param node its name or node id, also as {@code CLUSTER/NODE}; null for any data node that the cluster can lose
-     * @param ownRun the id of the run that asks; empty before it has one
+     * @param node a node, or its name or node id alone; null for any data node that the cluster can lose
+     * @param ownRun the id of the run that asks; null before it has one
      */
-    public Answer check(@Nullable String node, String ownRun) {
+    public Answer check(@Nullable Subject node, @Nullable String ownRun) {
         var forbidden = whyForbidden();
         if (forbidden.isPresent()) {
             return new Answer.Refused(forbidden.get(), true);
@@ -80,7 +80,7 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
         });
     }
 
-    private Optional<String> otherDrill(String ownRun) {
+    private Optional<String> otherDrill(@Nullable String ownRun) {
         return session.fleet()
                 .drills()
                 .stream()
@@ -113,7 +113,7 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
                 .toList();
     }
 
-    private Answer affordable(ClusterId active, @Nullable String node) {
+    private Answer affordable(ClusterId active, @Nullable Subject node) {
         var present = session.fleet().decision();
         var whole = new Answer.Allowed(new DrillRun.Target(fault.scope(), active));
         return switch (fault.scope()) {
@@ -145,16 +145,16 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
                         + (check.problems().isEmpty() ? check.decision().reason() : check.problems().getFirst()));
     }
 
-    private Answer chooseNode(DecisionSnapshot present, ClusterId cluster, @Nullable String wanted) {
+    private Answer chooseNode(DecisionSnapshot present, ClusterId cluster, @Nullable Subject wanted) {
         var candidates = dataNodes(cluster);
         if (candidates.isEmpty()) {
             return new Answer.Refused(cluster + " has no data node", true);
         }
         if (wanted != null) {
             try {
-                var node = Subject.parse(wanted) instanceof Subject.Node named && named.cluster().equals(cluster)
+                var node = wanted instanceof Subject.Node named && named.cluster().equals(cluster)
                         ? named
-                        : new Subject.Node(cluster, wanted);
+                        : new Subject.Node(cluster, wanted.toString());
                 candidates = List.of(NodeSearch.find(node, candidates));
             } catch (IllegalArgumentException unknown) {
                 return new Answer.Refused("--node must name a data node, but " + unknown.getMessage(), true);

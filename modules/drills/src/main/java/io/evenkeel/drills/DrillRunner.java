@@ -161,7 +161,8 @@ public final class DrillRunner {
     }
 
     private void requireGates() {
-        switch (gates.check(target.node(), record.run().id())) {
+        String node = target.node();
+        switch (gates.check(node == null ? null : new Subject.Named(node), record.run().id())) {
             case DrillGates.Answer.Refused(var reason, _) -> throw new Ended(DrillRun.Status.REFUSED, reason);
             case DrillGates.Answer.Allowed(var allowed) when !allowed.equals(target) ->
                 throw new Ended(DrillRun.Status.REFUSED, "the target has changed since the plan was shown");

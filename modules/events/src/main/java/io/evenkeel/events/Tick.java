@@ -2,6 +2,7 @@ package io.evenkeel.events;
 
 import io.evenkeel.core.time.Instants;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,21 +11,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param writer the process that wrote it, for information only
  * @param sequence counts up from 1 within a writer
- * @param policy the newest policy that the writer knows
+ * @param policy the newest policy that the writer knows; null if it knows none
  * @param repeat id of a cluster whose states HEALTH must publish again; usually null
  */
-public record Tick(String writer, long sequence, PolicyPointer policy, @Nullable String repeat) {
+public record Tick(String writer, long sequence, @Nullable PolicyPointer policy, @Nullable String repeat) {
 
     /**
      * Refers to a policy. Because ticks carry it, a replay applies each policy from the same record on. The policy with
      * the highest version is in force.
      *
-     * @param revision hash of the policy; empty when none is known
-     * @param version append time of the policy in microseconds, plus its offset; -1 when none is known. An offset alone
-     *     would start again at 0 if the topic is recreated
+     * @param revision hash of the policy
+     * @param version append time of the policy in microseconds, plus its offset. An offset alone would start again at 0
+     *     if the topic is recreated
      */
     public record PolicyPointer(String revision, long version) {
-        public static final PolicyPointer NONE = new PolicyPointer("", -1);
 
         /** For the record that completes a policy. */
         public static PolicyPointer of(String revision, Instant appendedAt, long offset) {
@@ -33,12 +33,17 @@ public record Tick(String writer, long sequence, PolicyPointer policy, @Nullable
     }
 
     /** A usual tick. */
-    public Tick(String writer, long sequence, PolicyPointer policy) {
+    public Tick(String writer, long sequence, @Nullable PolicyPointer policy) {
         this(writer, sequence, policy, null);
     }
 
     /** From a writer that knows no policy. */
     public Tick(String writer, long sequence) {
-        this(writer, sequence, PolicyPointer.NONE);
+        this(writer, sequence, null);
+    }
+
+    /** Its policy, if that replaces the one in force. */
+    public Optional<PolicyPointer> policyAfter(@Nullable PolicyPointer inForce) {
+        return Optional.ofNullable(policy).filter(own -> inForce == null || own.version() > inForce.version());
     }
 }

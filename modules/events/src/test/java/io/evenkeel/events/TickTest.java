@@ -20,4 +20,16 @@ class TickTest {
         assertThat(Tick.PolicyPointer.of("b", T0, 3).version())
                 .isGreaterThan(Tick.PolicyPointer.of("a", T0, 2).version());
     }
+
+    @Test
+    void onlyANewerPolicyReplacesTheOneInForce() {
+        var first = Tick.PolicyPointer.of("a", T0, 2);
+        var second = Tick.PolicyPointer.of("b", T0, 3);
+
+        assertThat(new Tick("w", 1, first).policyAfter(null)).contains(first);
+        assertThat(new Tick("w", 1, second).policyAfter(first)).contains(second);
+        assertThat(new Tick("w", 1, first).policyAfter(first)).isEmpty();
+        assertThat(new Tick("w", 1, first).policyAfter(second)).isEmpty();
+        assertThat(new Tick("w", 1).policyAfter(first)).isEmpty();
+    }
 }

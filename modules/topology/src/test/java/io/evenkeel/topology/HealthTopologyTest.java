@@ -220,8 +220,7 @@ class HealthTopologyTest {
             driver.write(TOPICS.targets(), target("d1", "data"), T0);
             driver.write(TOPICS.probeResults(), result("d1", true), T0.plusSeconds(1));
 
-            driver.write(TOPICS.probeResults(), new Tick("run", 1, Tick.PolicyPointer.NONE, CLUSTER.value()),
-                    T0.plusSeconds(2));
+            driver.write(TOPICS.probeResults(), new Tick("run", 1, null, CLUSTER.value()), T0.plusSeconds(2));
 
             assertThat(driver.read(TOPICS.nodeTransitions(), NodeTransition.class))
                     .extracting(moved -> moved.from() + ">" + moved.to())

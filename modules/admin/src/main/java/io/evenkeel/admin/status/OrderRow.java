@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A standing order, as commands and the API show it.
  *
+ * @param id null if another program gave the order without one
  * @param silencing whether it is a hold that also suppresses alerts
  * @param until null if only a person can end it
  */
-public record OrderRow(String id, StandingOrder.Kind kind, boolean silencing, Subject subject, String by, String reason,
-        Instant setAt, @Nullable Instant until, String releaseCommand) {
+public record OrderRow(@Nullable String id, StandingOrder.Kind kind, boolean silencing, Subject subject, String by,
+        String reason, Instant setAt, @Nullable Instant until, String releaseCommand) {
 
     public static OrderRow of(StandingOrder order) {
         return new OrderRow(order.id(), order.kind(), order instanceof StandingOrder.Hold hold && hold.silencing(),

@@ -3,6 +3,7 @@ package io.evenkeel.cli.drill;
 import io.evenkeel.admin.Author;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.Confirmation;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.drills.Drill;
 import io.evenkeel.drills.DrillGates;
@@ -94,7 +95,8 @@ final class DrillRunCommand implements Callable<Integer> {
     private DrillGates.Answer awaitAnswer(DrillGates gates) throws InterruptedException {
         long end = System.nanoTime() + patience.toNanos();
         long remindAt = System.nanoTime();
-        var answer = gates.check(node, "");
+        var wanted = node == null ? null : Subject.parse(node);
+        var answer = gates.check(wanted, null);
         while (answer instanceof DrillGates.Answer.Refused(var reason, var lasting) && !lasting
                 && System.nanoTime() - end < 0) {
             if (System.nanoTime() - remindAt >= 0) {
@@ -102,7 +104,7 @@ final class DrillRunCommand implements Callable<Integer> {
                 remindAt += StageRunner.REMIND_AFTER.toNanos();
             }
             Thread.sleep(POLL);
-            answer = gates.check(node, "");
+            answer = gates.check(wanted, null);
         }
         return answer;
     }

@@ -44,8 +44,8 @@ final class OperationRun {
     private boolean dryRun;
 
     /** @param incident empty if no order was given */
-    private record Report(String incident, OperationState state, List<GateAnswer> gates, List<OperationStep> steps,
-            List<String> warnings, List<Decision> decisions) {}
+    private record Report(@Nullable String incident, OperationState state, List<GateAnswer> gates,
+            List<OperationStep> steps, List<String> warnings, List<Decision> decisions) {}
 
     /** Returns 0 if the operation has worked, or with {@code --dry-run} would start. Otherwise 1. */
     int run(AdminSession session, OrderDraft draft) throws InterruptedException, JsonProcessingException {
@@ -55,7 +55,7 @@ final class OperationRun {
         if (blocking.isPresent() || dryRun) {
             text().println("Nothing was changed"
                     + blocking.map(gate -> explain(gate, draft)).orElse(", because of --dry-run."));
-            report("", blocking.isPresent() ? OperationState.REFUSED : OperationState.NOT_STARTED, plan, List.of());
+            report(null, blocking.isPresent() ? OperationState.REFUSED : OperationState.NOT_STARTED, plan, List.of());
             return blocking.isPresent() ? 1 : 0;
         }
 
@@ -163,7 +163,7 @@ final class OperationRun {
         };
     }
 
-    private void report(String incident, OperationState state, OperationPlan plan, List<Decision> decisions)
+    private void report(@Nullable String incident, OperationState state, OperationPlan plan, List<Decision> decisions)
             throws JsonProcessingException {
         if (output.isJson()) {
             output.printJson(new Report(incident, state, plan.gates(), plan.steps(), plan.warnings(), decisions));

@@ -10,6 +10,7 @@ import io.evenkeel.core.text.ReportTimes;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,7 +55,8 @@ public final class OrdersCommand implements Callable<Integer> {
         var table = new TextTable("ORDER", "SUBJECT", "EXPIRES", "GIVEN", "BY", "ID", "REASON");
         active.forEach(order -> table.row(order.label(), order.subject().toString(),
                 order.until() == null ? "never" : ReportTimes.relative(order.until(), now),
-                ReportTimes.relative(order.setAt(), now), order.by(), order.id(), order.reason()));
+                ReportTimes.relative(order.setAt(), now), order.by(), Objects.requireNonNullElse(order.id(), ""),
+                order.reason()));
         table.print(out);
     }
 }

@@ -31,7 +31,7 @@ public final class ReleaseCommand implements Callable<Integer> {
     private @Nullable String id;
     @Option(names = "--reason", paramLabel = "TEXT",
             description = "why; a hold of * needs it and --by, others do not record it")
-    private String reason = "";
+    private @Nullable String reason;
 
     /** One of these; none for a hold. */
     static final class What {
@@ -54,11 +54,11 @@ public final class ReleaseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var kind = what.kind();
-        boolean isSigned = options.has("--by") && !reason.isBlank();
+        String signedReason = options.has("--by") && reason != null && !reason.isBlank() ? reason : null;
         try (var session = options.openSession(options.read())) {
             var subject = kind.subject(named);
-            var released = kind == Kind.HOLD && subject.equals(Subject.everything()) && isSigned
-                    ? session.orders().releaseEverything(options.author(reason), id)
+            var released = kind == Kind.HOLD && subject.equals(Subject.everything()) && signedReason != null
+                    ? session.orders().releaseEverything(options.author(signedReason), id)
                     : session.orders().release(kind, subject, options.by(), id);
             options.print(ActiveOrders.name(kind, subject) + " is released" + left(released.remaining()));
         }

@@ -62,14 +62,15 @@ final class TopicsCommand implements Callable<Integer> {
             writeSchemas(read, topics, schemas);
         }
         var all = Stream.concat(Changelogs.withTopics(topics).stream(), read.writes().topics(topics).stream()).toList();
-        var states = offline ? Map.<String, String>of() : states(new KafkaSettings(read.kafka().clientSettings()), all);
+        var problems =
+                offline ? Map.<String, String>of() : problems(new KafkaSettings(read.kafka().clientSettings()), all);
         int replicas = read.kafka().replicationFactor();
         if (output.isJson()) {
-            output.printJson(all.stream().map(topic -> row(topic, replicas, states)).toList());
+            output.printJson(all.stream().map(topic -> row(topic, replicas, problems)).toList());
         } else {
-            print(all, replicas, states);
+            print(all, replicas, problems);
         }
-        return states.values().stream().allMatch(String::isEmpty) ? 0 : 1;
+        return problems.isEmpty() ? 0 : 1;
     }
 
     private static void writeSchemas(EvenkeelConfig read, Topics topics, Path folder) {
@@ -83,7 +84,8 @@ final class TopicsCommand implements Callable<Integer> {
         }
     }
 
-    private static Map<String, String> states(KafkaSettings kafka, List<TopicSpec<?>> all) throws InterruptedException {
+    private static Map<String, String> problems(KafkaSettings kafka, List<TopicSpec<?>> all)
+            throws InterruptedException {
         try (var admin = Admin.create(kafka.admin("evenkeel-cli"))) {
             return TopicReview.of(admin, all);
         } catch (KafkaException failed) {
@@ -92,24 +94,24 @@ final class TopicsCommand implements Callable<Integer> {
         }
     }
 
-    private static Map<String, Object> row(TopicSpec<?> topic, int replicas, Map<String, String> states) {
+    private Map<String, Object> row(TopicSpec<?> topic, int replicas, Map<String, String> problems) {
         var row = new LinkedHashMap<String, Object>();
         row.put("name", topic.name());
         row.put("partitions", topic.partitions());
         row.put("replicationFactor", replicas);
         row.put("config", new TreeMap<>(topic.configs()));
-        var state = states.get(topic.name());
-        if (state != null) {
-            row.put("problem", state);
+        if (!offline) {
+            row.put("problem", problems.get(topic.name()));
         }
         return row;
     }
 
-    private void print(List<TopicSpec<?>> all, int replicas, Map<String, String> states) {
+    private void print(List<TopicSpec<?>> all, int replicas, Map<String, String> problems) {
         var out = spec.commandLine().getOut();
         var table = new TextTable("TOPIC", "PARTITIONS", "REPLICAS", "NOW", "SETTINGS");
         all.forEach(topic -> table.row(topic.name(), Integer.toString(topic.partitions()),
-                replicas < 0 ? "default" : Integer.toString(replicas), state(topic, states),
+                replicas < 0 ? "default" : Integer.toString(replicas),
+                offline ? "-" : problems.getOrDefault(topic.name(), "ok"),
                 new TreeMap<>(topic.configs()).entrySet()
                         .stream()
                         .map(Object::toString)
@@ -117,8 +119,4 @@ final class TopicsCommand implements Callable<Integer> {
         table.print(out);
     }
 
-    private static String state(TopicSpec<?> topic, Map<String, String> states) {
-        var state = states.getOrDefault(topic.name(), "-");
-        return state.isEmpty() ? "ok" : state;
-    }
 }

@@ -28,7 +28,7 @@ final class ClusterOptions {
     private @Nullable Path ca;
     @Option(names = "--canary-index", paramLabel = "NAME",
             description = "index or alias for test searches; default: evenkeel-canary, if it exists")
-    private String index = "";
+    private @Nullable String index;
     @Option(names = "--standby", paramLabel = "URL",
             description = "a second cluster that could take the traffic; its password is $" + STANDBY_PASSWORD
                     + ", or the same")
@@ -50,13 +50,14 @@ final class ClusterOptions {
         if (user != null && apiKey != null) {
             throw NamedCluster.refused("Use --user or --api-key-file, not both.");
         }
+        String canary = index == null || index.isEmpty() ? null : index;
         var clusters = new ArrayList<>(List.of(new NamedCluster("primary", address(url), login(apiKey, PASSWORD),
-                Optional.ofNullable(ca), index, "")));
+                Optional.ofNullable(ca), canary, null)));
         if (standby != null) {
             clusters.add(new NamedCluster("standby", address(standby),
                     login(standbyApiKey == null ? apiKey : standbyApiKey,
                             System.getenv(STANDBY_PASSWORD) == null ? PASSWORD : STANDBY_PASSWORD),
-                    Optional.ofNullable(standbyCa == null ? ca : standbyCa), index, ""));
+                    Optional.ofNullable(standbyCa == null ? ca : standbyCa), canary, null));
         }
         return clusters.stream().map(cluster -> cluster.connect(this::variable)).toList();
     }

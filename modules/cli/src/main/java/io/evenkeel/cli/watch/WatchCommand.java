@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -62,12 +63,12 @@ public final class WatchCommand implements Callable<Integer> {
                 return 0;
             }
             local.start(watched, clusters::variable);
-            String page = once || printConfig ? "" : local.serve(port);
+            String page = once || printConfig ? null : local.serve(port);
             var findings = awaitFindings(local, watched, signal);
             if (!findings.isEmpty()) {
                 print(watched, findings, page);
             }
-            if (!page.isEmpty()) {
+            if (page != null) {
                 follow(local, signal);
             }
             return local.exitCode();
@@ -94,17 +95,17 @@ public final class WatchCommand implements Callable<Integer> {
         return List.of();
     }
 
-    private void print(List<NamedCluster> watched, List<Findings> findings, String page) throws IOException {
+    private void print(List<NamedCluster> watched, List<Findings> findings, @Nullable String page) throws IOException {
         var out = spec.commandLine().getOut();
         if (printConfig) {
             out.print(ConfigText.forInstallation(watched, findings));
         } else if (output.isJson()) {
             output.printJson(
-                    page.isEmpty() ? Map.of("clusters", findings) : Map.of("clusters", findings, "dashboard", page));
+                    page == null ? Map.of("clusters", findings) : Map.of("clusters", findings, "dashboard", page));
         } else {
             findings.forEach(each -> FindingsReport.print(each, out));
             out.println();
-            out.println(page.isEmpty()
+            out.println(page == null
                     ? "Nothing was changed. For the configuration of a real installation, add --print-config."
                     : "Open the dashboard: " + page + "\nNothing is changed. Press Ctrl-C to stop.");
         }

@@ -2,6 +2,7 @@ package io.evenkeel.cli.writer;
 
 import io.evenkeel.writer.restore.Restore;
 import java.io.PrintWriter;
+import org.jspecify.annotations.Nullable;
 
 /** Shows the progress of a restore: in place on a terminal, otherwise as a line for each tenth. */
 final class ProgressBar implements Restore.Progress {
@@ -10,7 +11,7 @@ final class ProgressBar implements Restore.Progress {
 
     private final PrintWriter out;
     private final boolean isTerminal;
-    private String shown = "";
+    private @Nullable String shown;
 
     ProgressBar(PrintWriter out, boolean isTerminal) {
         this.out = out;

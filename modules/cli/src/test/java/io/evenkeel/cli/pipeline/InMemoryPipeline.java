@@ -224,7 +224,7 @@ final class InMemoryPipeline implements AutoCloseable {
             brakeFileReported = !brakeFileReported;
             publish(TOPICS.problems(), RunProblems.brakeFile("host", brakeFile.path().toString(), brakeFileReported));
         }
-        var tick = new Tick("run-1", ++ticks, policies.newest());
+        var tick = new Tick("run-1", ++ticks, policies.newest().orElseThrow());
         publish(TOPICS.probeResults(), tick);
         publish(TOPICS.decisionInputs(), tick);
     }
@@ -276,12 +276,13 @@ final class InMemoryPipeline implements AutoCloseable {
 
     private final class Policies implements PublishedPolicies {
         private final Map<String, PolicySet> revisions = new HashMap<>();
-        private PolicyPointer newest = PolicyPointer.NONE;
+        private Optional<PolicyPointer> newest = Optional.empty();
 
         void publish(PolicySet policy) {
             PolicyJson.records(policy, "test").forEach(part -> log.publish(TOPICS.policies(), part));
             revisions.put(policy.revision(), policy);
-            newest = new PolicyPointer(policy.revision(), newest.version() + 1);
+            newest = Optional
+                    .of(new PolicyPointer(policy.revision(), newest.map(last -> last.version() + 1).orElse(0L)));
         }
 
         Optional<PolicySet> revision(String revision) {
@@ -289,13 +290,13 @@ final class InMemoryPipeline implements AutoCloseable {
         }
 
         @Override
-        public PolicyPointer newest() {
+        public Optional<PolicyPointer> newest() {
             return newest;
         }
 
         @Override
         public PolicySet initial() {
-            return find(newest).orElseThrow();
+            return newest.flatMap(this::find).orElseThrow();
         }
 
         @Override

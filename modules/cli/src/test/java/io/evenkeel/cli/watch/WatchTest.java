@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class WatchTest {
 
     private static final NamedCluster SHOP = new NamedCluster("primary", URI.create("https://es:9200"),
-            new NamedCluster.Login.Password("ann \"#", "SECRET"), Optional.empty(), "", "shop: #1");
+            new NamedCluster.Login.Password("ann \"#", "SECRET"), Optional.empty(), null, "shop: #1");
     private static final List<NodeTarget> TARGETS = List.of(node("m1", "a", "master"), node("m2", "b", "master"),
             node("m3", "c", "master"), node("d1", "a", "data"), node("d2", "a", "data"), node("d3", "b", "data"));
     /** Both copies of "near" are in zone a, and the second copy of "alone" has not started. */

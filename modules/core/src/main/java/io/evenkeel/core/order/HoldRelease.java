@@ -1,6 +1,7 @@
 package io.evenkeel.core.order;
 
 import io.evenkeel.core.cluster.Subject;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ends a hold of everything. Other orders end with a tombstone, but a tombstone cannot name the person.
@@ -8,7 +9,7 @@ import io.evenkeel.core.cluster.Subject;
  * @param id of the hold
  * @param by name of the person; not blank
  */
-public record HoldRelease(String id, String by, String reason) implements StandingOrderRecord {
+public record HoldRelease(@Nullable String id, String by, String reason) implements StandingOrderRecord {
 
     public HoldRelease {
         if (by.isBlank()) {

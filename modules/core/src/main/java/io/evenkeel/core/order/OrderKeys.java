@@ -4,6 +4,7 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import java.util.Arrays;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The keys of the topic {@code standing-orders}. A tombstone, or a value that cannot be decoded, has nothing else. */
 public final class OrderKeys {
@@ -17,9 +18,9 @@ public final class OrderKeys {
 
     private OrderKeys() {}
 
-    /** @param id another program may have written an order without one */
-    public static String of(Kind kind, Subject subject, String id) {
-        return kind.label() + "/" + subject + (id.isEmpty() ? "" : ID + id);
+    /** @param id null if another program has written an order without one */
+    public static String of(Kind kind, Subject subject, @Nullable String id) {
+        return kind.label() + "/" + subject + (id == null ? "" : ID + id);
     }
 
     /** Also of a kind that this version does not know. */
@@ -38,9 +39,9 @@ public final class OrderKeys {
         return kind(key).map(kind -> kind.subject(text)).orElseGet(() -> Subject.parse(text));
     }
 
-    static String id(String key) {
+    static @Nullable String id(String key) {
         int end = key.lastIndexOf(ID);
-        return end < 0 ? "" : key.substring(end + 1);
+        return end < 0 || end == key.length() - 1 ? null : key.substring(end + 1);
     }
 
     /** False for a hold of everything: only a {@link HoldRelease} ends it. */

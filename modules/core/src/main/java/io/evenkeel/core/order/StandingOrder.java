@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An order that lasts until it expires or is released. Several may be in force for one subject, and
@@ -68,11 +69,11 @@ public sealed interface StandingOrder extends StandingOrderRecord {
     /**
      * What every standing order has.
      *
-     * @param id distinguishes orders of the same kind on the same subject
+     * @param id distinguishes orders of the same kind on the same subject; null if another program gave none
      * @param by name of the person
      * @param setAt append time of its record; before that, the sender's clock
      */
-    record Terms(String id, Subject subject, String by, String reason, Instant setAt, Expiry expiry) {}
+    record Terms(@Nullable String id, Subject subject, String by, String reason, Instant setAt, Expiry expiry) {}
 
     /** The name of a case in keys, in JSON and on the command line. */
     enum Kind {
@@ -127,7 +128,7 @@ public sealed interface StandingOrder extends StandingOrderRecord {
         };
     }
 
-    default String id() {
+    default @Nullable String id() {
         return terms().id();
     }
 

@@ -34,7 +34,8 @@ public final class CommandLine {
             case Remedy.Restore(var cluster) -> words("restore", cluster, "--repository", "NAME");
             case Remedy.ReplayWrites(var cluster, var index) ->
                 words("restore", cluster, "--index", index, "--replay-only");
-            case Remedy.PublishPolicy(var file) -> words("config", "publish", "--config", file);
+            case Remedy.PublishPolicy(var file) -> "config publish" + option("--config ", file);
+            case Remedy.AcceptCluster(var cluster) -> words("target", "accept", cluster);
             case Remedy.UndoDrill() -> "drill undo";
             case Remedy.Explain(var subject) -> words("why", subject);
             case Remedy.ExplainIncident(var incident) -> words("why", incident);

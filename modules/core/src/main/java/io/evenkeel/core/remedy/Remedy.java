@@ -62,7 +62,11 @@ public sealed interface Remedy {
     /** Applies the queued writes of an index again, without a snapshot. */
     record ReplayWrites(ClusterId cluster, String index) implements Remedy {}
 
-    record PublishPolicy(String file) implements Remedy {}
+    /** @param file null for the configuration file that the command finds by itself */
+    record PublishPolicy(@Nullable String file) implements Remedy {}
+
+    /** Trusts the cluster that the seeds lead to now. */
+    record AcceptCluster(ClusterId cluster) implements Remedy {}
 
     record UndoDrill() implements Remedy {}
 
@@ -86,7 +90,7 @@ public sealed interface Remedy {
     /** How any operator can end an order. */
     static Order ending(StandingOrder order) {
         if (!(order instanceof StandingOrder.Arm arm)) {
-            return new Release(order.kind(), order.subject(), order.id().isEmpty() ? null : order.id());
+            return new Release(order.kind(), order.subject(), order.id());
         }
         var action = Stream.of(Action.values())
                 .filter(each -> arm.subject() instanceof Subject.ForAction && arm.includes(each))

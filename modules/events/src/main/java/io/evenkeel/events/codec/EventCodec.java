@@ -40,8 +40,9 @@ public final class EventCodec {
     public static SpecificRecord encode(Object event) {
         return switch (event) {
             case ProbeResult result -> ProbeCodec.encode(result);
-            case Tick tick -> new io.evenkeel.events.avro.Tick(tick.writer(), tick.sequence(), tick.policy().revision(),
-                    tick.policy().version(), tick.repeat());
+            case Tick(var writer, var sequence, var policy, var repeat) ->
+                new io.evenkeel.events.avro.Tick(writer, sequence, policy == null ? null : policy.revision(),
+                        policy == null ? null : policy.version(), repeat);
             case NodeTarget target -> TargetCodec.encode(target);
             case ClusterExpected expected -> TargetCodec.encode(expected);
             case NodeTransition transition -> NodeCodec.encode(transition);
@@ -87,7 +88,10 @@ public final class EventCodec {
         return switch (avro) {
             case io.evenkeel.events.avro.ProbeResult result -> ProbeCodec.decode(result);
             case io.evenkeel.events.avro.Tick tick -> new Tick(tick.getWriter(), tick.getSequence(),
-                    new Tick.PolicyPointer(tick.getPolicyRevision(), tick.getPolicyVersion()), tick.getRepeat());
+                    tick.getPolicyRevision() == null || tick.getPolicyVersion() == null
+                            ? null
+                            : new Tick.PolicyPointer(tick.getPolicyRevision(), tick.getPolicyVersion()),
+                    tick.getRepeat());
             case io.evenkeel.events.avro.Target target -> TargetCodec.decode(target);
             case io.evenkeel.events.avro.NodeTransition transition -> NodeCodec.decode(transition);
             case io.evenkeel.events.avro.NodeStatus state -> NodeCodec.decode(state);

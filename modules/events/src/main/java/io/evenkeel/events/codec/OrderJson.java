@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Orders of operators as JSON. All other events are Avro, which needs a schema registry: an order must work as long as
@@ -65,7 +66,7 @@ public final class OrderJson {
 
     private static Map<String, Object> fields(StandingOrder order) {
         var fields = new LinkedHashMap<String, Object>();
-        fields.put("id", order.id());
+        putId(fields, order.id());
         fields.put("kind", order.kind().name());
         fields.put("subject", order.subject().toString());
         fields.put("by", order.by());
@@ -79,8 +80,16 @@ public final class OrderJson {
     }
 
     private static Map<String, Object> fields(HoldRelease release) {
-        return new TreeMap<>(
-                Map.of("id", release.id(), "by", release.by(), "reason", release.reason(), RELEASED, true));
+        var fields =
+                new TreeMap<String, Object>(Map.of("by", release.by(), "reason", release.reason(), RELEASED, true));
+        putId(fields, release.id());
+        return fields;
+    }
+
+    private static void putId(Map<String, Object> fields, @Nullable String id) {
+        if (id != null) {
+            fields.put("id", id);
+        }
     }
 
     private static Map<String, Object> fields(OneTimeOrder order) {
@@ -125,17 +134,22 @@ public final class OrderJson {
 
     private static StandingOrderRecord standing(JsonNode json) {
         if (json.path(RELEASED).asBoolean()) {
-            return new HoldRelease(text(json, "id"), text(json, "by"), text(json, "reason"));
+            return new HoldRelease(id(json), text(json, "by"), text(json, "reason"));
         }
         var sent = Instant.parse(text(json, "sentAt"));
         var expiry = json.has(LASTS) ? new Expiry.At(sent.plus(duration(json, LASTS))) : Expiry.never();
         var kind = StandingOrder.Kind.valueOf(text(json, "kind"));
-        var terms = new StandingOrder.Terms(text(json, "id"), kind.subject(text(json, "subject")), text(json, "by"),
+        var terms = new StandingOrder.Terms(id(json), kind.subject(text(json, "subject")), text(json, "by"),
                 text(json, "reason"), sent, expiry);
 
         return kind == StandingOrder.Kind.HOLD
                 ? new StandingOrder.Hold(terms, json.path(SILENCE).asBoolean())
                 : kind.with(terms);
+    }
+
+    private static @Nullable String id(JsonNode json) {
+        String id = json.path("id").asText("");
+        return id.isEmpty() ? null : id;
     }
 
     private static OneTimeOrder oneTime(JsonNode json) {

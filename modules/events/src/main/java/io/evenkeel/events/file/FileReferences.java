@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,9 +39,9 @@ public final class FileReferences {
         return present;
     }
 
-    /** A setting as it was written, or an empty text if it refers to no file. */
-    public static String unresolved(Map<String, ?> settings, String key) {
-        return settings.get(UNRESOLVED + key) instanceof String text ? text : "";
+    /** A setting as it was written, if it refers to a file. */
+    public static Optional<String> unresolved(Map<String, ?> settings, String key) {
+        return settings.get(UNRESOLVED + key) instanceof String text ? Optional.of(text) : Optional.empty();
     }
 
     /** The files that a text refers to. */

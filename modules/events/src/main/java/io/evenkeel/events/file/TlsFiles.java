@@ -32,17 +32,16 @@ public final class TlsFiles {
                 files.add(Path.of(path));
             }
         });
-        PASSWORDS.forEach(key -> files.addAll(FileReferences.in(FileReferences.unresolved(settings, key))));
+        PASSWORDS.forEach(
+                key -> FileReferences.unresolved(settings, key).map(FileReferences::in).ifPresent(files::addAll));
         return new FileBacked<>(files, () -> maker.apply(tls(settings)));
     }
 
     private static DefaultSslEngineFactory tls(Map<String, ?> settings) {
         var present = new HashMap<String, Object>(settings);
         for (String key : PASSWORDS) {
-            String text = FileReferences.unresolved(settings, key);
-            if (!text.isEmpty()) {
-                present.put(key, new Password(FileReferences.resolved(text)));
-            }
+            FileReferences.unresolved(settings, key)
+                    .ifPresent(text -> present.put(key, new Password(FileReferences.resolved(text))));
         }
         var tls = new DefaultSslEngineFactory();
         tls.configure(present);

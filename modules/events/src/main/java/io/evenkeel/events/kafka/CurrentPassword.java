@@ -24,7 +24,7 @@ public final class CurrentPassword implements AuthenticateCallbackHandler {
 
     @Override
     public void configure(Map<String, ?> settings, String mechanism, List<AppConfigurationEntry> entries) {
-        jaas = FileReferences.unresolved(settings, SaslConfigs.SASL_JAAS_CONFIG);
+        jaas = FileReferences.unresolved(settings, SaslConfigs.SASL_JAAS_CONFIG).orElse(jaas);
     }
 
     @Override

@@ -121,7 +121,7 @@ public record KafkaSettings(Map<String, String> common) {
         var present = FileReferences.present(settings);
         present.putIfAbsent("ssl.engine.factory.class", ReloadingSslEngineFactory.class.getName());
         String mechanism = String.valueOf(present.get("sasl.mechanism"));
-        if (!FileReferences.unresolved(present, "sasl.jaas.config").isEmpty()
+        if (FileReferences.unresolved(present, "sasl.jaas.config").isPresent()
                 && (mechanism.equals("PLAIN") || mechanism.startsWith("SCRAM-"))) {
             present.putIfAbsent("sasl.client.callback.handler.class", CurrentPassword.class.getName());
         }

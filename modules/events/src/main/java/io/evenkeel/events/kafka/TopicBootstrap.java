@@ -74,7 +74,7 @@ public final class TopicBootstrap {
     public static void ensure(Admin admin, Collection<TopicSpec<?>> topics, short replicationFactor, Duration timeout,
             Consumer<String> progress) throws InterruptedException {
         long end = System.nanoTime() + timeout.toNanos();
-        String reported = "";
+        String reported = null;
         while (true) {
             try {
                 create(admin, missing(admin, topics), replicationFactor);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
@@ -22,7 +23,7 @@ public final class TopicReview {
     private TopicReview() {}
 
     /**
-     * What is wrong with each topic, by name: empty if nothing is.
+     * What is wrong, by the name of the topic. A topic that is right has no entry.
      *
      * @throws KafkaException when Kafka does not answer or refuses
      */
@@ -37,7 +38,8 @@ public final class TopicReview {
         for (var topic : topics) {
             var found = existing.get(topic.name());
             var config = configs.get(topic.name());
-            wrong.put(topic.name(), found == null || config == null ? MISSING : difference(topic, found, config));
+            var problem = found == null || config == null ? Optional.of(MISSING) : difference(topic, found, config);
+            problem.ifPresent(text -> wrong.put(topic.name(), text));
         }
         return wrong;
     }
@@ -57,7 +59,7 @@ public final class TopicReview {
         return found;
     }
 
-    private static String difference(TopicSpec<?> wanted, TopicDescription found, Config config) {
+    private static Optional<String> difference(TopicSpec<?> wanted, TopicDescription found, Config config) {
         var differences = new ArrayList<String>();
         if (found.partitions().size() != wanted.partitions()) {
             differences.add(found.partitions().size() + " partitions");
@@ -70,6 +72,6 @@ public final class TopicReview {
                 differences.add(setting.getKey() + "=" + actual.value());
             }
         });
-        return differences.isEmpty() ? "" : "has " + String.join(", ", differences);
+        return differences.isEmpty() ? Optional.empty() : Optional.of("has " + String.join(", ", differences));
     }
 }

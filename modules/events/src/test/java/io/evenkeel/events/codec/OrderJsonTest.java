@@ -36,7 +36,9 @@ class OrderJsonTest {
                         new StandingOrder.Terms("3f9b", Subject.everything(), "ann", "", T0, Expiry.never())),
                 new StandingOrder.Hold(new StandingOrder.Terms("3f9c", Subject.parse("primary"), "ann", "", T0,
                         new Expiry.At(T0.plusSeconds(60))), true),
-                new HoldRelease("3f9d", "ann", "fixed"));
+                new StandingOrder.Hold(
+                        new StandingOrder.Terms(null, Subject.everything(), "ann", "", T0, Expiry.never()), false),
+                new HoldRelease(null, "ann", "fixed"), new HoldRelease("3f9d", "ann", "fixed"));
     }
 
     static Stream<Object> oneTimeOrders() {

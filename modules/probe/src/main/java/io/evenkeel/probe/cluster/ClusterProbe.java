@@ -9,6 +9,8 @@ import io.evenkeel.core.probe.ClusterView.Members;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.Proof;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.ClusterIdentity.Origin;
 import io.evenkeel.probe.http.Elasticsearch;
@@ -213,8 +215,10 @@ public final class ClusterProbe implements AutoCloseable {
                 .filter(node -> node.origin() == Origin.UNKNOWN && configured.contains(node.url()))
                 .findFirst();
         if (unknown.isPresent()) {
-            return unjudged(nodes, unknown.get().url() + " leads to an unknown cluster now. If it is the right one: "
-                    + "evenkeel target accept " + known.id());
+            return unjudged(nodes,
+                    unknown.get().url() + " leads to an unknown cluster now" + known.id()
+                            .map(id -> ". If it is the right one: " + CommandLine.of(new Remedy.AcceptCluster(id)))
+                            .orElse(""));
         }
         var own = nodes.stream()
                 .filter(node -> node.origin() == Origin.OWN)

@@ -85,8 +85,8 @@ public final class TargetBook {
     public ClusterIdentity known(ClusterId cluster) {
         return new ClusterIdentity() {
             @Override
-            public String id() {
-                return cluster.value();
+            public Optional<ClusterId> id() {
+                return Optional.of(cluster);
             }
 
             @Override

@@ -1,6 +1,8 @@
 package io.evenkeel.probe.http;
 
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
+import java.util.Optional;
 
 /** What the topic {@code targets} says about the identity of a cluster and its nodes. */
 public interface ClusterIdentity {
@@ -8,8 +10,8 @@ public interface ClusterIdentity {
     /** For a cluster that no agent has seen yet. */
     ClusterIdentity NEW = new ClusterIdentity() {
         @Override
-        public String id() {
-            return "";
+        public Optional<ClusterId> id() {
+            return Optional.empty();
         }
 
         @Override
@@ -33,8 +35,8 @@ public interface ClusterIdentity {
         UNKNOWN
     }
 
-    /** Its id in the configuration. */
-    String id();
+    /** Its id in the configuration. Empty for {@link #NEW}. */
+    Optional<ClusterId> id();
 
     /**
      * The name of a node in our topics. It differs from its {@code node.name} if several nodes have the same, or if

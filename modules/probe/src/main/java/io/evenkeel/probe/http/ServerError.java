@@ -1,20 +1,23 @@
 package io.evenkeel.probe.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.events.json.Json;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An error that Elasticsearch or OpenSearch reports in its own format. Only the server itself sends this, so it is
  * alive.
  *
- * @param type such as {@code index_closed_exception}; may be empty
- * @param reason for people; may be empty
+ * @param type such as {@code index_closed_exception}
+ * @param reason for people
  * @param causes types of all errors in the response
- * @param credentials why an API key was not accepted; may be empty
+ * @param credentials why an API key was not accepted
  */
-record ServerError(int status, String type, String reason, List<String> causes, String credentials) {
+record ServerError(int status, @Nullable String type, @Nullable String reason, List<String> causes,
+        @Nullable String credentials) {
 
     /** The security plugin of OpenSearch sends this text instead of JSON. */
     private static final String UNAUTHORIZED = "Unauthorized";
@@ -22,7 +25,7 @@ record ServerError(int status, String type, String reason, List<String> causes, 
     static Optional<ServerError> in(ProbeResponse.Response response) {
         int status = response.status();
         if (status == 401 && response.body().strip().equals(UNAUTHORIZED)) {
-            return Optional.of(new ServerError(status, "", UNAUTHORIZED, List.of(), ""));
+            return Optional.of(new ServerError(status, null, UNAUTHORIZED, List.of(), null));
         }
         var body = Json.tree(response.body());
         var error = body.path("error");
@@ -30,17 +33,21 @@ record ServerError(int status, String type, String reason, List<String> causes, 
         if (status < 400 || !(text || error.path("type").isTextual())) {
             return Optional.empty();
         }
-        return Optional.of(new ServerError(status, error.path("type").asText(),
-                text ? error.asText() : error.path("reason").asText(), error.findValuesAsText("type"),
-                error.path("additional_unsuccessful_credentials").asText()));
+        return Optional
+                .of(new ServerError(status, stated(error.path("type")), stated(text ? error : error.path("reason")),
+                        error.findValuesAsText("type"), stated(error.path("additional_unsuccessful_credentials"))));
+    }
+
+    private static @Nullable String stated(JsonNode field) {
+        return field.asText().isEmpty() ? null : field.asText();
     }
 
     @Override
     public String toString() {
         String cause =
                 causes.stream().filter(other -> !other.equals(type)).findFirst().map(other -> ", " + other).orElse("");
-        return describeLogin() + "HTTP " + status + (type.isEmpty() ? "" : " " + type) + cause
-                + (reason.isEmpty() ? "" : ", " + reason);
+        return describeLogin() + "HTTP " + status + (type == null ? "" : " " + type) + cause
+                + (reason == null ? "" : ", " + reason);
     }
 
     /** Elasticsearch says that it "encountered a failure" if it could not read the key from its security index. */
@@ -48,11 +55,13 @@ record ServerError(int status, String type, String reason, List<String> causes, 
         if (status != 401) {
             return LoginProblem.NONE;
         }
-        return credentials.contains("encountered a failure") ? LoginProblem.UNAVAILABLE : LoginProblem.REFUSED;
+        return credentials != null && credentials.contains("encountered a failure")
+                ? LoginProblem.UNAVAILABLE
+                : LoginProblem.REFUSED;
     }
 
     private String describeLogin() {
-        String why = credentials.isEmpty() ? ": " : " (" + credentials + "): ";
+        String why = credentials == null ? ": " : " (" + credentials + "): ";
         return switch (login()) {
             case NONE -> "";
             case REFUSED -> "Agents cannot log in" + why;

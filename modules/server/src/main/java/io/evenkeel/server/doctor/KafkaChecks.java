@@ -22,6 +22,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.SerializationException;
+import org.jspecify.annotations.Nullable;
 
 /** Whether Kafka and the schema registry are as Evenkeel needs them. */
 record KafkaChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka) {
@@ -44,20 +45,21 @@ record KafkaChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka) {
     private List<Finding> topics(Admin admin) throws InterruptedException {
         var all = Changelogs.withTopics(topics);
         try {
-            return TopicReview.of(admin, all)
-                    .entrySet()
-                    .stream()
-                    .map(topic -> topic.getValue().equals(TopicReview.MISSING)
-                            ? Finding.failed("topic " + topic.getKey() + " is missing",
-                                    "evenkeel run, or create it: see " + CommandLine.of(new Remedy.ListTopics()))
-                            : Finding
-                                    .failed("topic " + topic.getKey() + " " + topic.getValue(),
-                                            CommandLine.of(new Remedy.ListTopics()))
-                                    .when(!topic.getValue().isEmpty()))
-                    .toList();
+            var problems = TopicReview.of(admin, all);
+            return all.stream().map(TopicSpec::name).sorted().map(name -> finding(name, problems.get(name))).toList();
         } catch (AuthorizationException refused) {
             return List.of(Finding.skipped("settings of topics: " + KafkaFailures.text(refused)));
         }
+    }
+
+    private static Finding finding(String topic, @Nullable String problem) {
+        if (problem == null) {
+            return Finding.OK;
+        }
+        String list = CommandLine.of(new Remedy.ListTopics());
+        return problem.equals(TopicReview.MISSING)
+                ? Finding.failed("topic " + topic + " is missing", "evenkeel run, or create it: see " + list)
+                : Finding.failed("topic " + topic + " " + problem, list);
     }
 
     /** Of the person who runs this command. The processes check their own. */

@@ -227,9 +227,10 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
                     .forEach(order -> findings.add(finding(order, now)));
             session.fleet()
                     .brake()
-                    .ifPresent(brake -> findings.add(Finding.failed(
-                            "the brake has tripped, so no node is replaced: " + brake.cause().finding(),
-                            "evenkeel alerts, then " + CommandLine.of(new Remedy.Resume(brake.orderSubject())))));
+                    .ifPresent(brake -> findings.add(
+                            Finding.failed("the brake has tripped, so no node is replaced: " + brake.cause().finding(),
+                                    CommandLine.of(new Remedy.ListAlerts()) + ", then "
+                                            + CommandLine.of(new Remedy.Resume(brake.orderSubject())))));
             return findings;
         }
     }

@@ -4,7 +4,9 @@ import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.events.Tick;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.topology.policy.PolicyDifference;
@@ -14,9 +16,11 @@ import io.evenkeel.topology.policy.PolicySource;
 import io.evenkeel.topology.policy.PolicyTable;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +33,6 @@ final class FilePolicy implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(FilePolicy.class);
     private static final Duration EVERY = Duration.ofSeconds(5);
-    private static final String LEFT_OPEN = "left open";
 
     private final PolicySet own;
     private final Path file;
@@ -39,8 +42,9 @@ final class FilePolicy implements AutoCloseable {
     private final Topics topics;
     private final ScheduledExecutorService clock =
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("policy").factory());
-    /** The revision in force that the newest alert named; empty while there is none. */
-    private volatile String alerted = "";
+    private volatile boolean mayBeAlerting;
+    /** The revision in force that the open alert of this process names. */
+    private volatile @Nullable String alerted;
 
     FilePolicy(PolicySet own, Path file, String host, PolicyTable table, EventPublisher publisher, Topics topics) {
         this.own = own;
@@ -58,7 +62,7 @@ final class FilePolicy implements AutoCloseable {
 
     /** Puts the file in force if it is new and safe. */
     void start() {
-        boolean safe = table.revision(table.newest().revision()).map(inForce -> mayReplace(own, inForce)).orElse(true);
+        boolean safe = newestRevision().flatMap(table::revision).map(inForce -> mayReplace(own, inForce)).orElse(true);
         if (!table.knows(own.revision()) && safe) {
             new PolicyPublisher(publisher, topics).publish(own, "evenkeel run on " + host).join();
         }
@@ -67,7 +71,7 @@ final class FilePolicy implements AutoCloseable {
     /** From then on alerts if the file differs from the policy in force. */
     void watch() {
         // A process that was killed may have left its alert open.
-        alerted = LEFT_OPEN;
+        mayBeAlerting = true;
         var _ = clock.scheduleWithFixedDelay(this::compare, 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -79,18 +83,27 @@ final class FilePolicy implements AutoCloseable {
     /** An exception would end the schedule. */
     private void compare() {
         try {
-            String inForce = table.newest().revision();
-            if (inForce.equals(own.revision())) {
-                if (!alerted.isEmpty()) {
-                    alerted = "";
-                    resolve("The policy of the file is in force");
-                }
-            } else if (!inForce.equals(alerted)) {
-                alerted = inForce;
-                table.revision(inForce).ifPresent(this::alert);
-            }
+            newestRevision().ifPresent(this::compareWith);
         } catch (RuntimeException failed) {
             LOG.atWarn().addKeyValue("error", failed.toString()).log("failed to compare the file with the policy");
+        }
+    }
+
+    private Optional<String> newestRevision() {
+        return table.newest().map(Tick.PolicyPointer::revision);
+    }
+
+    private void compareWith(String inForce) {
+        if (inForce.equals(own.revision())) {
+            if (mayBeAlerting) {
+                mayBeAlerting = false;
+                alerted = null;
+                resolve("The policy of the file is in force");
+            }
+        } else if (!inForce.equals(alerted)) {
+            mayBeAlerting = true;
+            alerted = inForce;
+            table.revision(inForce).ifPresent(this::alert);
         }
     }
 
@@ -100,7 +113,7 @@ final class FilePolicy implements AutoCloseable {
         LOG.atWarn()
                 .addKeyValue("file", file)
                 .addKeyValue("difference", difference)
-                .addKeyValue("settle", settle)
+                .addKeyValue("settle", CommandLine.of(settle))
                 .log("the configuration file differs from the policy in force");
         var _ = publisher.send(topics.problems(), RunProblems.policyDiffers(problemSource(), host, difference, settle));
     }
@@ -118,7 +131,7 @@ final class FilePolicy implements AutoCloseable {
     @Override
     public void close() {
         clock.shutdownNow();
-        if (!alerted.isEmpty()) {
+        if (mayBeAlerting) {
             resolve("The process has stopped");
         }
     }

@@ -169,7 +169,7 @@ public final class Pipeline implements AutoCloseable {
         });
         readiness.started();
         LOG.atInfo()
-                .addKeyValue("revision", rules.policies().newest().revision())
+                .addKeyValue("revision", rules.policies().newest().map(Tick.PolicyPointer::revision).orElse(null))
                 .addKeyValue("armed", config.policies().decision().armed())
                 .addKeyValue("clusters", config.clusters().size())
                 .addKeyValue("kafka", config.kafka().bootstrapServers())
@@ -210,7 +210,7 @@ public final class Pipeline implements AutoCloseable {
         var own = started(new FilePolicy(config.policies(), file, host(), table, publisher, topics));
         publish(() -> {
             // Before the policy, so that no process ever sees it armed without this order.
-            if (table.newest().equals(Tick.PolicyPointer.NONE) && config.policies().decision().armed()) {
+            if (table.newest().isEmpty() && config.policies().decision().armed()) {
                 try (var session = AdminSessions.open(config)) {
                     session.recovery(publisher).disarm("the topics are new, or have lost their records");
                 }

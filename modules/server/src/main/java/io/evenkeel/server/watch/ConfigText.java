@@ -29,7 +29,7 @@ public final class ConfigText {
                         canaryIndex: %s
                         probe: {interval: 4s, timeout: 3s}
                         health: {recoveryThreshold: 1, minimumHealthy: 0s, startupGrace: 0s}
-                        """.formatted(quoted(cluster.index().isEmpty() ? NO_INDEX : cluster.index())).indent(4))
+                        """.formatted(quoted(Objects.requireNonNullElse(cluster.index(), NO_INDEX))).indent(4))
                 .collect(Collectors.joining());
         return """
                 kafka: {bootstrapServers: "%s", replicationFactor: 1, stateFolder: %s}
@@ -88,10 +88,11 @@ public final class ConfigText {
     }
 
     private static String details(NamedCluster cluster, Findings findings) {
-        var lines = new ArrayList<>(List.of("clusterName: " + quoted(cluster.name()),
-                cluster.index().isEmpty()
+        String index = cluster.index();
+        var lines = new ArrayList<>(List.of("clusterName: " + quoted(cluster.learnedName()),
+                index == null
                         ? "canaryIndex: " + NamedCluster.CANARY + "  # CHANGE: create it, see docs/start/first-steps.md"
-                        : "canaryIndex: " + quoted(cluster.index()),
+                        : "canaryIndex: " + quoted(index),
                 "autoScalingGroups: []  # CHANGE: without them, no node is replaced"));
         var masters = findings.nodes().stream().filter(node -> node.masterEligible() && node.url() != null).toList();
         if (!masters.isEmpty()) {

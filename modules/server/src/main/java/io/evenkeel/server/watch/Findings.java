@@ -48,7 +48,7 @@ public record Findings(String id, String clusterName, ClusterState state, String
                 .map(target -> new Node(target.node().name(), target.url(), state(row, target), target.zone(),
                         target.roles(), target.masterEligible(), obstacles(target, layout)))
                 .toList();
-        return new Findings(cluster.id(), cluster.name(), row.state(), row.reason(), nodes,
+        return new Findings(cluster.id(), cluster.learnedName(), row.state(), row.reason(), nodes,
                 layout.map(known -> losses(targets, known)).orElse(List.of()), notChecked(cluster, targets, layout));
     }
 
@@ -102,7 +102,7 @@ public record Findings(String id, String clusterName, ClusterState state, String
     private static List<String> notChecked(NamedCluster cluster, List<NodeTarget> targets,
             Optional<ClusterLayout> layout) {
         var lines = new ArrayList<String>();
-        if (cluster.index().isEmpty()) {
+        if (cluster.index() == null) {
             lines.add("Whether searches find data. This login finds no index " + NamedCluster.CANARY
                     + ": name another one with --canary-index.");
         }

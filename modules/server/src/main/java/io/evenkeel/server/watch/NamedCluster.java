@@ -15,17 +15,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster that the user has named.
  *
  * @param id {@code primary} or {@code standby}
- * @param index for test searches; after {@link #connect}, empty if there is none
- * @param name its {@code cluster.name}; empty before {@link #connect}
+ * @param index for test searches; null for the default, and after {@link #connect} if there is none
+ * @param name its {@code cluster.name}; null before {@link #connect}
  */
-public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, String index, String name) {
+public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @Nullable String index,
+        @Nullable String name) {
 
     static final String CANARY = "evenkeel-canary";
 
@@ -57,16 +60,21 @@ public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, S
         }
     }
 
-    private String searchable(ProbeHttp http) {
-        String wanted = index.isEmpty() ? CANARY : index;
+    private @Nullable String searchable(ProbeHttp http) {
+        String wanted = index == null ? CANARY : index;
         var answer = get(http, "/" + URLEncoder.encode(wanted, StandardCharsets.UTF_8) + "/_search?size=0");
         boolean unusable =
                 answer instanceof ProbeResponse.Response(int status, _) && status / 100 == 4 && status != 429;
-        if (unusable && !index.isEmpty()) {
+        if (unusable && index != null) {
             throw refused("Can't search " + index + " at " + url + " (" + Elasticsearch.problem(answer)
                     + "): name an index that this login may read with --canary-index.");
         }
-        return unusable ? "" : wanted;
+        return unusable ? null : wanted;
+    }
+
+    /** Only after {@link #connect}. */
+    String learnedName() {
+        return Objects.requireNonNull(name);
     }
 
     /** Empty if the cluster does not answer now. */

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
@@ -97,7 +98,7 @@ final class PipelineChecksFaultIT {
         var later = Duration.ofMinutes(10);
         assertThat(checks.pipeline(Instant.now().plus(later))).noneMatch(finding -> finding.text().contains("clock"));
         try (var ticks = new TickWriter(publisher, List.of(TOPICS.decisionInputs().carrying(Tick.class)), "run-1",
-                () -> Tick.PolicyPointer.NONE)) {
+                Optional::empty)) {
             ticks.start();
             publisher.send(TOPICS.decisionInputs(), "run-2", 0, new Tick("run-2", 1))
                     .toCompletableFuture()

@@ -17,7 +17,7 @@ public final class PolicyInForce {
     public static final String KEY = "policy";
 
     private final PolicySource source;
-    private PolicyPointer pointer = PolicyPointer.NONE;
+    private @Nullable PolicyPointer pointer;
     private PolicySet policies;
 
     public PolicyInForce(PolicySource source) {
@@ -32,7 +32,7 @@ public final class PolicyInForce {
 
     /** @param kept the value in the store or its changelog; null if there is none */
     public void load(byte @Nullable [] kept) {
-        pointer = PolicyPointer.NONE;
+        pointer = null;
         policies = source.initial();
         if (kept != null) {
             pointer = StateJson.read(PolicyPointer.class, kept);
@@ -42,12 +42,13 @@ public final class PolicyInForce {
 
     /** Returns whether another policy is in force from this tick on. */
     public boolean adopt(Tick tick, KeyValueStore<String, byte[]> store) {
-        if (tick.policy().version() <= pointer.version()) {
+        var newer = tick.policyAfter(pointer);
+        if (newer.isEmpty()) {
             return false;
         }
-        pointer = tick.policy();
-        store.put(KEY, StateJson.write(pointer));
-        var found = source.find(pointer).filter(known -> !known.equals(policies));
+        pointer = newer.get();
+        store.put(KEY, StateJson.write(newer.get()));
+        var found = newer.flatMap(source::find).filter(known -> !known.equals(policies));
         found.ifPresent(known -> policies = known);
         return found.isPresent();
     }

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +31,7 @@ public final class PolicyTable implements PublishedPolicies, AutoCloseable {
     private final String topic;
     private final Map<String, Parts> revisions = new ConcurrentHashMap<>();
     private final TopicReader reader;
-    private volatile PolicyPointer newest = PolicyPointer.NONE;
+    private volatile @Nullable PolicyPointer newest;
 
     /** @param contents by the number of the part */
     private record Parts(int expected, SortedMap<Integer, String> contents) {
@@ -84,8 +85,8 @@ public final class PolicyTable implements PublishedPolicies, AutoCloseable {
     }
 
     @Override
-    public PolicyPointer newest() {
-        return newest;
+    public Optional<PolicyPointer> newest() {
+        return Optional.ofNullable(newest);
     }
 
     public boolean knows(String revision) {
@@ -103,7 +104,7 @@ public final class PolicyTable implements PublishedPolicies, AutoCloseable {
     /** The newest policy. A file that arms what is in dry run must not count even for a moment. */
     @Override
     public PolicySet initial() {
-        return revision(newest.revision()).orElse(initial);
+        return newest().map(PolicyPointer::revision).flatMap(this::revision).orElse(initial);
     }
 
     @Override

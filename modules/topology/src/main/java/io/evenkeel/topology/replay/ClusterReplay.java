@@ -21,7 +21,7 @@ public final class ClusterReplay {
 
     private final ClusterHealth cluster;
     private final PolicySource source;
-    private PolicyPointer pointer = PolicyPointer.NONE;
+    private @Nullable PolicyPointer pointer;
     private PolicySet policies;
     private @Nullable EvaluationTime moment;
 
@@ -35,9 +35,11 @@ public final class ClusterReplay {
     /** Applies the next record: an event of this cluster, or a tick. */
     public List<HealthOutput> apply(Instant appended, Object event) {
         moment = EvaluationTime.next(moment, appended);
-        if (event instanceof Tick(_, _, var newest, _) && newest.version() > pointer.version()) {
-            pointer = newest;
-            source.find(newest).ifPresent(policy -> policies = policy);
+        if (event instanceof Tick tick) {
+            tick.policyAfter(pointer).ifPresent(newest -> {
+                pointer = newest;
+                source.find(newest).ifPresent(policy -> policies = policy);
+            });
         }
         return cluster.apply(policies.of(cluster.id()), HealthInputs.of(event), moment).outputs();
     }

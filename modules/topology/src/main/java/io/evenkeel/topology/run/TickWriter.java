@@ -5,6 +5,7 @@ import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.kafka.EventPublisher;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -26,14 +27,14 @@ public final class TickWriter implements AutoCloseable {
     private final EventPublisher publisher;
     private final List<TopicSpec<Tick>> topics;
     private final String writer;
-    private final Supplier<Tick.PolicyPointer> policy;
+    private final Supplier<Optional<Tick.PolicyPointer>> policy;
     private final AtomicLong sequence = new AtomicLong();
     private final ScheduledExecutorService clock =
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("ticks").factory());
 
     /** @param policy the newest policy; each tick refers to it */
     public TickWriter(EventPublisher publisher, List<TopicSpec<Tick>> topics, String writer,
-            Supplier<Tick.PolicyPointer> policy) {
+            Supplier<Optional<Tick.PolicyPointer>> policy) {
         this.publisher = publisher;
         this.topics = List.copyOf(topics);
         this.writer = writer;
@@ -45,7 +46,7 @@ public final class TickWriter implements AutoCloseable {
     }
 
     private void tick() {
-        var tick = new Tick(writer, sequence.incrementAndGet(), policy.get());
+        var tick = new Tick(writer, sequence.incrementAndGet(), policy.get().orElse(null));
         for (var topic : topics) {
             for (int partition = 0; partition < topic.partitions(); partition++) {
                 send(topic, partition, tick);

@@ -104,7 +104,7 @@ class MassSilenceTest {
     }
 
     private void tick() {
-        write(new Tick("test", ++sequence, Tick.PolicyPointer.NONE));
+        write(new Tick("test", ++sequence));
     }
 
     private void write(Object event) {

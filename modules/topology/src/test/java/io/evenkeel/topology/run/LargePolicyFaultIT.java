@@ -52,7 +52,7 @@ final class LargePolicyFaultIT {
                 new PolicyPublisher(publisher, TOPICS).publish(fleet(2), "test").join();
                 new PolicyPublisher(publisher, TOPICS).publish(fleet, "test").join();
                 assertThat(table.awaitCaughtUp(LIMIT)).isTrue();
-                assertThat(table.find(table.newest())).hasValue(fleet);
+                assertThat(table.newest().flatMap(table::find)).hasValue(fleet);
                 assertThat(table.initial().of(new ClusterId("tenant-0999")).cluster().minimumHealthy())
                         .isEqualTo(Duration.ofSeconds(1_059));
             }

@@ -39,6 +39,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -65,7 +66,7 @@ final class ProgressFaultIT {
             try (var decision = new StreamsRunner(new DecisionTopology(TOPICS, parts.serdes(), policies()).get(),
                     settings(parts, TOPICS.prefix() + "decision"), _ -> stops.set(true));
                     var ticks = new TickWriter(parts.publisher(), List.of(TOPICS.decisionInputs().carrying(Tick.class)),
-                            "run-test", () -> Tick.PolicyPointer.NONE)) {
+                            "run-test", Optional::empty)) {
                 decision.start();
                 ticks.start();
                 oneOfTwoNodesIsDown(parts);

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -43,7 +44,7 @@ public final class SnapshotAges {
         indices.stream()
                 .flatMap(index -> Stream.of(index.primary(), index.standby()))
                 .distinct()
-                .forEach(cluster -> problems.put(cluster, list(cluster)));
+                .forEach(cluster -> list(cluster).ifPresent(problem -> problems.put(cluster, problem)));
         var reports = new ArrayList<ProblemReported>();
         for (var index : indices) {
             var report = report(index, problems, now);
@@ -57,11 +58,11 @@ public final class SnapshotAges {
     }
 
     /** Returns what could not be read; empty if everything was. One broken repository hides no other. */
-    private String list(ClusterId id) {
+    private Optional<String> list(ClusterId id) {
         var cluster = clients.cluster(id);
         try {
             var snapshots = new ArrayList<Snapshot>();
-            String problem = "";
+            String problem = null;
             for (var repository : cluster.get("/_snapshot").orThrow().properties()) {
                 try {
                     snapshots.addAll(new SnapshotRepository(cluster, repository.getKey()).snapshots());
@@ -70,12 +71,12 @@ public final class SnapshotAges {
                 }
             }
             listed.put(id, snapshots);
-            return problem;
+            return Optional.ofNullable(problem);
         } catch (ObstacleException unreadable) {
             if (unreadable.obstacle().kind() == Obstacle.Kind.UNAVAILABLE) {
                 down.add(id);
             }
-            return "failed to list the repositories: " + unreadable.getMessage();
+            return Optional.of("failed to list the repositories: " + unreadable.getMessage());
         }
     }
 
@@ -94,12 +95,12 @@ public final class SnapshotAges {
             if (newest.filter(now.minus(maxAge)::isBefore).isPresent()) {
                 return WriterProblems.snapshots(index.service(), index.name(), maxAge, List.of());
             }
-            String problem = problems.getOrDefault(copy.cluster(), "");
+            String problem = problems.get(copy.cluster());
             findings.add(
                     copy.cluster() + ": "
                             + newest.map(at -> "the newest is from " + at.truncatedTo(ChronoUnit.SECONDS))
                                     .orElse("no complete snapshot found")
-                            + (problem.isEmpty() ? "" : " (" + problem + ")"));
+                            + (problem == null ? "" : " (" + problem + ")"));
         }
         return WriterProblems.snapshots(index.service(), index.name(), maxAge, findings);
     }

@@ -21,6 +21,7 @@ import io.evenkeel.topology.run.TickWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -56,7 +57,7 @@ public final class TopologyBench implements Bench {
                 var traffic = world.traffic();
                 var publisher = new EventPublisher(world.kafka(), "bench-ticks", world.wire().serdes().serializer());
                 var ticks = new TickWriter(publisher, List.of(KafkaWorld.TOPICS.probeResults().carrying(Tick.class)),
-                        "bench", () -> Tick.PolicyPointer.NONE);
+                        "bench", Optional::empty);
                 var health = new OwnStreams(world, "health", health(world), THREADS);
                 var pass = new OwnStreams(world, "pass", PassThrough.topology(), THREADS)) {
             ticks.start();
