@@ -45,6 +45,8 @@
     <!-- Most tests end before optimised code would pay off. Modules with long calculations override this. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <test.forks>1</test.forks>
+    <!-- Tests of timeouts and retries on real sockets must wait. .ci/run runs them. -->
+    <excludedGroups>real-time</excludedGroups>
     <test.jar.skip>true</test.jar.skip>
     <!-- What a test prints goes to target/surefire-reports or target/failsafe-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -493,6 +495,8 @@
             <configuration>
               <includes combine.self="override"><include>**/*FaultIT.java</include><include>**/*ClientIT.java</include></includes>
               <excludes combine.self="override"/>
+              <!-- These tests mostly wait. -->
+              <forkCount>2</forkCount>
               <!-- -Dit.test names a class of one module. -->
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             </configuration>

@@ -8,6 +8,7 @@ import co.elastic.clients.elasticsearch._types.ElasticsearchException;
 import co.elastic.clients.transport.rest5_client.low_level.ResponseException;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ final class StaleAnswersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"reset", "429", "503"})
+    @Tag("real-time")
     void servesTheLastAnswerWithItsAgeOnlyWhileTheServiceIsDown(String fault) throws Exception {
         var before = FakeService.search(client);
         service.primary.play(fault);

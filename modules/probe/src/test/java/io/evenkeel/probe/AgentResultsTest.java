@@ -32,6 +32,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an agent reports about servers with different failures. */
@@ -50,6 +51,7 @@ final class AgentResultsTest {
     }
 
     @Test
+    @Tag("real-time")
     void eachFailureHasItsOwnReason() throws IOException {
         var nodes = new TreeMap<String, String>();
         nodes.put("refused", dead());
@@ -94,6 +96,7 @@ final class AgentResultsTest {
     }
 
     @Test
+    @Tag("real-time")
     void theLocalNodeIsReportedWithItsIncarnation() {
         var node = node();
         start(node.url(), List.of(), cluster("search", Map.of("n1", node.url())));
@@ -114,6 +117,7 @@ final class AgentResultsTest {
     }
 
     @Test
+    @Tag("real-time")
     void aLocalNodeThatIsNoTargetIsNotReported() {
         var watched = node();
         var foreign = node().local(200, local("elsewhere"));
@@ -124,6 +128,7 @@ final class AgentResultsTest {
     }
 
     @Test
+    @Tag("real-time")
     void anAgentThatCannotReachAnythingMarksItsResultsAsUnreliable() throws IOException {
         var reference = RawServer.answering(404, "");
         opened(reference);

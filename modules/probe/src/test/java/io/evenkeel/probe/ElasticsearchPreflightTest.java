@@ -36,6 +36,7 @@ import java.util.stream.IntStream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ElasticsearchPreflightTest {
@@ -121,6 +122,7 @@ class ElasticsearchPreflightTest {
     }
 
     @Test
+    @Tag("real-time")
     void deadAndHangingNodesDoNotDelayTheFacts() throws Exception {
         var hanging = new RawServer(connection -> testEnds.await());
         var masterless = new FakeElasticsearch().master(200, "{\"master_node\":null}");
@@ -174,6 +176,7 @@ class ElasticsearchPreflightTest {
     }
 
     @Test
+    @Tag("real-time")
     void readsThatTakeTooLongAreLeftOut() throws Exception {
         target("d2", other.url());
         var live = clusters(_ -> {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +50,7 @@ class MemberCasesTest {
     }
 
     @Test
+    @Tag("real-time")
     void withoutReachableAddressesTheClusterIsWatchedThroughItsSeeds() {
         cluster.with("a1", "n1", "data").with("b2", "n2", "data");
         cluster.server("a1").behindProxy("/es");
@@ -87,6 +89,7 @@ class MemberCasesTest {
     }
 
     @Test
+    @Tag("real-time")
     void membersThatPublishNoAddressAreReported() {
         cluster.with("a1", "n1", "data").withoutAddresses();
         try (var agent = agent(cluster.server("a1").url())) {

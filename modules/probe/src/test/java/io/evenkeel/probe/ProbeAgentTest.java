@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class ProbeAgentTest {
@@ -48,6 +49,7 @@ final class ProbeAgentTest {
     }
 
     @Test
+    @Tag("real-time")
     void aConfiguredNodeAndItsClusterAreProbedRepeatedly() {
         agent.start();
 
@@ -104,6 +106,7 @@ final class ProbeAgentTest {
     }
 
     @Test
+    @Tag("real-time")
     void theAgentResponsibleForTheClusterReadsFactsAndMoreOftenAfterAFailure() {
         node.facts("{\"cluster_name\":\"search\",\"master_node\":\"x\",\"nodes\":{\"x\":{\"name\":\"" + NODE.name()
                 + "\"}}}", "{\"status\":\"green\"}", "{\"nodes\":{}}");
@@ -131,6 +134,7 @@ final class ProbeAgentTest {
     }
 
     @Test
+    @Tag("real-time")
     void aHealthyNodeGetsOnlyScheduledProbes() {
         agent.start();
 
@@ -145,6 +149,7 @@ final class ProbeAgentTest {
     }
 
     @Test
+    @Tag("real-time")
     void confirmationsAndScheduledProbesShareTheirNumbers() {
         agent.start();
         await().untilAsserted(() -> assertThat(nodeResults()).isNotEmpty());

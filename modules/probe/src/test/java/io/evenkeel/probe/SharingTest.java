@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How agents of a vantage share its targets. */
@@ -74,6 +75,7 @@ final class SharingTest {
     }
 
     @Test
+    @Tag("real-time")
     void targetsOfANewShareAreProbedWithinSeconds() {
         var bus = new InMemoryBus(UPPER);
         start(bus, Duration.ofHours(1));

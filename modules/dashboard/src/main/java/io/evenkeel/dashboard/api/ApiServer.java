@@ -132,8 +132,13 @@ public final class ApiServer implements AutoCloseable {
 
     @Override
     public void close() {
+        close(END_WITHIN_SECONDS);
+    }
+
+    /** @param seconds how long open requests may still take */
+    void close(int seconds) {
         feed.close();
-        server.stop(END_WITHIN_SECONDS);
+        server.stop(seconds);
         threads.shutdownNow();
     }
 

@@ -44,7 +44,7 @@ class AccessTest {
     @AfterEach
     void stop() {
         http.shutdownNow();
-        server.close();
+        server.close(0);
     }
 
     private String token(Permission level) {

@@ -47,7 +47,7 @@ class ApiServerTest {
     @AfterEach
     void stop() {
         client.close();
-        server.close();
+        server.close(0);
     }
 
     private static HttpRequest.Builder as(HttpRequest.Builder request, String authorization) {

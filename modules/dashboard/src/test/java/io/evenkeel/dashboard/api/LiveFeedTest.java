@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LiveFeedTest {
@@ -62,6 +63,7 @@ class LiveFeedTest {
     }
 
     @Test
+    @Tag("real-time")
     void theLastStateStaysWhileKafkaIsAway() {
         var out = open();
         awaitText(out, "event: snapshot");
@@ -76,6 +78,7 @@ class LiveFeedTest {
     }
 
     @Test
+    @Tag("real-time")
     void streamsThatEndMakeRoomForOthers() {
         IntStream.range(0, LiveFeed.MAX_STREAMS).forEach(_ -> open());
         await().atMost(LIMIT).until(feed::isFull);

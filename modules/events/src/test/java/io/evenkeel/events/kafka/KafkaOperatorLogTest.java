@@ -35,8 +35,8 @@ class KafkaOperatorLogTest {
             book.give(OneTimeOrder.acknowledgement("id", "primary@1", "ann", "I look", NOW));
         }
         assertThat(kafka.history()).extracting(sent -> sent.topic() + " " + sent.key() + " " + sent.partition())
-                .containsExactly("evenkeel.standing-orders.v1 silence/primary 0",
-                        "evenkeel.standing-orders.v1 silence/primary 0", "evenkeel.one-time-orders.v1 id 0");
+                .containsExactly("evenkeel.standing-orders.v1 silence/primary#1 0",
+                        "evenkeel.standing-orders.v1 silence/primary#1 0", "evenkeel.one-time-orders.v1 id 0");
         assertThat(kafka.history().get(1).value()).isNull();
     }
 

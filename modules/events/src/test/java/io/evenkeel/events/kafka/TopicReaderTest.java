@@ -30,6 +30,7 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TopicReaderTest {
@@ -145,6 +146,7 @@ class TopicReaderTest {
     }
 
     @Test
+    @Tag("real-time")
     void afterAnOutageOfTheRegistryItContinuesWhereItStopped() throws InterruptedException {
         append("a", "1");
         assertThat(reader.awaitCaughtUp(SOON)).isTrue();
@@ -156,6 +158,7 @@ class TopicReaderTest {
     }
 
     @Test
+    @Tag("real-time")
     void afterAFailureOfKafkaItContinuesWhereItStopped() throws InterruptedException {
         append("a", "1");
         assertThat(reader.awaitCaughtUp(SOON)).isTrue();

@@ -13,6 +13,7 @@ import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RegistryClientTest {
@@ -132,6 +133,7 @@ class RegistryClientTest {
     }
 
     @Test
+    @Tag("real-time")
     void registrationWaitsForAMissingSchemaThatItMayNotRegister() throws InterruptedException {
         var topics = new Topics();
         List<String> progress = new ArrayList<>();
@@ -148,6 +150,7 @@ class RegistryClientTest {
     }
 
     @Test
+    @Tag("real-time")
     void registrationWaitsForARegistryThatIsDown() throws InterruptedException {
         List<String> progress = new ArrayList<>();
         server.failWith = 503;

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,6 +71,7 @@ final class ClusterProbeTest {
     }
 
     @Test
+    @Tag("real-time")
     void theCanaryMustWorkOnOneNode() throws IOException {
         var view = ask(TIMEOUT, dead(), node(), silent());
 
@@ -80,6 +82,7 @@ final class ClusterProbeTest {
     }
 
     @Test
+    @Tag("real-time")
     void aClusterWithoutAResponseIsUnusable() throws IOException {
         // Long enough to connect on a busy machine. Otherwise it would be a connect timeout.
         var view = ask(Duration.ofSeconds(2), dead(), silent());
@@ -92,6 +95,7 @@ final class ClusterProbeTest {
     }
 
     @Test
+    @Tag("real-time")
     void hangingNodesAreAskedInParallel() throws IOException {
         long began = System.nanoTime();
         ask(TIMEOUT, silent(), silent(), silent(), silent(), silent(), silent());
@@ -126,6 +130,7 @@ final class ClusterProbeTest {
     }
 
     @Test
+    @Tag("real-time")
     void aCanaryThatHangsHidesNeitherColourNorMaster() {
         var view = ask(TIMEOUT, node().hangingCanary());
 
@@ -241,6 +246,7 @@ final class ClusterProbeTest {
     }
 
     @Test
+    @Tag("real-time")
     void aSeedWhoseNameDoesNotResolveDoesNotHideThatAllNodesHang() {
         var view = probe.probe(List.of("http://seed.invalid:9200"), List.of(silent().url()), "canary", TIMEOUT);
 

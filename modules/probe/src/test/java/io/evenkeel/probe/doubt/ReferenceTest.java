@@ -9,6 +9,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +45,7 @@ final class ReferenceTest {
     }
 
     @Test
+    @Tag("real-time")
     void aHangingServerIsNotReachableOverHttp() throws IOException {
         try (var server = new RawServer(_ -> new CountDownLatch(1).await())) {
             assertThat(references.isReachable(URI.create(server.url()), TIMEOUT)).isFalse();

@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,6 +71,7 @@ final class HealthEndpointTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/health", "/health/live", "/health/ready", "/health/cluster"})
+    @Tag("real-time")
     void aHangingNodeIsReportedWithinTheDeadline(String path) throws Exception {
         try (var silent = new RawServer(_ -> new CountDownLatch(1).await()); var hanging = endpoint(silent.url())) {
             long began = System.nanoTime();

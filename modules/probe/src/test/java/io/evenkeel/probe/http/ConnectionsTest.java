@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.reactor.IOSession;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class ConnectionsTest {
@@ -145,6 +146,7 @@ final class ConnectionsTest {
     }
 
     @Test
+    @Tag("real-time")
     void theTimeToReadAPasswordDoesNotCountAgainstTheServer() throws Exception {
         var timeout = Duration.ofSeconds(2);
         Login slow = () -> new CompletableFuture<String>()

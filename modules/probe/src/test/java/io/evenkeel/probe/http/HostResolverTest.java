@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HostResolverTest {
@@ -50,6 +51,7 @@ class HostResolverTest {
     }
 
     @Test
+    @Tag("real-time")
     void aTimeoutOfOneAddressIsNotHiddenByTheErrorOfTheNext() throws Exception {
         var twoAddresses = new HostResolver(
                 _ -> new InetAddress[]{InetAddress.getLoopbackAddress(), InetAddress.ofLiteral("127.0.0.2")});

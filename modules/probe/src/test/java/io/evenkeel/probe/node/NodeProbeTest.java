@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +59,7 @@ final class NodeProbeTest {
     }
 
     @Test
+    @Tag("real-time")
     void aServerThatAcceptsNoConnectionIsAConnectTimeout() throws IOException {
         try (var listener = new FullBacklog()) {
             long began = System.nanoTime();

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
 import software.amazon.awssdk.services.autoscaling.model.AutoScalingException;
@@ -61,6 +62,7 @@ class AwsEndpointTest {
     }
 
     @Test
+    @Tag("real-time")
     void theSdkRetriesAThrottledCallByItself() {
         aws.faults().throttle("DescribeAutoScalingGroups", 2);
         try (var patient = new SdkClients(aws.uri()).autoScalingWithRetries()) {
