@@ -126,7 +126,7 @@ final class DrillRunCommand implements Callable<Integer> {
     }
 
     private int refuse(Drill drill, String reason) throws IOException {
-        output.write(new Report("", "Drill " + drill.name(), drill.description(), Instant.now(), Duration.ZERO,
+        output.write(new Report(null, "Drill " + drill.name(), drill.description(), Instant.now(), Duration.ZERO,
                 DrillRun.Status.REFUSED, List.of(reason), List.of(), List.of(), Course.NONE), drill.name());
         return 1;
     }

@@ -24,11 +24,13 @@ final class Comparison {
      */
     record Line(boolean tried, Instant at, String subject, String from, String to, String reason) {
 
-        /** Two transitions are the same if they differ only in their reason. */
-        private Line asTried(boolean other) {
-            return new Line(other, at, subject, from, to, "");
+        private Change change() {
+            return new Change(at, subject, from, to);
         }
     }
+
+    /** Two transitions are the same if they differ only in their reason. */
+    private record Change(Instant at, String subject, String from, String to) {}
 
     private record Pair(ClusterReplay then, ClusterReplay tried) {}
 
@@ -113,8 +115,8 @@ final class Comparison {
     }
 
     private static List<Line> without(List<Line> lines, List<Line> others) {
-        var known = new HashSet<Line>();
-        others.forEach(line -> known.add(line.asTried(false)));
-        return lines.stream().filter(line -> !known.contains(line.asTried(false))).toList();
+        var known = new HashSet<Change>();
+        others.forEach(line -> known.add(line.change()));
+        return lines.stream().filter(line -> !known.contains(line.change())).toList();
     }
 }

@@ -72,7 +72,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
     private static String details(List<Finding> findings) {
         return findings.stream()
-                .filter(finding -> !finding.text().isEmpty())
+                .filter(finding -> finding.text() != null)
                 .map(finding -> ", " + finding.text())
                 .collect(Collectors.joining());
     }

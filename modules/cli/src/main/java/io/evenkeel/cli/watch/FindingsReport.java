@@ -1,6 +1,7 @@
 package io.evenkeel.cli.watch;
 
 import io.evenkeel.cli.TextTable;
+import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.server.watch.Findings;
@@ -25,8 +26,9 @@ final class FindingsReport {
         out.println();
         var table = new TextTable("NODE", "STATE", "ZONE", "ROLES", "REPLACEABLE");
         findings.nodes()
-                .forEach(node -> table.row(node.name(), node.state().name(), node.zone().isEmpty() ? "-" : node.zone(),
-                        String.join(",", node.roles()), node.obstacles().isEmpty() ? "yes" : "no"));
+                .forEach(node -> table.row(node.name(), node.state().name(),
+                        node.zone().equals(NodeTarget.UNKNOWN_ZONE) ? "-" : node.zone(), String.join(",", node.roles()),
+                        node.obstacles().isEmpty() ? "yes" : "no"));
         table.print(out);
         var losses = findings.couldNotLose()
                 .stream()

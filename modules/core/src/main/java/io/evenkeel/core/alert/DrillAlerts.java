@@ -32,10 +32,9 @@ public final class DrillAlerts {
     public static boolean explains(DrillRun run, Alert.Severity severity, Map<String, String> labels) {
         var target = run.target();
         Predicate<AlertName> named = name -> name.label().equals(labels.get(Labels.NAME));
-        String cluster = labels.getOrDefault(Labels.CLUSTER, "");
-        boolean inCluster = cluster.equals(target.cluster().value());
-        boolean concerned =
-                inCluster || (cluster.isEmpty() && run.service().value().equals(labels.get(Labels.SERVICE)));
+        String cluster = labels.get(Labels.CLUSTER);
+        boolean inCluster = target.cluster().value().equals(cluster);
+        boolean concerned = inCluster || (cluster == null && run.service().value().equals(labels.get(Labels.SERVICE)));
         boolean ofMove = concerned && OF_A_MOVE.stream().anyMatch(named);
         return switch (target.scope()) {
             // One dead data node is no page, unless something has gone wrong.

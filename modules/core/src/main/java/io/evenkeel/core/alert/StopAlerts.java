@@ -3,6 +3,7 @@ package io.evenkeel.core.alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.health.event.NodeState;
@@ -77,7 +78,7 @@ final class StopAlerts {
             step.resolve(StopCause.Kind.STORM.subject(cluster.value()),
                     "At most one node of " + cluster + " still fails");
         }
-        if (!zone.isEmpty()) {
+        if (!zone.equals(NodeTarget.UNKNOWN_ZONE)) {
             updateZone(zone);
         }
     }

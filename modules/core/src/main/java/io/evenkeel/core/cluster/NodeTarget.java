@@ -11,13 +11,19 @@ import org.jspecify.annotations.Nullable;
  * @param member how Elasticsearch identifies it
  * @param incarnation EC2 instance id, or the ephemeral id of Elasticsearch if there is no instance
  * @param url for probes, {@code http(s)://host:port}; null while it can't be probed
- * @param zone Availability Zone; empty if unknown
+ * @param zone Availability Zone, or {@link #UNKNOWN_ZONE}
  * @param roles Elasticsearch's role names ({@code data}, {@code ingest}, {@code master}, ...), sorted, each once
  * @param autoScalingGroup null if there is none
  * @param vantages the vantages that probe it; a quorum is a majority of these
  */
 public record NodeTarget(NodeId node, Member member, String incarnation, @Nullable String url, String zone,
         List<String> roles, @Nullable String autoScalingGroup, List<Vantage> vantages, Phase phase) implements Target {
+
+    /**
+     * The zone of a node whose zone is unknown. Where nodes are counted by zone, all of these are in one, because
+     * nothing shows that they are apart. It is never reported or frozen as an impaired zone.
+     */
+    public static final String UNKNOWN_ZONE = "";
     /** RETIRING and RETIRED nodes cause no alerts. */
     public enum Phase {
         EXPECTED, RETIRING, RETIRED

@@ -2,6 +2,7 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
@@ -43,7 +44,7 @@ final class Freezes {
     /** Call this when a node of the cluster starts or stops to fail, or joins or leaves. */
     void check(ClusterSituation cluster, String zone) {
         storm(cluster);
-        if (!zone.isEmpty()) {
+        if (!zone.equals(NodeTarget.UNKNOWN_ZONE)) {
             zone(zone);
         }
     }

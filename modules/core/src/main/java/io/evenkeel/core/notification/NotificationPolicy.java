@@ -9,6 +9,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.notification.Notification.Kind;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,12 +95,20 @@ public record NotificationPolicy(List<Route> routes, Route defaultRoute, Optiona
                 .distinct()
                 .toList();
         var found = new TreeSet<String>();
-        for (String cluster : clusters.isEmpty() ? List.of("") : clusters) {
-            var page = Map.of(Labels.NAME, AlertName.CLUSTER_FAILED.label(), Labels.SEVERITY,
-                    Alert.Severity.PAGE.label(), Labels.CLUSTER, cluster, Labels.SERVICE, servicesOf(cluster));
-            found.addAll(routeOf(label -> page.getOrDefault(label, "")).channels());
+        if (clusters.isEmpty()) {
+            found.addAll(pagers(Map.of()));
+        }
+        for (String cluster : clusters) {
+            found.addAll(pagers(Map.of(Labels.CLUSTER, cluster, Labels.SERVICE, servicesOf(cluster))));
         }
         return found;
+    }
+
+    private List<String> pagers(Map<String, String> labels) {
+        var page = new HashMap<>(labels);
+        page.put(Labels.NAME, AlertName.CLUSTER_FAILED.label());
+        page.put(Labels.SEVERITY, Alert.Severity.PAGE.label());
+        return routeOf(label -> page.getOrDefault(label, "")).channels();
     }
 
     /** Adds the services of its cluster. */

@@ -7,6 +7,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import java.util.Collection;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the subjects of orders. An order with a misspelt subject would have no effect, so it is refused.
@@ -33,15 +34,16 @@ public record Subjects(Collection<ClusterId> clusters, Collection<ServiceId> ser
      * @throws IllegalArgumentException that lists what is accepted
      */
     public Subject check(Subject subject) {
-        return check(subject, "");
+        return check(subject, null);
     }
 
-    private Subject check(Subject subject, String hint) {
+    private Subject check(Subject subject, @Nullable String hint) {
         var known = Stream.concat(Stream.concat(clusters.stream(), services.stream()).map(Object::toString),
                 Stream.of(Subject.everything().toString())).toList();
         if (!known.contains(subject.toString())) {
             throw new IllegalArgumentException("there is no cluster " + (services.isEmpty() ? "" : "or service ") + "'"
-                    + subject + "' in the configuration. There are: " + String.join(", ", known) + hint);
+                    + subject + "' in the configuration. There are: " + String.join(", ", known)
+                    + (hint == null ? "" : ". " + hint));
         }
         return subject;
     }
@@ -53,7 +55,7 @@ public record Subjects(Collection<ClusterId> clusters, Collection<ServiceId> ser
      */
     public Subject checkWithNodes(Subject subject) {
         if (!(subject instanceof Subject.Node node) || !clusters.contains(node.cluster())) {
-            return check(subject, ". For a node, write CLUSTER/NODE");
+            return check(subject, "For a node, write CLUSTER/NODE");
         }
         if (nodes.has(node)) {
             return node;

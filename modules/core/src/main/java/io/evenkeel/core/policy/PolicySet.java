@@ -17,6 +17,9 @@ import java.util.TreeMap;
  */
 public record PolicySet(HealthPolicy others, SortedMap<String, HealthPolicy> clusters, DecisionPolicy decision) {
 
+    /** The revision of policies that are not hashed yet, and in the text that is hashed. No hash equals it. */
+    public static final String NO_REVISION = "";
+
     public PolicySet {
         clusters = Collections.unmodifiableSortedMap(new TreeMap<>(clusters));
     }

@@ -2,6 +2,7 @@ package io.evenkeel.core.whatif;
 
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeSearch;
+import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Regions;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.cluster.Vantage;
@@ -75,7 +76,7 @@ public record AssumedLoss(Subject subject, SortedSet<NodeId> nodes, SortedSet<St
                 .stream()
                 .flatMap(cluster -> Stream.concat(nodesOf(cluster).map(node -> node.target().zone()),
                         cluster.expectedVantages().stream().map(Vantage::zone)))
-                .filter(zone -> !zone.isEmpty())
+                .filter(zone -> !zone.equals(NodeTarget.UNKNOWN_ZONE))
                 .collect(Collectors.toCollection(TreeSet::new));
         var zones = all.stream().filter(wanted).collect(Collectors.toCollection(TreeSet::new));
         if (zones.isEmpty()) {

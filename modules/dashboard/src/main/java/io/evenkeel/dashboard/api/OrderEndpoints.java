@@ -53,7 +53,8 @@ record OrderEndpoints(Orders orders) {
     }
 
     private ApiResponse hold(ApiRequest call, Given given) throws InterruptedException {
-        var lasting = given.text("for").equals(DurationLimits.FOREVER) ? null : duration(given, "for", "");
+        String time = given.text("for");
+        var lasting = time.equals(DurationLimits.FOREVER) ? null : duration("for", time);
         return ApiResponse.of(201,
                 OrderRow.of(orders.hold(Subject.parse(given.text("subject")), lasting, false, author(call, given))));
     }
@@ -78,14 +79,19 @@ record OrderEndpoints(Orders orders) {
         if (conflict.isPresent()) {
             return conflict.get();
         }
-        orders.approveAsSeen(decision, duration(given, "for", "30m"), author(call, given));
+        orders.approveAsSeen(decision, duration("for", given.text("for", "30m")), author(call, given));
         return ApiResponse.of(202, Map.of("incident", decision.incident()));
     }
 
     private OrderDraft draft(ApiRequest call, Given given) {
-        var forced =
-                Stream.of(given.text("force", "").split(",", -1)).filter(gate -> !gate.isEmpty()).sorted().toList();
-        return orders.draftSwitch(given.text("service"), given.text("to"), forced, duration(given, "within", "2m"),
+        var forced = given.optional("force")
+                .stream()
+                .flatMap(gates -> Stream.of(gates.split(",", -1)))
+                .filter(gate -> !gate.isEmpty())
+                .sorted()
+                .toList();
+        return orders.draftSwitch(given.text("service"), given.text("to"), forced,
+                duration("within", given.text("within", "2m")),
                 new Author(call.caller().name(), given.text("reason", "preview")));
     }
 
@@ -109,10 +115,9 @@ record OrderEndpoints(Orders orders) {
                 : Optional.of(ApiResponse.error(409, "this is not possible now", "the preview says why"));
     }
 
-    private static Duration duration(Given given, String key, String fallback) {
-
+    private static Duration duration(String key, String text) {
         try {
-            return DurationLimits.of(given.text(key, fallback));
+            return DurationLimits.of(text);
         } catch (IllegalArgumentException refused) {
             throw new OrderRefusedException(key + ": " + refused.getMessage());
         }

@@ -12,6 +12,7 @@ import java.net.URLDecoder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The parameters of a request, from its JSON body or its query. */
@@ -26,7 +27,7 @@ sealed interface RequestInput {
 
         /** For required keys. */
         String text(String key) {
-            return text(key, "");
+            return Objects.requireNonNull(texts.get(key), key);
         }
 
         String text(String key, String fallback) {
@@ -70,7 +71,7 @@ sealed interface RequestInput {
                 }
             }
             for (String key : required) {
-                if (texts.getOrDefault(key, "").isEmpty()) {
+                if (!texts.containsKey(key) || texts.get(key).isEmpty()) {
                     return new Wrong("'" + key + "' is missing", "required: " + String.join(", ", required));
                 }
             }

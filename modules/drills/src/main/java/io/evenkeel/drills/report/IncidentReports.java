@@ -52,8 +52,11 @@ public final class IncidentReports {
     /** Its cluster or service, and the services and clusters that belong to that. */
     private static Set<String> names(IncidentId id, List<Alert> alerts, List<DecisionPolicy.Service> services) {
         var own = new HashSet<>(List.of(id.owner().toString()));
-        alerts.forEach(alert -> own.addAll(List.of(alert.label(Labels.CLUSTER), alert.label(Labels.SERVICE))));
-        own.remove("");
+        alerts.stream()
+                .flatMap(alert -> Stream.of(Labels.CLUSTER, Labels.SERVICE)
+                        .filter(alert.labels()::containsKey)
+                        .map(alert::label))
+                .forEach(own::add);
         var names = new HashSet<>(own);
         services.stream()
                 .map(service -> List.of(service.id().value(), service.primary().value(), service.standby().value()))

@@ -11,12 +11,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * What happened in a drill or an incident. This is the JSON of {@code --output json}.
  *
+ * @param id null for a drill that was refused before it became a run
  * @param startedAt of the fault. All other times count from here
  * @param verdict null for an incident
  * @param reasons why it has not passed
  * @param clients empty for an incident
  */
-public record Report(String id, String title, String description, Instant startedAt, Duration length,
+public record Report(@Nullable String id, String title, String description, Instant startedAt, Duration length,
         DrillRun.@Nullable Status verdict, List<String> reasons, List<Objective> objectives,
         List<ClientFigures> clients, Course course) {
 

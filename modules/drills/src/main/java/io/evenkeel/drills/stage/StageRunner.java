@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Waits for one stage after the other, and prints each with its time. Not thread-safe. */
 public final class StageRunner {
@@ -53,7 +54,7 @@ public final class StageRunner {
 
     /** @throws StageFailure after the limit */
     public void await(String name, BooleanSupplier condition, Duration limit) throws InterruptedException {
-        awaitNone(name, () -> condition.getAsBoolean() ? Optional.empty() : Optional.of(""), limit);
+        awaitReached(name, () -> new Look(condition.getAsBoolean(), null), limit);
     }
 
     /**
@@ -62,10 +63,14 @@ public final class StageRunner {
      */
     public void awaitNone(String name, Supplier<Optional<String>> obstacle, Duration limit)
             throws InterruptedException {
+        awaitReached(name, () -> obstacle.get().map(why -> new Look(false, why)).orElse(new Look(true, null)), limit);
+    }
+
+    private void awaitReached(String name, Supplier<Look> stage, Duration limit) throws InterruptedException {
         long began = System.nanoTime();
         var remindAt = REMIND_AFTER;
-        for (var found = look(obstacle); found.isPresent(); found = look(obstacle)) {
-            String why = found.get().isEmpty() ? "" : ": " + found.get();
+        for (var found = look(stage); !found.reached(); found = look(stage)) {
+            String why = found.obstacle() == null ? "" : ": " + found.obstacle();
             if (since(began).compareTo(limit) > 0) {
                 throw new StageFailure(name + ": did not happen within " + limit.toSeconds() + " s" + why);
             }
@@ -94,9 +99,12 @@ public final class StageRunner {
         }
     }
 
-    private Optional<String> look(Supplier<Optional<String>> obstacle) {
+    /** @param obstacle null if the stage is reached, or its condition gives no reason */
+    private record Look(boolean reached, @Nullable String obstacle) {}
+
+    private Look look(Supplier<Look> stage) {
         watch.run();
-        return obstacle.get();
+        return stage.get();
     }
 
     private static Duration since(long nanos) {

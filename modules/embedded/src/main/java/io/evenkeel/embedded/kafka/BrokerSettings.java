@@ -12,10 +12,10 @@ import java.util.stream.IntStream;
  * @param id from 1
  * @param port for clients without a login
  * @param controllerPorts of all brokers, in the order of their ids
- * @param moreListeners empty, or listeners that each begin with a comma
+ * @param moreListeners besides the one on that port, each as {@code NAME://HOST:PORT}
  * @param folder for its data
  */
-public record BrokerSettings(int id, int port, List<Integer> controllerPorts, String moreListeners, Path folder) {
+public record BrokerSettings(int id, int port, List<Integer> controllerPorts, List<String> moreListeners, Path folder) {
 
     static final String CONTROLLER = "CONTROLLER";
 
@@ -26,13 +26,14 @@ public record BrokerSettings(int id, int port, List<Integer> controllerPorts, St
         String voters = IntStream.rangeClosed(1, brokers)
                 .mapToObj(voter -> voter + "@127.0.0.1:" + controllerPorts.get(voter - 1))
                 .collect(Collectors.joining(","));
+        String more = moreListeners.stream().map(","::concat).collect(Collectors.joining());
         return Map.ofEntries(Map.entry("process.roles", "broker,controller"),
                 Map.entry("node.id", Integer.toString(id)), Map.entry("controller.quorum.voters", voters),
                 Map.entry("controller.listener.names", CONTROLLER),
                 Map.entry("listeners",
                         "PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPorts.get(id - 1)
-                                + moreListeners),
-                Map.entry("advertised.listeners", "PLAINTEXT://127.0.0.1:" + port + moreListeners),
+                                + more),
+                Map.entry("advertised.listeners", "PLAINTEXT://127.0.0.1:" + port + more),
                 Map.entry("listener.security.protocol.map", "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT"),
                 Map.entry("log.dirs", folder.toString()), Map.entry("offsets.topic.num.partitions", "1"),
                 Map.entry("offsets.topic.replication.factor", copies),

@@ -34,7 +34,8 @@ public final class EmbeddedBroker implements AutoCloseable {
         BrokerSettings settings;
         var loopback = InetAddress.getLoopbackAddress();
         try (var clients = new ServerSocket(0, 0, loopback); var controller = new ServerSocket(0, 0, loopback)) {
-            settings = new BrokerSettings(1, clients.getLocalPort(), List.of(controller.getLocalPort()), "", folder);
+            settings = new BrokerSettings(1, clients.getLocalPort(), List.of(controller.getLocalPort()), List.of(),
+                    folder);
         }
         return start(settings.asMap());
     }

@@ -15,7 +15,6 @@ final class Registrations {
 
     /** Confluent's default. */
     private static final CompatibilityLevel DEFAULT_LEVEL = CompatibilityLevel.BACKWARD;
-    private static final String GLOBAL = "";
 
     private final StateFile file;
     private final RegistryState state;
@@ -50,7 +49,7 @@ final class Registrations {
         versions(subject, deletedToo);
         var found = find(subject, parse(text), deletedToo);
         if (found == null) {
-            throw RegistryError.noSchema("");
+            throw RegistryError.noSchema();
         }
         return registered(subject, found);
     }
@@ -58,7 +57,7 @@ final class Registrations {
     synchronized String schema(int id) throws RegistryError {
         var schema = state.schemas.get(id);
         if (schema == null) {
-            throw RegistryError.noSchema(id + " ");
+            throw RegistryError.noSchema(id);
         }
         return schema;
     }
@@ -144,7 +143,7 @@ final class Registrations {
     }
 
     synchronized CompatibilityLevel globalLevel() {
-        return Objects.requireNonNullElse(state.levels.get(GLOBAL), DEFAULT_LEVEL);
+        return Objects.requireNonNullElse(state.globalLevel, DEFAULT_LEVEL);
     }
 
     synchronized CompatibilityLevel subjectLevel(String subject, boolean orGlobal) throws RegistryError {
@@ -156,14 +155,22 @@ final class Registrations {
 
     /** Sets a subject's level, or with null the global one. */
     synchronized void setLevel(@Nullable String subject, CompatibilityLevel level) throws RegistryError {
-        state.levels.put(subject == null ? GLOBAL : subject, level);
+        if (subject == null) {
+            state.globalLevel = level;
+        } else {
+            state.levels.put(subject, level);
+        }
         save();
     }
 
     /** Resets the level to the default and returns the old one. */
     synchronized CompatibilityLevel removeLevel(@Nullable String subject) throws RegistryError {
         var old = subject == null ? globalLevel() : subjectLevel(subject, false);
-        state.levels.remove(subject == null ? GLOBAL : subject);
+        if (subject == null) {
+            state.globalLevel = null;
+        } else {
+            state.levels.remove(subject);
+        }
         save();
         return old;
     }

@@ -58,8 +58,12 @@ final class RegistryError extends Exception {
         return new RegistryError(404, 40402, "Version " + version + " not found.");
     }
 
-    static RegistryError noSchema(String which) {
-        return new RegistryError(404, 40403, "Schema " + which + "not found");
+    static RegistryError noSchema() {
+        return new RegistryError(404, 40403, "Schema not found");
+    }
+
+    static RegistryError noSchema(int id) {
+        return new RegistryError(404, 40403, "Schema " + id + " not found");
     }
 
     static RegistryError subjectNotSoftDeleted(String subject) {

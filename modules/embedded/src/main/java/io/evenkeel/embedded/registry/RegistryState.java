@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The registry's state, as its JSON file has it. {@link Registrations} synchronizes access. */
 final class RegistryState {
@@ -24,7 +25,11 @@ final class RegistryState {
     /** Versions by subject, in rising order. */
     final TreeMap<String, List<Version>> subjects = new TreeMap<>();
 
-    /** Levels by subject; the global one under the empty name. */
+    /** The level of subjects without their own; null if it is not set. */
+    @Nullable
+    CompatibilityLevel globalLevel;
+
+    /** Levels by subject. */
     final TreeMap<String, CompatibilityLevel> levels = new TreeMap<>();
 
     /** The version numbers that subjects have reached, which permanent deletion doesn't take back. */

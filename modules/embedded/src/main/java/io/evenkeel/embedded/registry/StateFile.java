@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps the registry's state over a restart of the registry. */
 record StateFile(Path path) {
@@ -17,7 +18,8 @@ record StateFile(Path path) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private record Content(Map<Integer, String> schemas, Map<String, List<Version>> subjects,
-            Map<String, CompatibilityLevel> levels, Map<String, Integer> lastVersions) {}
+            @Nullable CompatibilityLevel globalLevel, Map<String, CompatibilityLevel> levels,
+            Map<String, Integer> lastVersions) {}
 
     RegistryState read() {
         var state = new RegistryState();
@@ -28,6 +30,7 @@ record StateFile(Path path) {
             var content = JSON.readValue(path.toFile(), Content.class);
             state.schemas.putAll(content.schemas());
             content.subjects().forEach((subject, versions) -> state.subjects.put(subject, new ArrayList<>(versions)));
+            state.globalLevel = content.globalLevel();
             state.levels.putAll(content.levels());
             state.lastVersions.putAll(content.lastVersions());
             return state;
@@ -39,7 +42,8 @@ record StateFile(Path path) {
     /** Writes a temporary file and renames it, so that a crash leaves the old file or the new one. */
     void write(RegistryState state) throws IOException {
         var beside = path.resolveSibling(path.getFileName() + ".new");
-        JSON.writeValue(beside.toFile(), new Content(state.schemas, state.subjects, state.levels, state.lastVersions));
+        JSON.writeValue(beside.toFile(),
+                new Content(state.schemas, state.subjects, state.globalLevel, state.levels, state.lastVersions));
         Files.move(beside, path, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     }
 }

@@ -10,6 +10,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
@@ -53,13 +54,11 @@ public record RegistrySettings(List<URI> urls, @Nullable String user, @Nullable 
      * @throws ConfigException naming the key that is missing or wrong
      */
     public static RegistrySettings of(Map<String, ?> settings) {
-        String bearer = text(settings, BEARER, "");
-        String basic = text(settings, BASIC, "");
-        requireOneOf(BEARER, bearer, "STATIC_TOKEN");
-        requireOneOf(BASIC, basic, "USER_INFO");
-        return new RegistrySettings(urls(text(settings, URL, "")), basic.isEmpty() ? null : required(settings, USER),
-                bearer.isEmpty() ? null : required(settings, TOKEN), millis(settings, CONNECT, 2_000),
-                millis(settings, READ, 5_000), tls(settings));
+        boolean bearer = hasSource(settings, BEARER, "STATIC_TOKEN");
+        boolean basic = hasSource(settings, BASIC, "USER_INFO");
+        return new RegistrySettings(optional(settings, URL).map(RegistrySettings::urls).orElse(List.of()),
+                basic ? required(settings, USER) : null, bearer ? required(settings, TOKEN) : null,
+                millis(settings, CONNECT, 2_000), millis(settings, READ, 5_000), tls(settings));
     }
 
     /** Whether a setting has an effect here. */
@@ -85,11 +84,20 @@ public record RegistrySettings(List<URI> urls, @Nullable String user, @Nullable 
     }
 
     static String text(Map<String, ?> settings, String key, String otherwise) {
+        return text(settings, key).orElse(otherwise);
+    }
+
+    private static Optional<String> text(Map<String, ?> settings, String key) {
         Object value = settings.get(key);
         if (value instanceof List<?> list) {
-            return String.join(",", list.stream().map(Object::toString).toList());
+            return Optional.of(String.join(",", list.stream().map(Object::toString).toList()));
         }
-        return value == null ? otherwise : value.toString();
+        return Optional.ofNullable(value).map(Object::toString);
+    }
+
+    /** A key without a value is not set. */
+    private static Optional<String> optional(Map<String, ?> settings, String key) {
+        return text(settings, key).filter(value -> !value.isEmpty());
     }
 
     private static List<URI> urls(String text) {
@@ -127,17 +135,15 @@ public record RegistrySettings(List<URI> urls, @Nullable String user, @Nullable 
         return tls;
     }
 
-    private static void requireOneOf(String key, String value, String allowed) {
-        if (!value.isEmpty() && !value.equals(allowed)) {
-            throw new ConfigException(key, value, "must be " + allowed);
+    private static boolean hasSource(Map<String, ?> settings, String key, String allowed) {
+        var source = optional(settings, key);
+        if (source.isPresent() && !source.get().equals(allowed)) {
+            throw new ConfigException(key, source.get(), "must be " + allowed);
         }
+        return source.isPresent();
     }
 
     private static String required(Map<String, ?> settings, String key) {
-        String value = text(settings, key, "");
-        if (value.isEmpty()) {
-            throw new ConfigException(key, null, "must be set");
-        }
-        return value;
+        return optional(settings, key).orElseThrow(() -> new ConfigException(key, null, "must be set"));
     }
 }

@@ -4,6 +4,7 @@ import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.cluster.AwsPlace;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.policy.CatchUp;
@@ -95,7 +96,8 @@ final class ConfigReader {
         var drills = Drills.read(root.section("drills"), clusters.stream().map(Cluster::id).toList());
         root.checkKeys();
         complaints.throwIfAny();
-        var policies = PolicyJson.revised(new PolicySet(HealthPolicy.defaults(""), health, decision));
+        var policies =
+                PolicyJson.revised(new PolicySet(HealthPolicy.defaults(PolicySet.NO_REVISION), health, decision));
         return new EvenkeelConfig(kafka, registry, vantages, clusters, services, policies, actions, alerts, agent,
                 metrics, api, writes, drills);
     }
@@ -221,7 +223,7 @@ final class ConfigReader {
     }
 
     private static StaticNode staticNode(Section section) {
-        return new StaticNode(section.text("name"), section.url("url"), section.text("zone", ""),
+        return new StaticNode(section.text("name"), section.url("url"), section.text("zone", NodeTarget.UNKNOWN_ZONE),
                 section.texts("roles"));
     }
 
@@ -273,7 +275,7 @@ final class ConfigReader {
     }
 
     private static DecisionPolicy decision(Section section, Duration actAfter, List<Service> services, Writes writes) {
-        return new DecisionPolicy("", section.flag("armed", false), actAfter,
+        return new DecisionPolicy(PolicySet.NO_REVISION, section.flag("armed", false), actAfter,
                 section.duration("standbyProof", Duration.ofSeconds(60), Duration.ZERO, DAY),
                 section.duration("coolDown", Duration.ofMinutes(30), Duration.ZERO, Duration.ofDays(7)),
                 section.duration("replaceWithin", Duration.ofMinutes(15), SECOND, DAY),

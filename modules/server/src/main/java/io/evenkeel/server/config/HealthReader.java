@@ -6,6 +6,7 @@ import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.health.policy.NodePolicy;
 import io.evenkeel.core.health.policy.Threshold;
+import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.probe.ProbePace;
 import java.time.Duration;
@@ -24,7 +25,7 @@ record HealthReader(ProbePace pace, Duration actAfter) {
 
     HealthPolicy read(Section section) {
         var node = node(section);
-        return new HealthPolicy("", node,
+        return new HealthPolicy(PolicySet.NO_REVISION, node,
                 new ClusterPolicy(node.failureThreshold(), node.recoveryThreshold(), node.minimumHealthy()));
     }
 

@@ -5,16 +5,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of one check.
  *
- * @param text what is wrong, or why the check was skipped. If all is well, a detail or nothing
+ * @param text what is wrong, or why the check was skipped. If all is well, a detail or null
  * @param fix the command or the change that repairs it; may be null
  */
-public record Finding(Level level, String text, @Nullable String fix) {
+public record Finding(Level level, @Nullable String text, @Nullable String fix) {
 
     public enum Level {
         OK, SKIPPED, WARNING, FAILED
     }
 
-    static final Finding OK = new Finding(Level.OK, "", null);
+    static final Finding OK = new Finding(Level.OK, null, null);
 
     static Finding ok(String detail) {
         return new Finding(Level.OK, detail, null);

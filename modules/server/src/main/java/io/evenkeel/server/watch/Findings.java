@@ -83,7 +83,7 @@ public record Findings(String id, String clusterName, ClusterState state, String
         var groups = new TreeMap<String, List<NodeTarget>>();
         for (var target : targets) {
             groups.put("node " + target.node().name(), List.of(target));
-            if (!target.zone().isEmpty()) {
+            if (!target.zone().equals(NodeTarget.UNKNOWN_ZONE)) {
                 groups.computeIfAbsent("zone " + target.zone(), _ -> new ArrayList<>()).add(target);
             }
         }
@@ -109,7 +109,7 @@ public record Findings(String id, String clusterName, ClusterState state, String
         if (layout.isEmpty() || targets.isEmpty()) {
             lines.add("What the cluster could lose. It did not list its nodes and shards.");
         }
-        if (targets.stream().anyMatch(target -> target.zone().isEmpty())) {
+        if (targets.stream().anyMatch(target -> target.zone().equals(NodeTarget.UNKNOWN_ZONE))) {
             lines.add("The loss of a zone, for nodes without one: set node.attr.zone in their configuration.");
         }
         lines.add("Whether an Auto Scaling group owns each node. That needs AWS.");

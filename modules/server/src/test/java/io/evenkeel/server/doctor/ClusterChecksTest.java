@@ -168,7 +168,8 @@ class ClusterChecksTest {
 
             List.of("hot", endpoint.instances("hot").getFirst().id()).forEach(id -> endpoint.faults().deny(action, id));
 
-            assertThat(ClusterChecks.groups(hot, aws)).anyMatch(finding -> finding.text().contains(action));
+            assertThat(ClusterChecks.groups(hot, aws))
+                    .anyMatch(finding -> finding.text() != null && finding.text().contains(action));
         } finally {
             login.keySet().forEach(System::clearProperty);
         }

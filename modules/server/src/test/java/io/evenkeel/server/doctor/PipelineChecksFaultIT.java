@@ -96,17 +96,19 @@ final class PipelineChecksFaultIT {
     @Test
     void aWrongClockIsNamedWhileAProcessWritesTheTime() throws Exception {
         var later = Duration.ofMinutes(10);
-        assertThat(checks.pipeline(Instant.now().plus(later))).noneMatch(finding -> finding.text().contains("clock"));
+        assertThat(checks.pipeline(Instant.now().plus(later)))
+                .noneMatch(finding -> finding.text() != null && finding.text().contains("clock"));
         try (var ticks = new TickWriter(publisher, List.of(TOPICS.decisionInputs().carrying(Tick.class)), "run-1",
                 Optional::empty)) {
             ticks.start();
             publisher.send(TOPICS.decisionInputs(), "run-2", 0, new Tick("run-2", 1))
                     .toCompletableFuture()
                     .get(30, TimeUnit.SECONDS);
-            assertThat(checks.pipeline(Instant.now())).noneMatch(finding -> finding.text().contains("clock"));
+            assertThat(checks.pipeline(Instant.now()))
+                    .noneMatch(finding -> finding.text() != null && finding.text().contains("clock"));
             for (var wrong : List.of(Instant.now().plus(later), Instant.now().minus(later))) {
-                assertThat(checks.pipeline(wrong)).anyMatch(
-                        finding -> finding.text().startsWith("the clocks of this machine and of Kafka differ"));
+                assertThat(checks.pipeline(wrong)).anyMatch(finding -> finding.text() != null
+                        && finding.text().startsWith("the clocks of this machine and of Kafka differ"));
             }
         }
     }

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 class FilePolicyTest {
 
     private static PolicySet policy(boolean armed) {
-        return new PolicySet(HealthPolicy.defaults(""), new TreeMap<>(),
-                DecisionPolicy.defaults("", List.of()).withArmed(armed));
+        return new PolicySet(HealthPolicy.defaults(PolicySet.NO_REVISION), new TreeMap<>(),
+                DecisionPolicy.defaults(PolicySet.NO_REVISION, List.of()).withArmed(armed));
     }
 
     @Test
@@ -38,8 +38,8 @@ class FilePolicyTest {
     @Test
     void aNewFileNeverDropsAService() {
         var service = new DecisionPolicy.Service(new ServiceId("search"), new ClusterId("a"), new ClusterId("b"));
-        var protecting = new PolicySet(HealthPolicy.defaults(""), new TreeMap<>(),
-                DecisionPolicy.defaults("", List.of(service)));
+        var protecting = new PolicySet(HealthPolicy.defaults(PolicySet.NO_REVISION), new TreeMap<>(),
+                DecisionPolicy.defaults(PolicySet.NO_REVISION, List.of(service)));
 
         assertThat(FilePolicy.mayReplace(policy(false), protecting)).isFalse();
         assertThat(FilePolicy.mayReplace(protecting, policy(false))).isTrue();
@@ -61,6 +61,7 @@ class FilePolicyTest {
         var service =
                 new DecisionPolicy.Service(new ServiceId("search"), new ClusterId(primary), new ClusterId(standby),
                         catchUp, Placement.UNKNOWN, new MetricPolicy("us-west-2", MetricPolicy.PERIOD, fallback));
-        return new PolicySet(HealthPolicy.defaults(""), new TreeMap<>(), DecisionPolicy.defaults("", List.of(service)));
+        return new PolicySet(HealthPolicy.defaults(PolicySet.NO_REVISION), new TreeMap<>(),
+                DecisionPolicy.defaults(PolicySet.NO_REVISION, List.of(service)));
     }
 }

@@ -41,7 +41,7 @@ public final class KafkaBroker {
     private final int id;
     private final List<Integer> controllerPorts;
     private final Map<String, String> extraSettings;
-    private final String moreListeners;
+    private final List<String> moreListeners;
     private @Nullable ChildProcess child;
 
     /**
@@ -59,7 +59,7 @@ public final class KafkaBroker {
      * @param extraSettings broker settings that override the lab's
      */
     public KafkaBroker(LabProcesses processes, Map<String, String> extraSettings) {
-        this(processes, extraSettings, "", 1, List.of(FreePorts.find()));
+        this(processes, extraSettings, List.of(), 1, List.of(FreePorts.find()));
     }
 
     /**
@@ -69,10 +69,10 @@ public final class KafkaBroker {
      * @param controllerPorts of all brokers
      */
     KafkaBroker(LabProcesses processes, SecuredListener secured, int id, List<Integer> controllerPorts) {
-        this(processes, secured.brokerSettings(), secured.listener(id), id, controllerPorts);
+        this(processes, secured.brokerSettings(), List.of(secured.listener(id)), id, controllerPorts);
     }
 
-    private KafkaBroker(LabProcesses processes, Map<String, String> extraSettings, String moreListeners, int id,
+    private KafkaBroker(LabProcesses processes, Map<String, String> extraSettings, List<String> moreListeners, int id,
             List<Integer> controllerPorts) {
         this.folder = processes.folder().resolve("kafka").resolve(Integer.toString(id));
         this.processes = processes;
@@ -80,7 +80,7 @@ public final class KafkaBroker {
         this.id = id;
         this.controllerPorts = List.copyOf(controllerPorts);
         this.extraSettings = Map.copyOf(extraSettings);
-        this.moreListeners = moreListeners;
+        this.moreListeners = List.copyOf(moreListeners);
     }
 
     /** For a client's {@code bootstrap.servers}. */

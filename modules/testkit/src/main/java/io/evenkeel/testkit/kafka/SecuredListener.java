@@ -78,7 +78,7 @@ public final class SecuredListener {
      * @param broker its id, from 1
      */
     String listener(int broker) {
-        return "," + NAME + "://127.0.0.1:" + ports.get(broker - 1);
+        return NAME + "://127.0.0.1:" + ports.get(broker - 1);
     }
 
     /** Settings of the broker besides its lists of listeners. */

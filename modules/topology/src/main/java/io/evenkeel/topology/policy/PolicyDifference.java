@@ -41,7 +41,7 @@ public final class PolicyDifference {
 
     private static SortedMap<String, String> settings(PolicySet policies) {
         var settings = new TreeMap<String, String>();
-        var withoutRevision = policies.withRevision("");
+        var withoutRevision = policies.withRevision(PolicySet.NO_REVISION);
         collect("decision", tree(withoutRevision.decision()), settings);
         withoutRevision.clusters().forEach((cluster, health) -> collect("clusters." + cluster, tree(health), settings));
         return settings;

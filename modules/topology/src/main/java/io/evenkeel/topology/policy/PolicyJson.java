@@ -23,7 +23,6 @@ import org.apache.kafka.common.errors.SerializationException;
  */
 public final class PolicyJson {
 
-    private static final String NO_REVISION = "";
     /** Characters. Kafka takes records of 1 MiB by default. */
     private static final int PART = 250_000;
 
@@ -80,7 +79,7 @@ public final class PolicyJson {
     }
 
     private static String text(PolicySet policies) {
-        return new String(StateJson.write(Content.of(policies.withRevision(NO_REVISION))), UTF_8);
+        return new String(StateJson.write(Content.of(policies.withRevision(PolicySet.NO_REVISION))), UTF_8);
     }
 
     /** The first 12 hex digits of the SHA-256 of a text. */

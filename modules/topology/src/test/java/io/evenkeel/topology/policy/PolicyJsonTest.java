@@ -21,10 +21,10 @@ class PolicyJsonTest {
     private static PolicySet policies(Duration actAfter) {
         var service =
                 new DecisionPolicy.Service(new ServiceId("search"), new ClusterId("primary"), new ClusterId("standby"));
-        var decision = new DecisionPolicy("", false, actAfter, Duration.ZERO, Duration.ZERO, Duration.ofMinutes(5), 1,
-                FailoverPolicy.DEFAULT, List.of(service));
-        return PolicyJson.revised(new PolicySet(HealthPolicy.defaults(""),
-                new TreeMap<>(Map.of("primary", HealthPolicy.defaults(""))), decision));
+        var decision = new DecisionPolicy(PolicySet.NO_REVISION, false, actAfter, Duration.ZERO, Duration.ZERO,
+                Duration.ofMinutes(5), 1, FailoverPolicy.DEFAULT, List.of(service));
+        return PolicyJson.revised(new PolicySet(HealthPolicy.defaults(PolicySet.NO_REVISION),
+                new TreeMap<>(Map.of("primary", HealthPolicy.defaults(PolicySet.NO_REVISION))), decision));
     }
 
     @Test

@@ -32,13 +32,14 @@ final class LargePolicyFaultIT {
 
     /** Each cluster has other settings: the worst case. */
     private static PolicySet fleet(int clusters) {
-        var usual = HealthPolicy.defaults("");
+        var usual = HealthPolicy.defaults(PolicySet.NO_REVISION);
         var health = new TreeMap<String, HealthPolicy>();
         for (int i = 0; i < clusters; i++) {
-            health.put("tenant-%04d".formatted(i),
-                    new HealthPolicy("", usual.node(), new ClusterPolicy(3, 2, Duration.ofSeconds(60 + i))));
+            health.put("tenant-%04d".formatted(i), new HealthPolicy(PolicySet.NO_REVISION, usual.node(),
+                    new ClusterPolicy(3, 2, Duration.ofSeconds(60 + i))));
         }
-        return PolicyJson.revised(new PolicySet(usual, health, DecisionPolicy.defaults("", List.of())));
+        return PolicyJson
+                .revised(new PolicySet(usual, health, DecisionPolicy.defaults(PolicySet.NO_REVISION, List.of())));
     }
 
     @Test

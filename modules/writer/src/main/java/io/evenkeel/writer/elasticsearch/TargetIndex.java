@@ -69,17 +69,17 @@ public record TargetIndex(ClusterClient cluster, String name) {
     private List<String> histories(JsonNode stats, int shards) throws ObstacleException {
         var histories = new ArrayList<String>();
         for (int shard = 0; shard < shards; shard++) {
-            String history = stats.at("/shards/" + shard)
+            var history = stats.at("/shards/" + shard)
                     .valueStream()
                     .filter(TargetIndex::isActivePrimary)
                     .map(primary -> primary.at("/commit/user_data/history_uuid").asText())
                     .findFirst()
-                    .orElse("");
+                    .filter(uuid -> !uuid.isEmpty());
             if (history.isEmpty()) {
                 throw new ObstacleException(
                         UNAVAILABLE.because("shard " + shard + " of " + name + " has no active primary"));
             }
-            histories.add(history);
+            histories.add(history.get());
         }
         return histories;
     }

@@ -6,6 +6,7 @@ import static io.evenkeel.core.decision.event.GateAnswer.waitUntil;
 import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.operation.Operation;
@@ -45,7 +46,8 @@ final class BlastRadiusGates {
                 .map(freeze -> no(GateName.ZONE,
                         "zone impaired: " + freeze.numbers() + " in " + zone + " since " + freeze.since())
                         .endedBy(new Remedy.Resume(freeze.orderSubject())))
-                .orElseGet(() -> yes(GateName.ZONE, zone.isEmpty() ? "unknown" : zone + " is not impaired"));
+                .orElseGet(() -> yes(GateName.ZONE,
+                        zone.equals(NodeTarget.UNKNOWN_ZONE) ? "unknown" : zone + " is not impaired"));
     }
 
     static GateAnswer storm(GateContext.NodeAction context) {

@@ -6,6 +6,7 @@ import static io.evenkeel.core.decision.event.GateAnswer.yes;
 
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.Regions;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.health.event.Ballot;
 import io.evenkeel.core.health.event.ClusterState;
@@ -15,6 +16,7 @@ import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.policy.Consequence;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -89,11 +91,11 @@ final class EvidenceGates {
             return yes(GateName.WITNESS, "not needed without votes for FAILED");
         }
         String own = context.service().region(cluster.cluster());
-        if (Ballot.regions(cluster.votes()).size() == 1 && (own == null || seenFrom.contains(""))) {
+        if (Ballot.regions(cluster.votes()).size() == 1 && (own == null || seenFrom.contains(Regions.OUTSIDE_OF_AWS))) {
             return yes(GateName.WITNESS, "the zones and aws.region name no other Region");
         }
         String from =
-                seenFrom.stream().map(it -> it.isEmpty() ? "outside of AWS" : it).collect(Collectors.joining(" and "));
+                seenFrom.stream().sorted(Comparator.comparing(Regions::isRegion)).collect(Collectors.joining(" and "));
         if (seenFrom.size() > 1 || (own != null && seenFrom.contains(own))) {
             return yes(GateName.WITNESS, "seen from " + from);
         }

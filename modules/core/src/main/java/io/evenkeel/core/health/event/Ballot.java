@@ -80,7 +80,7 @@ public record Ballot(List<Vote> votes, int quorum, int zonesNeeded) {
         return count >= quorum && zones.size() >= zonesNeeded;
     }
 
-    /** The Regions that these votes come from. All zones that are not on AWS count as one, with an empty name. */
+    /** The Regions that these votes come from. {@link Regions#OUTSIDE_OF_AWS} counts as one. */
     public static SortedSet<String> regions(List<Vote> votes) {
         return votes.stream().map(vote -> Regions.ofZone(vote.zone())).collect(Collectors.toCollection(TreeSet::new));
     }
