@@ -34,7 +34,7 @@ public record NameLookup(@Nullable String resolver) {
         var server = server();
         server.setTimeout(TIMEOUT);
         var found = new TreeSet<String>();
-        String problem = "";
+        String problem = "no address";
         for (int type : new int[]{Type.A, Type.AAAA}) {
             var lookup = new Lookup(Name.fromString(nameOrAddress, Name.root), type);
             lookup.setResolver(server);

@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -226,8 +227,8 @@ final class ClusterPreflight implements AutoCloseable {
     private ParallelReads.Part<ClusterFacts> readFacts(String url, ClusterFacts scaling, Duration timeout) {
         var read = reader(List.of(), timeout).read(List.of(url), scaling).filter(facts -> !facts.ages().isEmpty());
         if (read.isEmpty()) {
-            return ParallelReads.Part
-                    .failed(url + " did not return the state of cluster '" + settings.clusterName() + "'");
+            return ParallelReads.Part.failed(url + " did not return the state of cluster '"
+                    + Objects.requireNonNullElse(settings.clusterName(), settings.cluster().value()) + "'");
         }
         var missing = EnumSet.allOf(FactGroup.class);
         missing.removeAll(read.get().ages().keySet());

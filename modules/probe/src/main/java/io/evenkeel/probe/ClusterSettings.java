@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Settings for one cluster.
  *
- * @param clusterName the {@code cluster.name} that nodes must have; empty accepts any
+ * @param clusterName the {@code cluster.name} that nodes must have; null accepts any
  * @param discovery where to find its nodes
  * @param canaryIndex index or alias that the canary query searches
  * @param pace of its probes
@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param services those whose primary it is
  * @param endpoint URL of the load balancer that its clients use; null if there is none
  */
-public record ClusterSettings(ClusterId cluster, String clusterName, DiscoverySettings discovery, String canaryIndex,
-        ProbePace pace, List<Vantage> vantages, Credentials credentials, List<Service> services,
+public record ClusterSettings(ClusterId cluster, @Nullable String clusterName, DiscoverySettings discovery,
+        String canaryIndex, ProbePace pace, List<Vantage> vantages, Credentials credentials, List<Service> services,
         @Nullable String endpoint) {
 
     public ClusterSettings {
@@ -35,8 +35,8 @@ public record ClusterSettings(ClusterId cluster, String clusterName, DiscoverySe
     }
 
     /** Without a service and an endpoint. */
-    public ClusterSettings(ClusterId cluster, String clusterName, DiscoverySettings discovery, String canaryIndex,
-            ProbePace pace, List<Vantage> vantages, Credentials credentials) {
+    public ClusterSettings(ClusterId cluster, @Nullable String clusterName, DiscoverySettings discovery,
+            String canaryIndex, ProbePace pace, List<Vantage> vantages, Credentials credentials) {
         this(cluster, clusterName, discovery, canaryIndex, pace, vantages, credentials, List.of(), null);
     }
 }

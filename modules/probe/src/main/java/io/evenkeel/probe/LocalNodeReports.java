@@ -53,7 +53,7 @@ final class LocalNodeReports implements AutoCloseable {
 
     private Optional<NodeTarget> target(Identity identity) {
         if (identity instanceof Identity.Node(var clusterName, var id, var nodeName)) {
-            boolean sameCluster = cluster.clusterName().isEmpty() || cluster.clusterName().equals(clusterName);
+            boolean sameCluster = cluster.clusterName() == null || clusterName.equals(cluster.clusterName());
             String name = book.known(cluster.cluster()).nodeName(id, nodeName);
             var target = book.nodes(cluster.cluster())
                     .stream()

@@ -130,7 +130,7 @@ public final class ProbeAgent implements AutoCloseable {
     private void reportLocalNode() {
         var local = settings.healthEndpoint();
         for (var cluster : settings.clusters()) {
-            if (local != null && (settings.clusters().size() == 1 || !cluster.clusterName().isEmpty())) {
+            if (local != null && (settings.clusters().size() == 1 || cluster.clusterName() != null)) {
                 var reports = new LocalNodeReports(cluster, local, targets.book(), reporter);
                 localNodes.add(reports);
                 extraSchedule.put("local node of " + cluster.cluster(), cluster.pace().interval(), reports::report);

@@ -54,6 +54,6 @@ final class ReferenceProbes implements AutoCloseable {
                 .addKeyValue("reference", address)
                 .addKeyValue("reachable", reachable)
                 .log();
-        doubt.record(address.toString(), SelfDoubt.REFERENCES, !reachable, pace.interval(), System.nanoTime());
+        doubt.record(address.toString(), null, !reachable, pace.interval(), System.nanoTime());
     }
 }

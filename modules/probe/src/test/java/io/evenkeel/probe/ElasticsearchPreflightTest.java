@@ -7,6 +7,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.ClusterFacts.Allocation;
 import io.evenkeel.core.facts.ClusterFacts.LastCopies;
 import io.evenkeel.core.facts.FactGroup;
@@ -26,10 +27,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -105,8 +106,8 @@ class ElasticsearchPreflightTest {
     @Test
     void aShardsLastNodeWithoutAKnownNameIsUnknown() throws Exception {
         target("d2", other.url());
-        assertThat(look(clusters(ElasticsearchPreflightTest::atRest, List.of())).facts().copies().lastOn())
-                .isEqualTo(Map.of("", new LastCopies(1, List.of("one[0]"))));
+        assertThat(look(clusters(ElasticsearchPreflightTest::atRest, List.of())).facts().copies()).isEqualTo(
+                new ClusterFacts.Copies(new TreeMap<>(), new LastCopies(1, List.of("one[0]")), new TreeSet<>()));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.evenkeel.writer;
 
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -13,7 +14,7 @@ import javax.net.ssl.SSLContext;
  * @param authorization value of the header {@code Authorization}; empty for none
  * @param tls returns the same object until the certificates change
  */
-public record ClusterAccess(List<URI> urls, Supplier<String> authorization, Supplier<SSLContext> tls) {
+public record ClusterAccess(List<URI> urls, Supplier<Optional<String>> authorization, Supplier<SSLContext> tls) {
 
     public ClusterAccess {
         urls = urls.stream().map(url -> URI.create(url.toString().replaceFirst("/+$", ""))).toList();

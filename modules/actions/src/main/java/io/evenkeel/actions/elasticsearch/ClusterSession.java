@@ -125,8 +125,8 @@ final class ClusterSession implements AutoCloseable {
         var request = HttpRequest.newBuilder(URI.create(urls.getFirst().toString().replaceFirst("/+$", "") + path))
                 .header("Content-Type", "application/json");
         try {
-            String authorization = access.authorization().get();
-            return authorization.isEmpty() ? request : request.header("Authorization", authorization);
+            access.authorization().get().ifPresent(login -> request.header("Authorization", login));
+            return request;
         } catch (IllegalStateException unreadable) {
             throw new CallFailedException(new CallResult.Denied(
                     "the admin login of " + cluster() + " can't be read: " + unreadable.getMessage()));

@@ -89,8 +89,9 @@ final class ClusterTasksFaultIT {
     /** One of the two addresses of each cluster is dead. */
     private Effect effect(Kind kind, String id, Duration timeout) {
         var urls = List.of(URI.create("http://127.0.0.1:1"), node.url());
-        var clusters =
-                Stream.of(REAL, TWIN).map(cluster -> new AdminAccess(cluster, urls, () -> "", () -> tls)).toList();
+        var clusters = Stream.of(REAL, TWIN)
+                .map(cluster -> new AdminAccess(cluster, urls, Optional::empty, () -> tls))
+                .toList();
         var service = new DecisionPolicy.Service(SERVICE, REAL, TWIN,
                 new CatchUp(List.of("orders-*"), "at", CatchUp.MAX_LAG));
         Command change = switch (kind) {

@@ -12,21 +12,23 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Facts about a cluster, as one agent read them. A group that is missing from {@code ages} could not be read, and its
  * component is empty.
  *
- * @param agent id of the agent
+ * @param agent id of the agent; null if no agent has read any of them
  * @param ages by group, time from the read until the record was sent, by the agent's monotonic clock
  * @param shutdowns nodes with a shutdown record, by name
  * @param disks data nodes, by name
  * @param scalingGroups Auto Scaling groups of the cluster's nodes, by name
  * @param problems by group, what could not be read and why, such as a right that is missing
  */
-public record ClusterFacts(ClusterId cluster, String agent, SortedMap<FactGroup, Duration> ages, Membership membership,
-        Copies copies, Allocation allocation, SortedMap<String, Shutdown> shutdowns, SortedMap<String, NodeDisk> disks,
-        SortedMap<String, ScalingGroup> scalingGroups, SortedMap<FactGroup, String> problems) {
+public record ClusterFacts(ClusterId cluster, @Nullable String agent, SortedMap<FactGroup, Duration> ages,
+        Membership membership, Copies copies, Allocation allocation, SortedMap<String, Shutdown> shutdowns,
+        SortedMap<String, NodeDisk> disks, SortedMap<String, ScalingGroup> scalingGroups,
+        SortedMap<FactGroup, String> problems) {
 
     /**
      * Membership as the elected master sees it.
@@ -61,19 +63,20 @@ public record ClusterFacts(ClusterId cluster, String agent, SortedMap<FactGroup,
      * Shards that would be lost together with one machine. Several copies on one machine count as one, and copies on an
      * instance that is leaving do not count.
      *
-     * @param lastOn by name of a node on the machine that has, or last had, the only started copies; the name is empty
-     *     when the node is unknown
+     * @param lastOn by name of a node on the machine that has, or last had, the only started copies
+     * @param onUnknownNode shards whose last copy may have been on any node; null if there are none
      * @param leaving the instances whose copies were not counted
      */
-    public record Copies(SortedMap<String, LastCopies> lastOn, SortedSet<String> leaving) {
+    public record Copies(SortedMap<String, LastCopies> lastOn, @Nullable LastCopies onUnknownNode,
+            SortedSet<String> leaving) {
         public Copies {
             lastOn = Collections.unmodifiableSortedMap(new TreeMap<>(lastOn));
             leaving = Collections.unmodifiableSortedSet(new TreeSet<>(leaving));
         }
 
-        /** While no instance is leaving. */
+        /** While every holder is known, and no instance is leaving. */
         public Copies(SortedMap<String, LastCopies> lastOn) {
-            this(lastOn, new TreeSet<>());
+            this(lastOn, null, new TreeSet<>());
         }
     }
 
@@ -117,8 +120,8 @@ public record ClusterFacts(ClusterId cluster, String agent, SortedMap<FactGroup,
     }
 
     /** Without problems. */
-    public ClusterFacts(ClusterId cluster, String agent, SortedMap<FactGroup, Duration> ages, Membership membership,
-            Copies copies, Allocation allocation, SortedMap<String, Shutdown> shutdowns,
+    public ClusterFacts(ClusterId cluster, @Nullable String agent, SortedMap<FactGroup, Duration> ages,
+            Membership membership, Copies copies, Allocation allocation, SortedMap<String, Shutdown> shutdowns,
             SortedMap<String, NodeDisk> disks, SortedMap<String, ScalingGroup> scalingGroups) {
         this(cluster, agent, ages, membership, copies, allocation, shutdowns, disks, scalingGroups, new TreeMap<>());
     }
@@ -168,7 +171,7 @@ public record ClusterFacts(ClusterId cluster, String agent, SortedMap<FactGroup,
 
     /** Facts without any group. */
     public static ClusterFacts none(ClusterId cluster) {
-        return new ClusterFacts(cluster, "", new TreeMap<>(), new Membership(new TreeSet<>(), new TreeSet<>()),
+        return new ClusterFacts(cluster, null, new TreeMap<>(), new Membership(new TreeSet<>(), new TreeSet<>()),
                 new Copies(new TreeMap<>()), new Allocation(0, 0, 0, 0), new TreeMap<>(), new TreeMap<>(),
                 new TreeMap<>());
     }

@@ -120,7 +120,7 @@ class CapacityGatesTest {
     @ValueSource(strings = {"Standby", "Warmed:Stopped", "Terminating:Wait"})
     void aNodeThatLeavesIsNeitherMissingNorReliedOn(String state) {
         group = group.with("i-d3", ScalingInstance.inService("z1").in(state), 2);
-        copies = new Copies(new TreeMap<>(), new TreeSet<>(List.of("i-d3")));
+        copies = new Copies(new TreeMap<>(), null, new TreeSet<>(List.of("i-d3")));
         seen(world).node("d3", state.equals("Terminating:Wait") ? NodeState.DRAINING : NodeState.DOWN);
         assertThat(dead("d1").verdict()).isEqualTo(Verdict.ACT);
     }
@@ -129,7 +129,7 @@ class CapacityGatesTest {
     void theLastNodeThatStaysIsNotEnded() {
         group = group.with("i-d3", ScalingInstance.inService("z1").in("Terminating:Wait"), 2)
                 .with("i-d2", ScalingInstance.inService("z1").in("Terminating:Wait"), 1);
-        copies = new Copies(new TreeMap<>(), new TreeSet<>(List.of("i-d2", "i-d3")));
+        copies = new Copies(new TreeMap<>(), null, new TreeSet<>(List.of("i-d2", "i-d3")));
         assertThat(dead("d1").decidedBy()).contains(GateName.OTHER_DATA_NODES);
     }
 
@@ -137,7 +137,7 @@ class CapacityGatesTest {
     void copiesOnAnInstanceThatLeavesDoNotCount() {
         group = group.with("i-d3", ScalingInstance.inService("z1").in("Terminating:Wait"), 2);
         assertThat(dead("d1").reason()).contains("Instances that are leaving: i-d3");
-        copies = new Copies(new TreeMap<>(Map.of("d1", new LastCopies(1, List.of("a[0]")))),
+        copies = new Copies(new TreeMap<>(Map.of("d1", new LastCopies(1, List.of("a[0]")))), null,
                 new TreeSet<>(List.of("i-d3")));
         assertThat(after(Duration.ZERO).reason()).contains("the node holds the last copy of 1 shards, such as a[0]",
                 "not counting copies on i-d3");

@@ -119,7 +119,7 @@ class FactGatesTest {
                         f -> with(f,
                                 new Copies(new TreeMap<>(Map.of("d1", new LastCopies(2, List.of("a[0]", "b[1]"))))))),
                 new Bad("last-copy",
-                        f -> with(f, new Copies(new TreeMap<>(Map.of("", new LastCopies(1, List.of("a[0]"))))))),
+                        f -> with(f, new Copies(new TreeMap<>(), new LastCopies(1, List.of("a[0]")), new TreeSet<>()))),
                 new Bad("allocation",
                         f -> new ClusterFacts(PRIMARY, "a", f.ages(), f.membership(), f.copies(),
                                 new Allocation(0, 0, 4, 4), f.shutdowns(), f.disks(), f.scalingGroups())),

@@ -62,10 +62,7 @@ record DrillIndex(ElasticsearchClient client, ServiceAccess access, String name,
 
     private JsonNode send(String method, String path, byte @Nullable [] body) throws IOException {
         var headers = new HashMap<>(Map.of("Content-Type", JSON, "Accept", JSON));
-        String authorization = access.authorization().get();
-        if (!authorization.isEmpty()) {
-            headers.put("Authorization", authorization);
-        }
+        access.authorization().get().ifPresent(login -> headers.put("Authorization", login));
         var request = new TransportHttpClient.Request(method, "/" + name + path, Map.of(), headers,
                 body == null ? null : List.of(ByteBuffer.wrap(body)));
         var transport = (ElasticsearchTransportBase) client._transport();

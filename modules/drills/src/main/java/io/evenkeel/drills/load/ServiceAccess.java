@@ -2,6 +2,7 @@ package io.evenkeel.drills.load;
 
 import io.evenkeel.client.KafkaService;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -15,5 +16,5 @@ import org.jspecify.annotations.Nullable;
  * @param authorization value of that header, which both clusters must accept; empty for none
  * @param timeField the field for the time of a write
  */
-public record ServiceAccess(Map<String, String> hosts, @Nullable String resolver, Supplier<String> authorization,
-        SSLContext tls, KafkaService kafka, String timeField) {}
+public record ServiceAccess(Map<String, String> hosts, @Nullable String resolver,
+        Supplier<Optional<String>> authorization, SSLContext tls, KafkaService kafka, String timeField) {}

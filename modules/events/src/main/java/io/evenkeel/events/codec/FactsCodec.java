@@ -31,6 +31,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Facts of clusters. A group that an agent could not read is null. */
 final class FactsCodec {
@@ -47,10 +48,8 @@ final class FactsCodec {
                 case MEMBERSHIP -> avro.setMembership(new MembershipFacts(micros,
                         List.copyOf(facts.membership().members()), List.copyOf(facts.membership().voters()),
                         listed(facts.membership().machines(), MemberMachine::new)));
-                case COPIES -> avro.setCopies(new CopyFacts(micros,
-                        listed(facts.copies().lastOn(),
-                                (node, last) -> new LastCopies(node, last.shards(), last.examples())),
-                        List.copyOf(facts.copies().leaving())));
+                case COPIES -> avro.setCopies(
+                        new CopyFacts(micros, encode(facts.copies()), List.copyOf(facts.copies().leaving())));
                 case ALLOCATION -> {
                     var shards = facts.allocation();
                     avro.setAllocation(new AllocationFacts(micros, shards.relocating(), shards.initializing(),
@@ -101,6 +100,28 @@ final class FactsCodec {
         return known;
     }
 
+    private static List<LastCopies> encode(Copies copies) {
+        return Stream.concat(
+                Stream.ofNullable(copies.onUnknownNode())
+                        .map(last -> new LastCopies(null, last.shards(), last.examples())),
+                listed(copies.lastOn(), (node, last) -> new LastCopies(node, last.shards(), last.examples())).stream())
+                .toList();
+    }
+
+    private static Copies decode(CopyFacts avro) {
+        var lastOn = new TreeMap<String, ClusterFacts.LastCopies>();
+        ClusterFacts.LastCopies onUnknownNode = null;
+        for (var entry : avro.getLastCopies()) {
+            var last = new ClusterFacts.LastCopies(entry.getShards(), entry.getExamples());
+            if (entry.getNode() == null) {
+                onUnknownNode = last;
+            } else {
+                lastOn.put(entry.getNode(), last);
+            }
+        }
+        return new Copies(lastOn, onUnknownNode, new TreeSet<>(avro.getLeaving()));
+    }
+
     private static <V, A> List<A> listed(SortedMap<String, V> map, BiFunction<String, V, A> encode) {
         return map.entrySet().stream().map(entry -> encode.apply(entry.getKey(), entry.getValue())).toList();
     }
@@ -122,10 +143,7 @@ final class FactsCodec {
         }
         if (avro.getCopies() != null) {
             ages.put(FactGroup.COPIES, AvroValues.duration(avro.getCopies().getAgeAtSendMicros()));
-            copies = new Copies(
-                    mapped(avro.getCopies().getLastCopies(), LastCopies::getNode,
-                            last -> new ClusterFacts.LastCopies(last.getShards(), last.getExamples())),
-                    new TreeSet<>(avro.getCopies().getLeaving()));
+            copies = decode(avro.getCopies());
         }
         if (avro.getAllocation() != null) {
             ages.put(FactGroup.ALLOCATION, AvroValues.duration(avro.getAllocation().getAgeAtSendMicros()));

@@ -19,6 +19,7 @@ import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.io.IOException;
+import java.util.Optional;
 
 /** JSON for {@code --output json} and for the API. Times and durations are in ISO 8601. */
 public final class Json {
@@ -66,5 +67,10 @@ public final class Json {
     /** UTF-8, on one line. */
     public static byte[] bytes(Object value) throws JsonProcessingException {
         return MAPPER.writeValueAsBytes(value);
+    }
+
+    /** Empty if the value is missing, null or an empty text. */
+    public static Optional<String> text(JsonNode value) {
+        return Optional.of(value.asText("")).filter(text -> !text.isEmpty());
     }
 }

@@ -144,7 +144,7 @@ public final class SampleEvents {
                         new TreeMap<>(Map.of("data-1", "i-0abc"))),
                 new ClusterFacts.Copies(
                         new TreeMap<>(Map.of("data-1", new ClusterFacts.LastCopies(2, List.of("a[0]", "b[1]")))),
-                        new TreeSet<>(List.of("i-0def"))),
+                        new ClusterFacts.LastCopies(1, List.of("c[0]")), new TreeSet<>(List.of("i-0def"))),
                 new ClusterFacts.Allocation(1, 2, 4, 3),
                 new TreeMap<>(Map.of("data-2", new ClusterFacts.Shutdown("RESTART", "upgrade"))),
                 new TreeMap<>(Map.of("data-1", new ClusterFacts.NodeDisk(11, 12))),

@@ -215,10 +215,10 @@ public final class ClusterProbe implements AutoCloseable {
                 .filter(node -> node.origin() == Origin.UNKNOWN && configured.contains(node.url()))
                 .findFirst();
         if (unknown.isPresent()) {
-            return unjudged(nodes,
-                    unknown.get().url() + " leads to an unknown cluster now" + known.id()
-                            .map(id -> ". If it is the right one: " + CommandLine.of(new Remedy.AcceptCluster(id)))
-                            .orElse(""));
+            String problem = unknown.get().url() + " leads to an unknown cluster now";
+            return unjudged(nodes, known.id()
+                    .map(id -> problem + ". If it is the right one: " + CommandLine.of(new Remedy.AcceptCluster(id)))
+                    .orElse(problem));
         }
         var own = nodes.stream()
                 .filter(node -> node.origin() == Origin.OWN)
@@ -305,8 +305,10 @@ public final class ClusterProbe implements AutoCloseable {
     private static String detail(List<NodeAnswers> nodes, Proof canary) {
         var problems = new TreeMap<String, List<String>>();
         for (var node : nodes) {
-            if (!node.problem().isEmpty() && (canary != Proof.SERVED || node.canaryProof() == Proof.SERVED)) {
-                problems.computeIfAbsent(node.problem(), _ -> new ArrayList<>()).add(node.url());
+            if (canary != Proof.SERVED || node.canaryProof() == Proof.SERVED) {
+                node.problem()
+                        .ifPresent(
+                                problem -> problems.computeIfAbsent(problem, _ -> new ArrayList<>()).add(node.url()));
             }
         }
         var lines = problems.entrySet()

@@ -45,7 +45,7 @@ record NodeAnswers(String url, ProbeResponse canary, ProbeResponse health, Probe
     }
 
     Origin origin() {
-        return known.origin(stateBody().path("cluster_uuid").asText(""));
+        return known.origin(Elasticsearch.clusterUuid(stateBody()));
     }
 
     Proof canaryProof() {
@@ -76,7 +76,7 @@ record NodeAnswers(String url, ProbeResponse canary, ProbeResponse health, Probe
         if (origin() != Origin.OWN) {
             return Optional.of(url + " leads to another cluster");
         }
-        return canaryProof() == Proof.SERVED ? Optional.empty() : Optional.of(url + " fails: " + problem());
+        return canaryProof() == Proof.SERVED ? Optional.empty() : Optional.of(url + " fails: " + searchProblem());
     }
 
     /** Whether no index has a single shard left, so that not only the canary fails. */
@@ -112,16 +112,19 @@ record NodeAnswers(String url, ProbeResponse canary, ProbeResponse health, Probe
     }
 
     /** Why the search failed, or why the status of the cluster is not known; empty if neither is so. */
-    String problem() {
+    Optional<String> problem() {
         if (canaryProof() != Proof.SERVED) {
-            return canary instanceof ProbeResponse.Response(int status, _) && status == 200
-                    ? "incomplete search result"
-                    : Elasticsearch.problem(canary);
+            return Optional.of(searchProblem());
         }
         return Stream.of(health, state)
                 .filter(response -> Elasticsearch.proof(response) == Proof.ALIVE)
                 .findFirst()
-                .map(response -> "status not reported: " + Elasticsearch.problem(response))
-                .orElse("");
+                .map(response -> "status not reported: " + Elasticsearch.problem(response));
+    }
+
+    private String searchProblem() {
+        return canary instanceof ProbeResponse.Response(int status, _) && status == 200
+                ? "incomplete search result"
+                : Elasticsearch.problem(canary);
     }
 }

@@ -69,7 +69,7 @@ public record DataProbe(ServiceId service, CatchUp catchUp, List<Cluster> cluste
         var response = cluster.http().get(Elasticsearch.uri(url, Elasticsearch.STATE), NODE_TIMEOUT);
         var state = Json.tree(response instanceof ProbeResponse.Response(_, String body) ? body : "");
         return Elasticsearch.hasMaster(state)
-                && cluster.known().origin(state.path("cluster_uuid").asText()) == ClusterIdentity.Origin.OWN;
+                && cluster.known().origin(Elasticsearch.clusterUuid(state)) == ClusterIdentity.Origin.OWN;
     }
 
     private Side readSide(ClusterId cluster, IndexReader reader, Optional<IndexReader> other, Instant now)

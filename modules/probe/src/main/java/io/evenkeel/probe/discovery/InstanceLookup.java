@@ -32,8 +32,8 @@ record InstanceLookup(DiscoverySettings settings, AutoScalingGroups groups, List
         }
         var ids = idsByAddress();
         return members.stream().map(member -> {
-            String address = member.attribute(SeenNode.IP);
-            var found = ids.getOrDefault(address, List.of());
+            var address = member.attribute(SeenNode.IP);
+            var found = address.map(ids::get).orElse(List.of());
             return !hasId(member) && found.size() == 1 && unclaimed.contains(found.getFirst())
                     && members.stream().filter(other -> other.attribute(SeenNode.IP).equals(address)).count() == 1
                             ? member.withAttribute(settings.instanceAttribute(), found.getFirst())
@@ -42,12 +42,11 @@ record InstanceLookup(DiscoverySettings settings, AutoScalingGroups groups, List
     }
 
     private String claimedBy(SeenNode member) {
-        String stated = member.attribute(settings.instanceAttribute());
-        return stated.isEmpty() ? member.name() : stated;
+        return member.attribute(settings.instanceAttribute()).orElse(member.name());
     }
 
     private boolean hasId(SeenNode member) {
-        return !member.attribute(settings.instanceAttribute()).isEmpty()
+        return member.attribute(settings.instanceAttribute()).isPresent()
                 || listed.stream().anyMatch(instance -> instance.instanceId().equals(member.name()));
     }
 

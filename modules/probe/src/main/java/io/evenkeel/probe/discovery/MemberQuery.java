@@ -33,14 +33,14 @@ final class MemberQuery {
 
     private final ProbeHttp http;
     private final ClusterId cluster;
-    private final String clusterName;
+    private final @Nullable String clusterName;
     private final ClusterIdentity known;
 
-    /** The members of the cluster with this {@code cluster_uuid}. */
-    record Listing(String clusterUuid, List<SeenNode> members) {}
+    /** The members of the cluster with this {@code cluster_uuid}, which is null if the response has none. */
+    record Listing(@Nullable String clusterUuid, List<SeenNode> members) {}
 
-    /** @param clusterName the expected {@code cluster.name}; empty accepts any */
-    MemberQuery(ProbeHttp http, ClusterId cluster, String clusterName, ClusterIdentity known) {
+    /** @param clusterName the expected {@code cluster.name}; null accepts any */
+    MemberQuery(ProbeHttp http, ClusterId cluster, @Nullable String clusterName, ClusterIdentity known) {
         this.http = http;
         this.cluster = cluster;
         this.clusterName = clusterName;
@@ -58,9 +58,9 @@ final class MemberQuery {
                 return Optional.empty();
             }
             var state = Json.tree(body);
-            String uuid = state.path("cluster_uuid").asText("");
+            String uuid = Elasticsearch.clusterUuid(state);
             boolean foreign = known.origin(uuid) != Origin.OWN
-                    || (!clusterName.isEmpty() && !state.path("cluster_name").asText().equals(clusterName));
+                    || (clusterName != null && !state.path("cluster_name").asText().equals(clusterName));
             if (foreign || !Elasticsearch.hasMaster(state)) {
                 return Optional.empty();
             }
@@ -117,13 +117,13 @@ final class MemberQuery {
                 .forEach(attribute -> attributes.put(attribute.getKey(), attribute.getValue().asText()));
         String transport = node.path("transport_address").asText("");
         attributes.put(SeenNode.IP, transport.substring(0, Math.max(0, transport.lastIndexOf(':'))));
-        String address = report == null ? "" : report.path("http").path("publish_address").asText("");
+        String address = report == null ? null : Json.text(report.path("http").path("publish_address")).orElse(null);
         String whyMissing =
                 report == null ? "the node did not report its HTTP address" : "the node publishes no HTTP address";
-        String problem = address.isEmpty() ? whyMissing : null;
+        String problem = address == null ? whyMissing : null;
         // The cluster state of OpenSearch 3.6 and Elasticsearch 7 has no roles.
         return new SeenNode(new Member(id, node.path("name").asText(), problem), node.path("ephemeral_id").asText(),
-                address.isEmpty() ? null : scheme + "://" + hostAndPort(address), roles(report).or(() -> roles(node)),
+                address == null ? null : scheme + "://" + hostAndPort(address), roles(report).or(() -> roles(node)),
                 attributes);
     }
 

@@ -11,6 +11,7 @@ import io.evenkeel.probe.http.ProbeResponse;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -73,16 +74,19 @@ final class SeedOrigins {
 
     private List<Seed> seeds() throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            return threads.invokeAll(urls.stream().map(url -> (Callable<Seed>) () -> seed(url)).toList())
+            return threads.invokeAll(urls.stream().map(url -> (Callable<Optional<Seed>>) () -> seed(url)).toList())
                     .stream()
                     .map(Future::resultNow)
-                    .filter(seed -> !seed.uuid().isEmpty())
+                    .flatMap(Optional::stream)
                     .toList();
         }
     }
 
-    private Seed seed(String url) {
-        return new Seed(url, http.get(Elasticsearch.uri(url, PATH), timeout) instanceof ProbeResponse.Response answer
-                && answer.status() == 200 ? Json.tree(answer.body()).path("cluster_uuid").asText("") : "");
+    private Optional<Seed> seed(String url) {
+        return http.get(Elasticsearch.uri(url, PATH), timeout) instanceof ProbeResponse.Response answer
+                && answer.status() == 200
+                        ? Optional.ofNullable(Elasticsearch.clusterUuid(Json.tree(answer.body())))
+                                .map(uuid -> new Seed(url, uuid))
+                        : Optional.empty();
     }
 }

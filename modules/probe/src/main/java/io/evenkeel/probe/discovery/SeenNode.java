@@ -34,8 +34,9 @@ record SeenNode(Member member, String ephemeralId, @Nullable String url, Optiona
         return member.name();
     }
 
-    String attribute(String key) {
-        return attributes.getOrDefault(key, "");
+    /** Empty also if the attribute is set to an empty text, as templates write it. */
+    Optional<String> attribute(String key) {
+        return Optional.ofNullable(attributes.get(key)).filter(value -> !value.isEmpty());
     }
 
     SeenNode withAttribute(String key, String value) {

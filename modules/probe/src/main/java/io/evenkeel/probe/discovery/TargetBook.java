@@ -96,9 +96,9 @@ public final class TargetBook {
             }
 
             @Override
-            public Origin origin(String uuid) {
+            public Origin origin(@Nullable String uuid) {
                 String own = accepted(cluster.value());
-                if (own == null || uuid.isEmpty() || uuid.equals(own) || uuid.equals(NO_CLUSTER)) {
+                if (own == null || uuid == null || uuid.equals(own) || uuid.equals(NO_CLUSTER)) {
                     return Origin.OWN;
                 }
                 return clusters.keySet().stream().anyMatch(other -> uuid.equals(accepted(other)))

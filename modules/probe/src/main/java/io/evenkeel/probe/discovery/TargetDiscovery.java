@@ -39,12 +39,12 @@ public final class TargetDiscovery {
     /**
      * The cluster to discover.
      *
-     * @param clusterName the expected {@code cluster.name}; empty accepts any
+     * @param clusterName the expected {@code cluster.name}; null accepts any
      * @param vantages those that should probe it
      * @param timeout of each request
      */
-    public record Subject(ClusterId cluster, String clusterName, List<Vantage> vantages, DiscoverySettings settings,
-            Duration timeout) {
+    public record Subject(ClusterId cluster, @Nullable String clusterName, List<Vantage> vantages,
+            DiscoverySettings settings, Duration timeout) {
         public Subject {
             vantages = List.copyOf(vantages);
         }

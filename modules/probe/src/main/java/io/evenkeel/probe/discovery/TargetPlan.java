@@ -98,7 +98,7 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
     private boolean isReplaced(NodeTarget target, SeenNode member, boolean instancesListed,
             Map<String, GroupInstance> instances) {
         if (target.phase() != Phase.EXPECTED || target.autoScalingGroup() == null
-                || member.attribute(settings.instanceAttribute()).equals(target.incarnation())
+                || member.attribute(settings.instanceAttribute()).filter(target.incarnation()::equals).isPresent()
                 || member.name().equals(target.incarnation())) {
             return true;
         }
@@ -167,9 +167,10 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
 
         private @Nullable GroupInstance instance(NodeId node, @Nullable NodeTarget before) {
             var member = seen.get(node);
-            var stated = member == null ? "" : member.attribute(plan.settings().instanceAttribute());
-            var last = member == null && before != null ? before.incarnation() : "";
+            var stated = member == null ? null : member.attribute(plan.settings().instanceAttribute()).orElse(null);
+            var last = member == null && before != null ? before.incarnation() : null;
             return Stream.of(stated, node.name(), last)
+                    .filter(Objects::nonNull)
                     .map(instances::get)
                     .filter(found -> found != null)
                     .findFirst()
@@ -206,7 +207,7 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
             var fixed = configured.get(node);
             var member = seen.get(node);
             return firstOf(fixed == null ? null : fixed.zone(),
-                    member == null ? null : member.attribute(plan.settings().zoneAttribute()),
+                    member == null ? null : member.attribute(plan.settings().zoneAttribute()).orElse(null),
                     instance == null ? null : instance.availabilityZone(), before == null ? null : before.zone())
                     .orElse("");
         }
@@ -230,9 +231,9 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
             if (member == null) {
                 return before == null ? UNSEEN : before.incarnation();
             }
-            String stated = member.attribute(plan.settings().instanceAttribute());
-            if (!stated.isEmpty()) {
-                return stated;
+            var stated = member.attribute(plan.settings().instanceAttribute());
+            if (stated.isPresent()) {
+                return stated.get();
             }
             if (before != null && before.autoScalingGroup() != null) {
                 // It belongs to a group that can't be listed now, or has just left it.

@@ -16,15 +16,12 @@ public final class SelfDoubt {
     /** A single target may really be dead. */
     public static final int AT_LEAST = 2;
 
-    /** Group of the references. No cluster can have this name. */
-    public static final String REFERENCES = "";
-
     /** A target without a result for this many intervals is no longer probed. */
     private static final int INTERVALS = 3;
 
     private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private record Newest(String group, boolean failing, long validUntil) {}
+    private record Newest(@Nullable String cluster, boolean failing, long validUntil) {}
 
     private record Count(int targets, int failing) {
         Count plus(Newest newest, int sign) {
@@ -35,7 +32,7 @@ public final class SelfDoubt {
     private static final Count NONE = new Count(0, 0);
 
     private final Map<String, Newest> targets = new HashMap<>();
-    private final Map<String, Count> groups = new HashMap<>();
+    private final Map<String, Count> clusters = new HashMap<>();
     private Count all = NONE;
     private long sweptAt;
 
@@ -46,12 +43,13 @@ public final class SelfDoubt {
     /**
      * Records a probe.
      *
-     * @param group the cluster's id, or {@link #REFERENCES}
+     * @param cluster the id of the target's cluster; null for a reference
      * @param failing whether the target did not respond
      * @param interval until its next probe
      */
-    public synchronized void record(String target, String group, boolean failing, Duration interval, long now) {
-        var newest = new Newest(group, failing, now + INTERVALS * interval.toNanos());
+    public synchronized void record(String target, @Nullable String cluster, boolean failing, Duration interval,
+            long now) {
+        var newest = new Newest(cluster, failing, now + INTERVALS * interval.toNanos());
         var before = targets.put(target, newest);
         if (before != null) {
             count(before, -1);
@@ -62,14 +60,17 @@ public final class SelfDoubt {
 
     /** Why failures of this cluster's targets are unreliable now; null when they are not. */
     public synchronized @Nullable String reason(String cluster) {
-        int unrelated = all.targets() - groups.getOrDefault(cluster, NONE).targets();
+        int unrelated = all.targets() - clusters.getOrDefault(cluster, NONE).targets();
         return all.failing() == all.targets() && unrelated >= AT_LEAST
                 ? unrelated + " of " + unrelated + " targets of other clusters fail"
                 : null;
     }
 
     private void count(Newest newest, int sign) {
-        groups.put(newest.group(), groups.getOrDefault(newest.group(), NONE).plus(newest, sign));
+        String cluster = newest.cluster();
+        if (cluster != null) {
+            clusters.put(cluster, clusters.getOrDefault(cluster, NONE).plus(newest, sign));
+        }
         all = all.plus(newest, sign);
     }
 

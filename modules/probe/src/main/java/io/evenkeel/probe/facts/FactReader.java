@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,13 +44,13 @@ public final class FactReader {
     /**
      * What to read.
      *
-     * @param clusterName the expected {@code cluster.name}; empty accepts any
+     * @param clusterName the expected {@code cluster.name}; null accepts any
      * @param agent name of the process, for people
      * @param groupNames Auto Scaling groups of the cluster; may be empty
      * @param instanceAttribute node attribute with the EC2 instance id
      * @param timeout of each request
      */
-    public record Subject(ClusterId cluster, String clusterName, String agent, List<String> groupNames,
+    public record Subject(ClusterId cluster, @Nullable String clusterName, String agent, List<String> groupNames,
             String instanceAttribute, Duration timeout) {
         public Subject {
             groupNames = List.copyOf(groupNames);
@@ -126,7 +127,8 @@ public final class FactReader {
             }
             state.ifPresent(known -> problems.put(FactGroup.MEMBERSHIP,
                     url + (known.hasMaster()
-                            ? " belongs to another cluster than " + subject.clusterName()
+                            ? " belongs to another cluster than "
+                                    + Objects.requireNonNullElse(subject.clusterName(), subject.cluster().value())
                             : " sees no elected master")));
         }
         return times.isEmpty() && problems.isEmpty() ? Optional.empty() : Optional.of(aged(facts, times));

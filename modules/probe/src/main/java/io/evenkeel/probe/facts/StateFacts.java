@@ -6,11 +6,13 @@ import io.evenkeel.core.facts.ClusterFacts.Copies;
 import io.evenkeel.core.facts.ClusterFacts.LastCopies;
 import io.evenkeel.core.facts.ClusterFacts.Membership;
 import io.evenkeel.core.facts.ClusterFacts.Shutdown;
+import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.ClusterIdentity.Origin;
 import io.evenkeel.probe.http.Elasticsearch;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads facts from one response of {@code _cluster/state}, so they all have the same version. The fields are those of
@@ -40,6 +43,7 @@ final class StateFacts {
     private static final Set<String> NEW = Set.of("INDEX_CREATED", "NEW_INDEX_RESTORED", "EXISTING_INDEX_RESTORED");
     private static final Set<String> STARTED = Set.of("STARTED", "RELOCATING");
     private static final int EXAMPLES = 10;
+    private static final Optional<String> UNKNOWN_NODE = Optional.empty();
 
     private final JsonNode state;
     private final Map<String, String> names;
@@ -54,10 +58,10 @@ final class StateFacts {
     record Machines(String attribute, ClusterFacts scaling) {
 
         private Optional<String> of(JsonNode node) {
-            String stated = node.path("attributes").path(attribute).asText("");
+            var stated = Json.text(node.path("attributes").path(attribute));
             String name = node.path("name").asText();
-            if (!stated.isEmpty() || scaling.instance(name).isPresent()) {
-                return Optional.of(stated.isEmpty() ? name : stated);
+            if (stated.isPresent() || scaling.instance(name).isPresent()) {
+                return Optional.of(stated.orElse(name));
             }
             String address = node.path("transport_address").asText("");
             return scaling.instanceAt(address.substring(0, Math.max(0, address.lastIndexOf(':'))));
@@ -84,9 +88,9 @@ final class StateFacts {
         return Elasticsearch.hasMaster(state);
     }
 
-    boolean isOf(String clusterName) {
-        return cluster.origin(state.path("cluster_uuid").asText("")) == Origin.OWN
-                && (clusterName.isEmpty() || state.path("cluster_name").asText().equals(clusterName));
+    boolean isOf(@Nullable String clusterName) {
+        return cluster.origin(Elasticsearch.clusterUuid(state)) == Origin.OWN
+                && (clusterName == null || state.path("cluster_name").asText().equals(clusterName));
     }
 
     Membership membership() {
@@ -124,11 +128,11 @@ final class StateFacts {
 
     /** @param leaving instances whose copies do not count */
     Copies copies(SortedSet<String> leaving) {
-        var shards = new HashMap<String, Integer>();
-        var examples = new HashMap<String, List<String>>();
+        var shards = new HashMap<Optional<String>, Integer>();
+        var examples = new HashMap<Optional<String>, List<String>>();
         for (var index : state.path("routing_table").path("indices").properties()) {
             for (var shard : index.getValue().path("shards").properties()) {
-                for (String holder : lastHolders(shard.getValue(), leaving)) {
+                for (var holder : lastHolders(shard.getValue(), leaving)) {
                     shards.merge(holder, 1, Integer::sum);
                     var some = examples.computeIfAbsent(holder, _ -> new ArrayList<>());
                     if (some.size() < EXAMPLES) {
@@ -137,43 +141,45 @@ final class StateFacts {
                 }
             }
         }
-        var lastOn = new TreeMap<String, LastCopies>();
+        var all = new HashMap<Optional<String>, LastCopies>();
         shards.forEach(
-                (holder, count) -> lastOn.put(holder, new LastCopies(count, examples.getOrDefault(holder, List.of()))));
-        return new Copies(lastOn, leaving);
+                (holder, count) -> all.put(holder, new LastCopies(count, examples.getOrDefault(holder, List.of()))));
+        var lastOn = new TreeMap<String, LastCopies>();
+        all.forEach((holder, last) -> holder.ifPresent(name -> lastOn.put(name, last)));
+        return new Copies(lastOn, all.get(UNKNOWN_NODE), leaving);
     }
 
-    /** Nodes on the machine that may hold the last copy of a shard. An empty name stands for an unknown node. */
-    private Set<String> lastHolders(JsonNode copies, Set<String> leaving) {
-        var holders = new TreeSet<String>();
-        var stayingOn = new TreeSet<String>();
-        var candidates = new TreeSet<String>();
+    /** Names of the nodes on the machine that may hold the last copy of a shard, or {@link #UNKNOWN_NODE}. */
+    private Set<Optional<String>> lastHolders(JsonNode copies, Set<String> leaving) {
+        var holders = new HashSet<Optional<String>>();
+        var stayingOn = new HashSet<Optional<String>>();
+        var candidates = new HashSet<Optional<String>>();
         boolean started = false;
         boolean heldSomething = false;
         for (var copy : copies) {
-            String id = idIn(copy.path("node"));
+            var id = Json.text(copy.path("node"));
             if (STARTED.contains(copy.path("state").asText())) {
                 started = true;
-                (leaving.contains(machine(id)) ? candidates : holders).add(name(id));
-                stayingOn.add(machine(id));
+                var machine = id.map(this::machine);
+                if (machine.filter(leaving::contains).isPresent()) {
+                    candidates.add(id.map(this::name));
+                } else {
+                    holders.add(id.map(this::name));
+                    stayingOn.add(machine);
+                }
             } else if (!NEW.contains(copy.path("unassigned_info").path("reason").asText())) {
                 heldSomething = true;
-                String last = idIn(copy.path("unassigned_info").path("last_node"));
+                var last = Json.text(copy.path("unassigned_info").path("last_node"));
                 Stream.of(id, last)
-                        .filter(known -> !known.isEmpty())
+                        .flatMap(Optional::stream)
                         // A node that left before its name was read may be the one that is about to be replaced.
-                        .forEach(known -> candidates.add(names.getOrDefault(known, "")));
+                        .forEach(known -> candidates.add(Optional.ofNullable(names.get(known))));
             }
         }
-        stayingOn.removeAll(leaving);
         if (!stayingOn.isEmpty()) {
             return stayingOn.size() == 1 ? holders : Set.of();
         }
-        return candidates.isEmpty() && heldSomething && !started ? Set.of("") : candidates;
-    }
-
-    private static String idIn(JsonNode node) {
-        return node.isNull() ? "" : node.asText("");
+        return candidates.isEmpty() && heldSomething && !started ? Set.of(UNKNOWN_NODE) : candidates;
     }
 
     private String name(String id) {

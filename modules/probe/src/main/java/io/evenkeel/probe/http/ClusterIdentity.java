@@ -3,6 +3,7 @@ package io.evenkeel.probe.http;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What the topic {@code targets} says about the identity of a cluster and its nodes. */
 public interface ClusterIdentity {
@@ -20,7 +21,7 @@ public interface ClusterIdentity {
         }
 
         @Override
-        public Origin origin(String uuid) {
+        public Origin origin(@Nullable String uuid) {
             return Origin.OWN;
         }
     };
@@ -46,6 +47,6 @@ public interface ClusterIdentity {
      */
     String nodeName(String id, String nodeName);
 
-    /** @param uuid the {@code cluster_uuid} of a response; may be empty */
-    Origin origin(String uuid);
+    /** @param uuid the {@code cluster_uuid} of a response; null if it has none */
+    Origin origin(@Nullable String uuid);
 }

@@ -29,11 +29,6 @@ public record Credentials(Login login, @Nullable Path caFile, @Nullable ClientCe
                 .toList();
     }
 
-    /** With an API key that does not change; empty for none. */
-    public Credentials(String apiKey, @Nullable Path caFile) {
-        this(apiKey.isEmpty() ? Login.NONE : () -> "ApiKey " + apiKey, caFile);
-    }
-
     /** Without the login, so that no log line or exception can show it. */
     @Override
     public String toString() {

@@ -8,6 +8,7 @@ import io.evenkeel.core.probe.Proof;
 import io.evenkeel.events.json.Json;
 import java.net.URI;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Requests that a node responses alone, within milliseconds, and how to read the responses. Without {@code local=true},
@@ -118,5 +119,10 @@ public final class Elasticsearch {
     private static boolean withoutMaster(JsonNode body) {
         String type = body.path("error").path("type").asText();
         return WITHOUT_MASTER.contains(type);
+    }
+
+    /** Null if the response does not say which cluster it is from. */
+    public static @Nullable String clusterUuid(JsonNode state) {
+        return Json.text(state.path("cluster_uuid")).orElse(null);
     }
 }

@@ -144,10 +144,7 @@ public final class ProbeHttp implements AutoCloseable {
         request.setHeader(HttpHeaders.HOST, target.authority());
         request.setHeader(HttpHeaders.USER_AGENT, "evenkeel-probe");
         request.setHeader(HttpHeaders.ACCEPT, "application/json");
-        String login = credentials.login().header();
-        if (!login.isEmpty()) {
-            request.setHeader(HttpHeaders.AUTHORIZATION, login);
-        }
+        credentials.login().header().ifPresent(login -> request.setHeader(HttpHeaders.AUTHORIZATION, login));
         return request;
     }
 

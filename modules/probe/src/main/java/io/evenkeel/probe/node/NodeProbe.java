@@ -11,6 +11,7 @@ import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
 import java.net.URI;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Probes a node by asking for its identity. The node answers this request alone, within milliseconds and without a
@@ -52,13 +53,13 @@ public final class NodeProbe {
      *
      * @param url {@code http(s)://host:port}
      * @param nodeName the expected name of the node, see {@link ClusterIdentity}
-     * @param clusterName the expected {@code cluster.name}; empty accepts any
+     * @param clusterName the expected {@code cluster.name}; null accepts any
      * @param timeout for everything, from name resolution to the last byte
      */
-    public Outcome probe(String url, String nodeName, String clusterName, Duration timeout) {
+    public Outcome probe(String url, String nodeName, @Nullable String clusterName, Duration timeout) {
         return switch (identify(url, timeout)) {
             case Identity.Unknown(var failure) -> failure;
-            case Identity.Node(var cluster, _, _) when !clusterName.isEmpty() && !cluster.equals(clusterName) ->
+            case Identity.Node(var cluster, _, _) when clusterName != null && !cluster.equals(clusterName) ->
                 mismatch("expected cluster '" + clusterName + "', got '" + cluster + "'");
             case Identity.Node(_, var id, var name) when !known.nodeName(id, name).equals(nodeName) ->
                 mismatch("expected node '" + nodeName + "', got '" + known.nodeName(id, name) + "'");

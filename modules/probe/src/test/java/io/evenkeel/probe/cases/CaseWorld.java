@@ -28,6 +28,7 @@ import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.probe.cluster.ClusterProbe;
 import io.evenkeel.probe.discovery.TargetBook;
 import io.evenkeel.probe.http.Credentials;
+import io.evenkeel.probe.http.Login;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.node.NodeProbe;
 import io.evenkeel.probe.testing.Certificate;
@@ -84,7 +85,8 @@ final class CaseWorld implements AutoCloseable {
     CaseWorld(Optional<Certificate> certificate) {
         primary = new FakeCluster("primary", certificate);
         standby = new FakeCluster("standby", certificate);
-        http = new ProbeHttp(certificate.map(known -> new Credentials("", known.pem())).orElse(Credentials.NONE), 0);
+        http = new ProbeHttp(
+                certificate.map(known -> new Credentials(Login.NONE, known.pem())).orElse(Credentials.NONE), 0);
         nodeProbe = new NodeProbe(http);
         policy = DecisionPolicy
                 .defaults("r1", List.of(new DecisionPolicy.Service(new ServiceId("search"), primary.id, standby.id)))

@@ -3,6 +3,7 @@ package io.evenkeel.probe.doubt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class SelfDoubtTest {
@@ -56,12 +57,12 @@ final class SelfDoubtTest {
         fail("a/n3", "a");
         assertThat(doubt.reason("a")).isNull();
 
-        fail("http://r1", SelfDoubt.REFERENCES);
+        fail("http://r1", null);
         assertThat(doubt.reason("a")).isNull();
-        fail("http://r2", SelfDoubt.REFERENCES);
+        fail("http://r2", null);
         assertThat(doubt.reason("a")).isEqualTo("2 of 2 targets of other clusters fail");
 
-        answer("http://r1", SelfDoubt.REFERENCES);
+        answer("http://r1", null);
         assertThat(doubt.reason("a")).isNull();
     }
 
@@ -99,11 +100,11 @@ final class SelfDoubtTest {
         now += time.toNanos();
     }
 
-    private void fail(String target, String group) {
-        doubt.record(target, group, true, INTERVAL, now);
+    private void fail(String target, @Nullable String cluster) {
+        doubt.record(target, cluster, true, INTERVAL, now);
     }
 
-    private void answer(String target, String group) {
-        doubt.record(target, group, false, INTERVAL, now);
+    private void answer(String target, @Nullable String cluster) {
+        doubt.record(target, cluster, false, INTERVAL, now);
     }
 }

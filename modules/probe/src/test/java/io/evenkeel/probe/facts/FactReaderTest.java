@@ -106,6 +106,7 @@ class FactReaderTest {
                 .isEqualTo(Map.of("group", ScalingGroup.complete(List.of("i-1"), List.of("Terminate"), null)));
         assertThat(facts.copies().lastOn()).as("a new shard has nothing that could be lost")
                 .isEqualTo(Map.of("d1", new LastCopies(2, List.of("one[0]", "one[1]"))));
+        assertThat(facts.copies().onUnknownNode()).isNull();
     }
 
     @Test
@@ -120,8 +121,8 @@ class FactReaderTest {
                  "1":[{"state":"INITIALIZING","node":"B","unassigned_info":{"reason":"NODE_LEFT"}}],
                  "2":[{"state":"UNASSIGNED","node":null,"unassigned_info":{"reason":"CLUSTER_RECOVERED"}}]}}""");
         assertThat(read().copies().lastOn()).containsEntry("d9", new LastCopies(1, List.of("lost[0]")))
-                .containsEntry("d2", new LastCopies(1, List.of("lost[1]")))
-                .containsEntry("", new LastCopies(1, List.of("lost[2]")));
+                .containsEntry("d2", new LastCopies(1, List.of("lost[1]")));
+        assertThat(read().copies().onUnknownNode()).isEqualTo(new LastCopies(1, List.of("lost[2]")));
     }
 
     @Test
@@ -129,7 +130,7 @@ class FactReaderTest {
         state("""
                 ,"lost":{"shards":{"0":[{"state":"UNASSIGNED","node":null,
                    "unassigned_info":{"reason":"NODE_LEFT","last_node":"Z"}}]}}""");
-        assertThat(read().copies().lastOn()).containsEntry("", new LastCopies(1, List.of("lost[0]")));
+        assertThat(read().copies().onUnknownNode()).isEqualTo(new LastCopies(1, List.of("lost[0]")));
     }
 
     @Test

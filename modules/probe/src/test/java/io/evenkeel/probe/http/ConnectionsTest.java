@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -149,8 +150,8 @@ final class ConnectionsTest {
     @Tag("real-time")
     void theTimeToReadAPasswordDoesNotCountAgainstTheServer() throws Exception {
         var timeout = Duration.ofSeconds(2);
-        Login slow = () -> new CompletableFuture<String>()
-                .completeOnTimeout("ApiKey k", timeout.toMillis(), TimeUnit.MILLISECONDS)
+        Login slow = () -> new CompletableFuture<Optional<String>>()
+                .completeOnTimeout(Optional.of("ApiKey k"), timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         try (var node = RawServer.answering(200, "hello");
                 var client = new ProbeHttp(new Credentials(slow, null), 0, new HostResolver())) {

@@ -11,6 +11,7 @@ import io.evenkeel.probe.testing.FullBacklog;
 import io.evenkeel.probe.testing.RawServer;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -63,7 +64,7 @@ final class NodeProbeTest {
     void aServerThatAcceptsNoConnectionIsAConnectTimeout() throws IOException {
         try (var listener = new FullBacklog()) {
             long began = System.nanoTime();
-            var outcome = probe.probe(listener.url(), "n1", "", TIMEOUT);
+            var outcome = probe.probe(listener.url(), "n1", null, TIMEOUT);
             assertFailure(outcome, FailureReason.CONNECT_TIMEOUT, "not connected within 400 ms");
             assertKeptDeadline(began);
         }
@@ -82,7 +83,7 @@ final class NodeProbeTest {
     void aTlsHandshakeThatNeverEndsIsAReadTimeout() throws IOException {
         try (var server = new RawServer(_ -> new CountDownLatch(1).await())) {
             long began = System.nanoTime();
-            var outcome = probe.probe("https://127.0.0.1:" + server.port(), "n1", "", TIMEOUT);
+            var outcome = probe.probe("https://127.0.0.1:" + server.port(), "n1", null, TIMEOUT);
             assertFailure(outcome, FailureReason.READ_TIMEOUT, "connected");
             assertKeptDeadline(began);
         }
@@ -228,9 +229,9 @@ final class NodeProbeTest {
         })) {
             assertThat(ask(server, PATIENT)).isInstanceOf(Outcome.Failure.class);
         }
-        assertFailure(probe.probe("no url", "n1", "", PATIENT), FailureReason.OTHER, "");
-        assertFailure(probe.probe("ftp://127.0.0.1:1", "n1", "", PATIENT), FailureReason.OTHER, "");
-        assertFailure(probe.probe("http://no-such-host.invalid:9200", "n1", "", PATIENT), FailureReason.ADDRESS,
+        assertFailure(probe.probe("no url", "n1", null, PATIENT), FailureReason.OTHER, "");
+        assertFailure(probe.probe("ftp://127.0.0.1:1", "n1", null, PATIENT), FailureReason.OTHER, "");
+        assertFailure(probe.probe("http://no-such-host.invalid:9200", "n1", null, PATIENT), FailureReason.ADDRESS,
                 "no-such-host.invalid");
     }
 
@@ -244,9 +245,9 @@ final class NodeProbeTest {
 
     @Test
     void theApiKeyIsSentAndNotLogged() throws IOException {
-        var access = new Credentials(() -> "ApiKey c2VjcmV0", null);
+        var access = new Credentials(() -> Optional.of("ApiKey c2VjcmV0"), null);
         try (var server = RawServer.answering(200, HEALTHY); var keyed = new ProbeHttp(access, 1)) {
-            new NodeProbe(keyed).probe(server.url(), "n1", "", PATIENT);
+            new NodeProbe(keyed).probe(server.url(), "n1", null, PATIENT);
             assertThat(server.requests().getFirst()).contains("Authorization: ApiKey c2VjcmV0");
         }
         assertThat(access.toString()).doesNotContain("c2VjcmV0");

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.probe.http.Login;
 import java.util.Base64;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 public record ClusterLogin(@Nullable String user, Secret secret) implements Login {
 
     @Override
-    public String header() {
-        return user == null
+    public Optional<String> header() {
+        return Optional.of(user == null
                 ? "ApiKey " + secret.value()
-                : "Basic " + Base64.getEncoder().encodeToString((user + ":" + secret.value()).getBytes(UTF_8));
+                : "Basic " + Base64.getEncoder().encodeToString((user + ":" + secret.value()).getBytes(UTF_8)));
     }
 
     /** Reads {@code apiKey}, or {@code user} and {@code password}. */

@@ -166,7 +166,7 @@ final class ConfigReader {
         var id = checked(section, "id", section.text("id"), ClusterId::new, new ClusterId("missing"));
         var pace = pace(section.section("probe"));
         health.put(id.value(), new HealthReader(pace, actAfter).read(section.section("health")));
-        var cluster = new Cluster(id, section.text("clusterName", ""), urls(section, "seeds"),
+        var cluster = new Cluster(id, section.textOrNull("clusterName"), urls(section, "seeds"),
                 section.sections("nodes").stream().map(ConfigReader::staticNode).toList(), groups(section),
                 aws(section.section("aws")), section.text("canaryIndex", "evenkeel-canary"), pace,
                 ClusterLogin.read(section), ClusterLogin.read(section.section("admin")),

@@ -57,6 +57,7 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
     public record Registry(Map<String, String> settings) {}
 
     /**
+     * @param clusterName the {@code cluster.name} that nodes must have; null accepts any
      * @param seeds addresses to discover nodes from
      * @param nodes nodes that need no discovery
      * @param aws where its Auto Scaling groups are
@@ -64,7 +65,7 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
      * @param admin the login that blocks writes and moves shards
      * @param endpoint the load balancer that its clients use
      */
-    public record Cluster(ClusterId id, String clusterName, List<URI> seeds, List<StaticNode> nodes,
+    public record Cluster(ClusterId id, @Nullable String clusterName, List<URI> seeds, List<StaticNode> nodes,
             List<String> autoScalingGroups, AwsPlace aws, String canaryIndex, ProbePace pace, Login login, Login admin,
             Optional<Path> caCertificate, Optional<ClientCertificate> clientCertificate, Optional<URI> endpoint) {
 

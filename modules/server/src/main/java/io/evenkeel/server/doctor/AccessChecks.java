@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.data.IndexReader;
+import io.evenkeel.probe.discovery.DiscoverySettings;
 import io.evenkeel.probe.facts.FactReader;
 import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.Elasticsearch;
@@ -41,7 +42,8 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
     /** @param http with the login of the agents */
     List<Finding> reads(ProbeHttp http) {
         var problems = new ArrayList<String>();
-        var subject = new FactReader.Subject(cluster.id(), cluster.clusterName(), "doctor", List.of(), "", timeout);
+        var subject = new FactReader.Subject(cluster.id(), cluster.clusterName(), "doctor", List.of(),
+                DiscoverySettings.INSTANCE_ATTRIBUTE, timeout);
         new FactReader(subject, http, ClusterIdentity.NEW, _ -> List.of(), System::nanoTime).read(List.of(url))
                 .ifPresent(facts -> problems.addAll(facts.problems().values()));
         for (var catchUp : catchUps()) {

@@ -157,7 +157,7 @@ class ConfigFileTest {
                 Duration.ofSeconds(11), new Flapping(5, 2.5, Duration.ofMinutes(3)), Duration.ofSeconds(70));
         assertThat(config.policies().of(cluster.id())).isEqualTo(
                 new HealthPolicy(config.policies().revision(), node, new ClusterPolicy(4, 5, Duration.ofSeconds(6))));
-        assertThat(cluster.login().header()).isEqualTo("ApiKey key");
+        assertThat(cluster.login().header()).hasValue("ApiKey key");
         assertThat(cluster.caCertificate()).contains(Path.of("/etc/ca.pem"));
         assertThat(config.services().getFirst().dns())
                 .isEqualTo(new Dns.CloudWatchAlarm(new MetricPolicy("us-west-2", Duration.ofSeconds(20), true),
@@ -289,7 +289,7 @@ class ConfigFileTest {
     @Test
     void aClusterTakesUserAndPassword() {
         var login = parse(SMALLEST + "    user: elastic\n    password: ${API_KEY}\n").clusters().getFirst().login();
-        assertThat(login.header()).isEqualTo("Basic ZWxhc3RpYzprZXk=");
+        assertThat(login.header()).hasValue("Basic ZWxhc3RpYzprZXk=");
         assertThatThrownBy(() -> parse(SMALLEST + "    user: elastic\n"))
                 .hasMessageContaining("both user and password");
     }

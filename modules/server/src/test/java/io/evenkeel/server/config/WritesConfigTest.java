@@ -71,8 +71,8 @@ final class WritesConfigTest {
         assertThat(index.version(5)).isEqualTo(5);
         var target = requireNonNull(writes.targets().get(PRIMARY));
         assertThat(target.urls()).containsExactly(URI.create("http://data"));
-        assertThat(target.login().header()).isEqualTo("ApiKey WRITE");
-        assertThat(target.restoreLogin().header()).isEqualTo("ApiKey RESTORE");
+        assertThat(target.login().header()).hasValue("ApiKey WRITE");
+        assertThat(target.restoreLogin().header()).hasValue("ApiKey RESTORE");
         assertThat(writes.metrics().port()).isEqualTo(1);
     }
 

@@ -77,10 +77,10 @@ public final class ClusterClient implements AutoCloseable {
         if (json.length > 0) {
             request.setEntity(new ByteArrayEntity(json, ContentType.APPLICATION_JSON));
         }
-        String authorization = access.authorization().get();
-        if (!authorization.isEmpty()) {
-            request.setOptions(RequestOptions.DEFAULT.toBuilder().addHeader("Authorization", authorization));
-        }
+        access.authorization()
+                .get()
+                .ifPresent(login -> request
+                        .setOptions(RequestOptions.DEFAULT.toBuilder().addHeader("Authorization", login)));
         try {
             var response = perform(request);
             byte[] body = response.getEntity() == null ? new byte[0] : EntityUtils.toByteArray(response.getEntity());

@@ -39,6 +39,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.Future;
@@ -141,7 +142,7 @@ public final class TestIndex implements AutoCloseable {
     }
 
     private static ClusterAccess access(URI url) {
-        return new ClusterAccess(List.of(url), () -> NodeLogin.HEADER, NodeLogin::tls);
+        return new ClusterAccess(List.of(url), () -> Optional.of(NodeLogin.HEADER), NodeLogin::tls);
     }
 
     public IndexCopy copy(ClusterId cluster) {

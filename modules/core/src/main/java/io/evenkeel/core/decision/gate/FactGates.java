@@ -14,22 +14,24 @@ import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.KnownFacts;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The gates on facts about one node. A fact that is missing or too old blocks, or is skipped while facts are optional.
  *
- * @param command the replacement of the node
+ * @param node its name
+ * @param autoScalingGroup null if the node is in none
+ * @param overridden the gate that a person has overridden
  * @param ages time since a group of facts was read; empty if it never was
  */
-record FactGates(ClusterFacts known, FactUse use, ReplaceInstance command,
-        Function<FactGroup, Optional<Duration>> ages) {
+record FactGates(ClusterFacts known, FactUse use, String node, @Nullable String autoScalingGroup, String instanceId,
+        @Nullable GateName overridden, Function<FactGroup, Optional<Duration>> ages) {
 
     /**
      * Processes of the Auto Scaling group without which no replacement starts. If one is suspended, someone is at work.
@@ -38,31 +40,26 @@ record FactGates(ClusterFacts known, FactUse use, ReplaceInstance command,
 
     static FactGates of(GateContext.NodeAction context) {
         var known = context.state().facts(context.clusterId());
-        return new FactGates(known.facts(), context.factUse(), context.command(),
-                group -> known.age(group, context.now()));
+        var target = context.node().target();
+        return new FactGates(known.facts(), context.factUse(), target.node().name(), target.autoScalingGroup(),
+                target.incarnation(), context.overridden(), group -> known.age(group, context.now()));
     }
 
     /** For facts read right before the call: they are never too old. */
     static FactGates justRead(ClusterFacts read, FactUse use, ReplaceInstance command) {
-        return new FactGates(read, use, command,
+        return new FactGates(read, use, command.node().name(), command.autoScalingGroup(), command.instanceId(),
+                command.overridden(),
                 group -> read.ages().containsKey(group) ? Optional.of(Duration.ZERO) : Optional.empty());
-    }
-
-    private String node() {
-        return command.node().name();
-    }
-
-    private String autoScalingGroup() {
-        return command.autoScalingGroup();
     }
 
     /** Another tool is at work: a node shutdown in Elasticsearch, an instance refresh, or suspended processes. */
     GateAnswer foreignOperation() {
         var shutdown = answer(GateName.FOREIGN_OPERATION, FactGroup.SHUTDOWNS, this::noShutdown);
-        if (!shutdown.isYes() || autoScalingGroup().isEmpty()) {
+        String name = autoScalingGroup;
+        if (!shutdown.isYes() || name == null) {
             return shutdown;
         }
-        return answer(GateName.FOREIGN_OPERATION, FactGroup.SCALING, this::groupAtRest);
+        return answer(GateName.FOREIGN_OPERATION, FactGroup.SCALING, facts -> groupAtRest(facts, name));
     }
 
     private GateAnswer noShutdown(ClusterFacts facts) {
@@ -76,15 +73,14 @@ record FactGates(ClusterFacts known, FactUse use, ReplaceInstance command,
                 .orElseGet(() -> yes(GateName.FOREIGN_OPERATION, "none"));
     }
 
-    private GateAnswer groupAtRest(ClusterFacts facts) {
-        var group = facts.scalingGroups().get(autoScalingGroup());
+    private static GateAnswer groupAtRest(ClusterFacts facts, String name) {
+        var group = facts.scalingGroups().get(name);
         if (group == null) {
-            return notYet(GateName.FOREIGN_OPERATION, "AWS does not list the Auto Scaling group " + autoScalingGroup());
+            return notYet(GateName.FOREIGN_OPERATION, "AWS does not list the Auto Scaling group " + name);
         }
         var suspended = group.suspended().stream().filter(HANDS_OFF::contains).toList();
         if (!suspended.isEmpty()) {
-            return notYet(GateName.FOREIGN_OPERATION,
-                    autoScalingGroup() + " has " + String.join(", ", suspended) + " suspended");
+            return notYet(GateName.FOREIGN_OPERATION, name + " has " + String.join(", ", suspended) + " suspended");
         }
         return facts.scalingGroups()
                 .entrySet()
@@ -103,20 +99,19 @@ record FactGates(ClusterFacts known, FactUse use, ReplaceInstance command,
     }
 
     private GateAnswer inService(ClusterFacts facts) {
-        String instance = command.instanceId();
-        return facts.instance(instance)
+        return facts.instance(instanceId)
                 .map(known -> known.lifecycleState().equals("InService")
-                        ? yes(GateName.INSTANCE, instance + " is InService")
+                        ? yes(GateName.INSTANCE, instanceId + " is InService")
                         : notYet(GateName.INSTANCE,
-                                instance + " is " + known.lifecycleState() + " in its Auto Scaling group"))
-                .orElseGet(() -> notYet(GateName.INSTANCE, "no Auto Scaling group lists " + instance));
+                                instanceId + " is " + known.lifecycleState() + " in its Auto Scaling group"))
+                .orElseGet(() -> notYet(GateName.INSTANCE, "no Auto Scaling group lists " + instanceId));
     }
 
     private GateAnswer aloneOnMachine(ClusterFacts facts) {
-        var others = facts.membership().on(command.instanceId()).stream().filter(name -> !name.equals(node())).toList();
+        var others = facts.membership().on(instanceId).stream().filter(name -> !name.equals(node())).toList();
         return others.isEmpty()
-                ? yes(GateName.INSTANCE, "no other member runs on " + command.instanceId())
-                : notYet(GateName.INSTANCE, command.instanceId() + " also runs " + String.join(", ", others)
+                ? yes(GateName.INSTANCE, "no other member runs on " + instanceId)
+                : notYet(GateName.INSTANCE, instanceId + " also runs " + String.join(", ", others)
                         + ", which the elected master lists as members");
     }
 
@@ -135,7 +130,7 @@ record FactGates(ClusterFacts known, FactUse use, ReplaceInstance command,
             String failure = incomplete.get().getValue().launchFailure();
             String why = incomplete.get().getKey() + " has " + incomplete.get().getValue().capacity()
                     + (failure == null ? "" : ", and its last launch failed: " + failure);
-            return command.overridden() == GateName.CAPACITY
+            return overridden == GateName.CAPACITY
                     ? yes(GateName.CAPACITY, why + "; an operator has overridden this gate")
                     : notYet(GateName.CAPACITY, why);
         });
@@ -169,30 +164,31 @@ record FactGates(ClusterFacts known, FactUse use, ReplaceInstance command,
                 return notYet(GateName.LAST_COPY, "waiting for a new list of shard copies. Instances that are leaving: "
                         + String.join(", ", leaving));
             }
-            var holders = new TreeSet<>(facts.membership().on(command.instanceId()));
+            var unknown = facts.copies().onUnknownNode();
+            if (unknown != null) {
+                return lastCopies("it is unknown which node had", unknown, facts.copies());
+            }
+            var holders = new TreeSet<>(facts.membership().on(instanceId));
             holders.addAll(neighbours);
-            holders.addAll(List.of(node(), ""));
+            holders.add(node());
             return holders.stream()
                     .filter(holder -> facts.copies().lastOn().containsKey(holder))
                     .findFirst()
-                    .map(holder -> lastCopies(holder, facts.copies()))
+                    .map(holder -> lastCopies(whoHolds(holder),
+                            Objects.requireNonNull(facts.copies().lastOn().get(holder)), facts.copies()))
                     .orElseGet(() -> yes(GateName.LAST_COPY, "every shard has a copy on another instance"));
         });
     }
 
-    private GateAnswer lastCopies(String holder, Copies copies) {
-        var last = Objects.requireNonNull(copies.lastOn().get(holder));
+    private static GateAnswer lastCopies(String whoHolds, ClusterFacts.LastCopies last, Copies copies) {
         String uncounted = copies.leaving().isEmpty()
                 ? ""
                 : ", not counting copies on " + String.join(", ", copies.leaving()) + " (being removed from service)";
-        return no(GateName.LAST_COPY, whoHolds(holder) + " the last copy of " + last.shards() + " shards, such as "
+        return no(GateName.LAST_COPY, whoHolds + " the last copy of " + last.shards() + " shards, such as "
                 + String.join(", ", last.examples()) + uncounted);
     }
 
     private String whoHolds(String holder) {
-        if (holder.isEmpty()) {
-            return "it is unknown which node had";
-        }
         return holder.equals(node()) ? "the node holds" : holder + " on the same instance holds";
     }
 

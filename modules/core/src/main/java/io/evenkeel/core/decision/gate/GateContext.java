@@ -2,6 +2,7 @@ package io.evenkeel.core.decision.gate;
 
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** What the gates may look at to decide on one action. */
 public sealed interface GateContext {
@@ -115,7 +117,16 @@ public sealed interface GateContext {
         /** Of its cluster. */
         Voters voters();
 
-        Command.ReplaceInstance command();
+        /** The gate that a person has overridden for this one request. */
+        @Nullable
+        GateName overridden();
+
+        /** Only after the gates have passed, which refuse a node without a group. */
+        default Command.ReplaceInstance command() {
+            var target = node().target();
+            return new Command.ReplaceInstance(target.node(), Objects.requireNonNull(target.autoScalingGroup()),
+                    target.incarnation(), overridden());
+        }
 
         FactUse factUse();
 
@@ -209,10 +220,8 @@ public sealed interface GateContext {
         }
 
         @Override
-        public Command.ReplaceInstance command() {
-            return new Command.ReplaceInstance(node.target().node(),
-                    Objects.requireNonNullElse(node.target().autoScalingGroup(), ""), node.target().incarnation(),
-                    fault.judgement().overridden());
+        public @Nullable GateName overridden() {
+            return fault.judgement().overridden();
         }
     }
 
@@ -269,10 +278,8 @@ public sealed interface GateContext {
         }
 
         @Override
-        public Command.ReplaceInstance command() {
-            var target = node.target();
-            return new Command.ReplaceInstance(target.node(), Objects.requireNonNullElse(target.autoScalingGroup(), ""),
-                    target.incarnation());
+        public @Nullable GateName overridden() {
+            return null;
         }
 
         /** A living node or a master is never ended without facts, whatever the policy allows for dead data nodes. */

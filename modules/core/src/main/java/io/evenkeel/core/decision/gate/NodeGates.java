@@ -42,7 +42,7 @@ final class NodeGates {
         boolean cleansUp = context.state()
                 .operations(Operation.Cleanup.class)
                 .stream()
-                .anyMatch(cleanup -> cleanup.command().subject().equals(context.command().subject()));
+                .anyMatch(cleanup -> cleanup.command().subject().equals(context.node().target().node().toString()));
         return cleansUp
                 ? notYet(GateName.IN_FLIGHT, "Evenkeel still removes an earlier exclusion of this node")
                 : BlastRadiusGates.inFlight(context);
