@@ -209,7 +209,7 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
             return firstOf(fixed == null ? null : fixed.zone(),
                     member == null ? null : member.attribute(plan.settings().zoneAttribute()).orElse(null),
                     instance == null ? null : instance.availabilityZone(), before == null ? null : before.zone())
-                    .orElse("");
+                    .orElse(NodeTarget.UNKNOWN_ZONE);
         }
 
         private List<String> roles(NodeId node, @Nullable NodeTarget before) {

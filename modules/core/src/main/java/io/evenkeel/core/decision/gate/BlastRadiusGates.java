@@ -127,7 +127,7 @@ final class BlastRadiusGates {
     private static String zoneOf(GateContext.NodeAction context, Operation.Replacement other) {
         return Optional.ofNullable(context.state().cluster(other.cluster()).nodes().get(other.command().node().name()))
                 .map(node -> node.target().zone())
-                .orElse("");
+                .orElse(NodeTarget.UNKNOWN_ZONE);
     }
 
     static GateAnswer perHour(GateContext.NodeAction context) {
