@@ -40,9 +40,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The agent's requests, to the real server. */
+@Tag("long")
 final class ProbesFaultIT {
 
     private static final String HOST = "127.0.41.1";

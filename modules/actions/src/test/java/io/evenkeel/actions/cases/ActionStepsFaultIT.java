@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Exactly one effect and one end for each request, whatever is done to the processes that act: real ones, on a real
  * broker.
  */
+@Tag("long")
 final class ActionStepsFaultIT {
 
     private static final Duration GRACE = Duration.ofSeconds(20);

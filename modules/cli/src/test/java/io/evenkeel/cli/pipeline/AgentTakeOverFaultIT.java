@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills one of two agents of a vantage. The other one takes over its targets and its counts of failures. */
+@Tag("long")
 final class AgentTakeOverFaultIT {
 
     private static final Duration START = Duration.ofSeconds(90);

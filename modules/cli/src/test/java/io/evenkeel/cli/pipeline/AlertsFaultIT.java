@@ -14,10 +14,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills pipelines while nodes fail and recover. No notification may get lost. */
+@Tag("long")
 final class AlertsFaultIT {
 
     private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());

@@ -17,10 +17,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the HTTP API of {@code evenkeel serve} beside a running pipeline, with a real broker. */
+@Tag("long")
 final class ApiFaultIT {
 
     private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());

@@ -37,6 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills, freezes and disconnects real processes that agents in two zones probe, and checks which failures they notice
  * at once. Cluster {@code slow} is probed every 30 s, cluster {@code quick} every 2 s.
  */
+@Tag("long")
 final class ConfirmationFaultIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

@@ -52,11 +52,13 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Topics, changelogs, groups and schema ids are lost under an armed {@code run}, which must repair them or page. */
+@Tag("long")
 final class LostStateFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);

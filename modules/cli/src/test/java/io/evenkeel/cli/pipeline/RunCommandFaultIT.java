@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts and stops {@code evenkeel run}. */
+@Tag("long")
 final class RunCommandFaultIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -25,10 +25,12 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code evenkeel run} on a broker whose logins, certificates and rights change. */
+@Tag("long")
 final class SecuredPipelineFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(4);

@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts and stops {@code evenkeel serve}, without a broker. */
+@Tag("long")
 final class ServeCommandFaultIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

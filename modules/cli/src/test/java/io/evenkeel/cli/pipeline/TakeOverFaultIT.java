@@ -19,10 +19,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills one of two {@code evenkeel run} processes. The other one continues without a gap or a repeat. */
+@Tag("long")
 final class TakeOverFaultIT {
 
     private static final Duration START = Duration.ofSeconds(90);

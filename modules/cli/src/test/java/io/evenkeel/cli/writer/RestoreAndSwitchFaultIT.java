@@ -44,12 +44,14 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * {@code evenkeel restore}, and the step of a switch that waits for queued writes. All tests share one broker and two
  * clusters.
  */
+@Tag("long")
 final class RestoreAndSwitchFaultIT {
 
     @AutoClose

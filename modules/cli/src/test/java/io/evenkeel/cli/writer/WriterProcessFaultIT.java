@@ -44,9 +44,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code evenkeel writer} as processes that are killed and paused, like their broker and their clusters. */
+@Tag("long")
 final class WriterProcessFaultIT {
 
     /** Every four kills hit a writer, the broker and both nodes, in random order. */

@@ -32,10 +32,12 @@ import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients of a broker with TLS, logins and rights that somebody changes while they run. */
+@Tag("long")
 final class SecuredKafkaFaultIT {
 
     private static final Duration SOON = Duration.ofSeconds(40);

@@ -43,8 +43,8 @@ final class LargePolicyFaultIT {
     }
 
     @Test
-    void aThousandClustersWithDifferentSettingsArePublishedAndRead() throws Exception {
-        var fleet = fleet(1_000);
+    void thousandsOfClustersWithDifferentSettingsArePublishedAndRead() throws Exception {
+        var fleet = fleet(3_500);
         assertThat(PolicyJson.records(fleet, "test")).hasSizeGreaterThan(4);
         try (var parts = RealParts.start(folder.resolve("parts"))) {
             parts.createTopics(List.of(TOPICS.policies()));
