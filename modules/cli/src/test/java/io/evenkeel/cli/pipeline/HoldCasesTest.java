@@ -285,6 +285,21 @@ final class HoldCasesTest {
         assertThat(notified()).doesNotContain("NodeDown shop/d0");
     }
 
+    @Test
+    void plannedWorkInAZoneHidesNoNodeOfAnotherCluster() {
+        var planned = List.of("z0", "z1", "z2", "z3");
+        planned.forEach(node -> agent.findNode("shop", node, "data", "zone-2"));
+        agent.findNode("standby", "z0", "data", "zone-2");
+        pipeline.call(0, "hold shop --silence --reason r");
+        planned.forEach(node -> dies("shop/" + node));
+        // After a minute, the labels of the zone's alert no longer change.
+        pass(65);
+        assertThat(pipeline.fleet().alerts()).anyMatch(alert -> alert.label(Labels.NAME).equals("ZoneImpaired"));
+        assertThat(notified()).isEmpty();
+        dies("standby/z0");
+        assertNotified("NodeDown standby/z0");
+    }
+
     /** Orders a replacement and a switch with all gates forced. The commands would wait for their end in real time. */
     private void force(String node) {
         readFacts(node);

@@ -46,14 +46,21 @@ public final class Suppression {
                 .toList();
     }
 
-    private static ActiveInhibition active(Inhibition inhibition, Collection<Alert> alerts) {
+    private ActiveInhibition active(Inhibition inhibition, Collection<Alert> alerts) {
         var sources = new HashMap<String, Alert>();
         for (var alert : alerts) {
-            if (alert.fires() && inhibition.isSource(alert) && inhibition.hasLabels(alert)) {
+            if (alert.fires() && inhibition.isSource(alert) && inhibition.hasLabels(alert) && !isPlanned(alert)) {
                 sources.putIfAbsent(inhibition.sharedValues(alert), alert);
             }
         }
         return new ActiveInhibition(inhibition, sources);
+    }
+
+    /** Such an alert is not sent, so it must not hide others: the zone of a held cluster has other clusters too. */
+    private boolean isPlanned(Alert alert) {
+        return silences.stream()
+                .anyMatch(order -> order instanceof StandingOrder.Hold hold && hold.silencing()
+                        && isExplained(alert, hold));
     }
 
     boolean suppresses(Alert alert) {
