@@ -2,6 +2,7 @@ package io.evenkeel.cli.orders;
 
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.DurationLimits;
+import io.evenkeel.server.config.EvenkeelConfig;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -46,10 +47,16 @@ public final class HoldCommand implements Callable<Integer> {
             var hold = session.orders().hold(subject, duration, silence, options.author(reason.text()));
             options.print((isEverything() ? "everything" : hold.subject()) + " is on hold until "
                     + hold.expiresAt().map(Object::toString).orElse("a person releases it") + "."
-                    + (silence ? " Alerts about failing nodes are not sent." : ""));
+                    + (silence ? silenced(read) : ""));
             options.printScope(read, hold);
         }
         return 0;
+    }
+
+    private String silenced(EvenkeelConfig read) {
+        return read.services().stream().anyMatch(service -> Subject.of(service.id()).equals(subject))
+                ? " No alert is silenced, because a service has no nodes. To silence them, hold its cluster."
+                : " Alerts about failing nodes are not sent.";
     }
 
     private boolean isEverything() {

@@ -300,6 +300,15 @@ final class HoldCasesTest {
         assertNotified("NodeDown standby/z0");
     }
 
+    @Test
+    void aHoldOfAServiceSilencesNoNodeAndSaysSo() {
+        String answer = pipeline.call(0, "hold search --silence --reason r");
+        pipeline.call(0, "hold primary --reason r");
+        dies("primary/d0");
+        assertNotified("NodeDown primary/d0");
+        assertThat(answer).doesNotContain("are not sent");
+    }
+
     /** Orders a replacement and a switch with all gates forced. The commands would wait for their end in real time. */
     private void force(String node) {
         readFacts(node);
