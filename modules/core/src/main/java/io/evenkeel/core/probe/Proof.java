@@ -2,6 +2,7 @@ package io.evenkeel.core.probe;
 
 import java.util.Collection;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one response, or the lack of one, proves about Elasticsearch and OpenSearch. Nodes, clusters and standbys are
@@ -66,14 +67,14 @@ public enum Proof {
     /**
      * Of an HTTP error in the format of Elasticsearch or OpenSearch.
      *
-     * @param type such as {@code index_closed_exception}; may be empty
+     * @param type such as {@code index_closed_exception}; null if the error has none
      * @param causes types of the errors that led to it
      */
-    public static Proof ofError(int status, String type, Collection<String> causes) {
+    public static Proof ofError(int status, @Nullable String type, Collection<String> causes) {
         if (status == TOO_MANY_REQUESTS || causes.stream().anyMatch(REJECTED::contains)) {
             return OVERLOADED;
         }
-        boolean missingShards = status == UNAVAILABLE && MISSING_SHARDS.contains(type);
+        boolean missingShards = status == UNAVAILABLE && type != null && MISSING_SHARDS.contains(type);
         return status < 500 || missingShards ? ALIVE : FAILED;
     }
 

@@ -53,9 +53,8 @@ public final class IncidentReports {
     private static Set<String> names(IncidentId id, List<Alert> alerts, List<DecisionPolicy.Service> services) {
         var own = new HashSet<>(List.of(id.owner().toString()));
         alerts.stream()
-                .flatMap(alert -> Stream.of(Labels.CLUSTER, Labels.SERVICE)
-                        .filter(alert.labels()::containsKey)
-                        .map(alert::label))
+                .flatMap(alert -> Stream.of(Labels.CLUSTER, Labels.SERVICE).map(alert::label))
+                .filter(name -> !name.isEmpty())
                 .forEach(own::add);
         var names = new HashSet<>(own);
         services.stream()
