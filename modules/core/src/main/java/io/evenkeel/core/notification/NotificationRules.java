@@ -142,7 +142,7 @@ public final class NotificationRules {
             notifications.add(EventNotifications.of(alert, policy.eventChannels()));
         }
         if (isSource(state.alerts().get(alert.key())) && !isSource(alert)) {
-            waitAgain(suppression()::suppresses);
+            waitAgain(suppression()::inhibits);
         }
         if (!alert.fires() || becomesPage(alert)) {
             state.explained().remove(alert.key());

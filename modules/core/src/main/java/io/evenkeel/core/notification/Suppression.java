@@ -64,7 +64,12 @@ public final class Suppression {
     }
 
     boolean suppresses(Alert alert) {
-        return silence(alert).isPresent() || source(alert).isPresent();
+        return silence(alert).isPresent() || inhibits(alert);
+    }
+
+    /** Whether the alert of a bigger failure explains it, whether it is silenced or not. */
+    boolean inhibits(Alert alert) {
+        return source(alert).isPresent();
     }
 
     /** Why an alert is suppressed, in one line; empty if it is not. */

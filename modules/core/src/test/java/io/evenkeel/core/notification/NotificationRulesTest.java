@@ -168,6 +168,18 @@ class NotificationRulesTest {
         assertThat(world.state.silences().size()).isZero();
     }
 
+    /** Seed 13 of the simulator found this. */
+    @Test
+    void theEndOfAnotherAlertDoesNotDelayAPageWhoseSilenceEnds() {
+        world.silence("primary", Duration.ofMinutes(10));
+        world.fires(AlertName.STORM, "primary/*", Severity.PAGE);
+        world.fires(AlertName.CLUSTER_FAILED, "primary", Severity.PAGE);
+        world.pass(Duration.ofMinutes(10).minusSeconds(2));
+        world.ends("primary/*");
+        world.pass(Duration.ofSeconds(3));
+        assertThat(world.sent).extracting(Notification::kind).containsExactly(Kind.FIRING);
+    }
+
     @Test
     void duringASilenceOnlyResolvedIsSent() {
         world.fires(AlertName.CLUSTER_DEGRADED, "primary", Severity.WARN);
