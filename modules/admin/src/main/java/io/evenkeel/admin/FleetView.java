@@ -152,7 +152,7 @@ public final class FleetView {
         return table(topics.drills()).events().stream().sorted(Comparator.comparing(DrillRun::startedAt)).toList();
     }
 
-    /** The nodes that agents have found, retired ones included. */
+    /** The nodes that discovery has found, retired ones included. */
     public List<NodeTarget> nodeTargets() {
         return table(topics.targets()).events(NodeTarget.class);
     }

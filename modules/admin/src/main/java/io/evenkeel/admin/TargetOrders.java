@@ -65,7 +65,7 @@ public final class TargetOrders {
     private String retireCluster(String name) throws InterruptedException {
         if (fleet.config().hasCluster(name)) {
             throw new OrderRefusedException(name + " is still in the configuration. First remove it from the files of"
-                    + " all processes, or agents add it again");
+                    + " all processes, or run adds it again");
         }
         if (fleet.newestPolicy().map(policy -> policy.clusters().containsKey(name)).orElse(true)) {
             throw new OrderRefusedException(name + " is still in the policy in force. Check that your configuration"
@@ -84,13 +84,13 @@ public final class TargetOrders {
     /** Accepts the new cluster at the addresses of an old one. Returns its UUID, or empty if there is no new one. */
     public Optional<String> accept(String cluster) throws InterruptedException {
         var known = fleet.clusterTarget(cluster)
-                .orElseThrow(() -> new OrderRefusedException("no agent has found a cluster '" + cluster
-                        + "'. Check the name, and the agents: " + CommandLine.of(new Remedy.Diagnose())));
+                .orElseThrow(() -> new OrderRefusedException("run has not found a cluster '" + cluster
+                        + "'. Check the name, and the installation:  " + CommandLine.of(new Remedy.Diagnose())));
         if (known.uuids().found() == null) {
             return Optional.empty();
         }
         var changes = new ArrayList<Target>(retiredNodes(known.cluster()));
-        // First, so that no agent adds the old nodes again.
+        // First, so that discovery does not add the old nodes again.
         changes.addFirst(new ClusterExpected(known.cluster(), known.vantages(), known.uuids().accept()));
         publish(changes);
         return Optional.of(known.uuids().found());

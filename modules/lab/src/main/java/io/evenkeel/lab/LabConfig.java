@@ -112,8 +112,8 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                   password: {file: %s}
                   faults:
                 %s
+                discoveryInterval: 2s
                 agent:
-                  discoveryInterval: 2s
                   references: ["%s", "tcp://%s"]
                 metrics: {port: 0}
                 """.formatted(bootstrapServers(), region("\n  region: %s", layout.home()), replicas,

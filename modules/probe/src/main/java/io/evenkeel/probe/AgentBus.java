@@ -3,14 +3,13 @@ package io.evenkeel.probe;
 import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
-import io.evenkeel.probe.discovery.TargetWriter;
 import io.evenkeel.probe.schedule.ResultOutbox;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** The agent's side of Kafka: it publishes results, facts and targets, and consumes targets and its share of them. */
-interface AgentBus extends ResultOutbox.Sink, TargetWriter, AutoCloseable {
+/** The agent's side of Kafka: it publishes results and facts, and consumes targets and its share of them. */
+interface AgentBus extends ResultOutbox.Sink, AutoCloseable {
 
     /** Receives each record of {@code targets}. */
     @FunctionalInterface

@@ -14,7 +14,6 @@ import io.evenkeel.probe.confirm.Confirmations;
 import io.evenkeel.probe.data.DataProbe;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
 import io.evenkeel.probe.discovery.TargetBook;
-import io.evenkeel.probe.discovery.TargetDiscovery;
 import io.evenkeel.probe.facts.FactPace;
 import io.evenkeel.probe.facts.FactReader;
 import io.evenkeel.probe.http.ProbeHttp;
@@ -22,16 +21,13 @@ import io.evenkeel.probe.node.DiskWatch;
 import io.evenkeel.probe.node.NodeProbe;
 import io.evenkeel.probe.schedule.ProbeSchedule;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What an agent does for one cluster: it probes nodes and the cluster, discovers targets and reads facts. */
+/** What an agent does for one cluster: it probes nodes and the cluster, and reads facts. */
 final class ClusterProbes implements AutoCloseable {
-
-    private static final Duration CATCH_UP = Duration.ofSeconds(10);
 
     private final ClusterSettings settings;
     private final TargetBook book;
@@ -49,17 +45,15 @@ final class ClusterProbes implements AutoCloseable {
     private final ClusterProbe clusterProbe;
     private final FactReader factReader;
     private final FactPace factPace = new FactPace();
-    private final ClusterTask discovery;
     private final ClusterTask facts;
 
     /**
      * Starts with {@link #start}.
      *
-     * @param responsible whether this agent, of those of its vantage, discovers the cluster's targets and reads its
-     *     facts
+     * @param responsible whether this agent, of those of its vantage, reads the cluster's facts
      */
     ClusterProbes(ClusterSettings settings, AutoScalingGroups groups, TargetBook book, AgentBus bus,
-            ProbeSchedule schedule, ResultReporter reporter, BooleanSupplier responsible, Duration discoveryInterval) {
+            ProbeSchedule schedule, ResultReporter reporter, BooleanSupplier responsible) {
         this.settings = settings;
         this.book = book;
         this.bus = bus;
@@ -79,11 +73,6 @@ final class ClusterProbes implements AutoCloseable {
                         settings.discovery().autoScalingGroups(), settings.discovery().instanceAttribute(),
                         settings.pace().timeout()),
                 clusterHttp, known, groups.in(settings.discovery().aws()), System::nanoTime);
-        var targets = new TargetDiscovery(
-                new TargetDiscovery.Subject(settings.cluster(), settings.clusterName(), settings.vantages(),
-                        settings.discovery(), settings.pace().timeout()),
-                clusterHttp, groups.in(settings.discovery().aws()), book, bus, InstantSource.system());
-        this.discovery = new ClusterTask("discovery", responsible, () -> discover(targets, discoveryInterval));
         this.facts = new ClusterTask("facts", responsible, this::readFacts);
     }
 
@@ -100,15 +89,13 @@ final class ClusterProbes implements AutoCloseable {
         return nodeHttp.idleConnections();
     }
 
-    /** Starts discovery and the reading of facts. */
+    /** Starts to read facts. */
     void start() {
-        discovery.start();
         facts.start();
     }
 
     /** This agent may have become responsible for the cluster. */
     void wake() {
-        discovery.wake();
         facts.wake();
     }
 
@@ -151,7 +138,6 @@ final class ClusterProbes implements AutoCloseable {
 
     @Override
     public void close() {
-        discovery.close();
         facts.close();
         confirmations.close();
         clusterConfirmation.close();
@@ -202,15 +188,6 @@ final class ClusterProbes implements AutoCloseable {
                         () -> clusterProbe.probe(settings.discovery().urls(), Addresses.ofNodes(settings, book),
                                 settings.canaryIndex(), settings.pace().timeout()))
                 .canary();
-    }
-
-    private Duration discover(TargetDiscovery targets, Duration interval) throws InterruptedException {
-        // A comparison with an old state of the topic would find differences that are none.
-        if (!bus.awaitCaughtUp(CATCH_UP)) {
-            return Duration.ZERO;
-        }
-        targets.round();
-        return interval;
     }
 
     private Duration readFacts() {

@@ -8,8 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repeats a task for a cluster, on a thread of its own, while this agent is responsible for the cluster. Of the agents
- * of a vantage one is.
+ * Repeats a task for a cluster, on a thread of its own, while this process is responsible for it.
  */
 final class ClusterTask implements AutoCloseable {
 

@@ -2,19 +2,13 @@ package io.evenkeel.probe;
 
 import io.evenkeel.core.action.Command.ReplaceInstance;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.NodePreflight;
 import io.evenkeel.core.facts.PreflightProbe;
 import io.evenkeel.core.facts.SearchPreflight;
-import io.evenkeel.events.Topics;
-import io.evenkeel.events.kafka.KafkaSettings;
-import io.evenkeel.events.kafka.TopicReader;
-import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
 import io.evenkeel.probe.discovery.TargetBook;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the current state of a configured cluster, for the pre-flight check before an action. Sends the same requests
@@ -33,40 +26,15 @@ public final class ElasticsearchPreflight implements PreflightProbe, AutoCloseab
     private final ExecutorService threads =
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("preflight-", 0).factory());
     private final Map<String, ClusterPreflight> clusters = new HashMap<>();
-    private final TargetBook book = new TargetBook();
-    private volatile @Nullable TopicReader targets;
 
     /**
      * @param groups where to read the Auto Scaling group of a node
+     * @param book has the addresses of nodes. While it is empty, the configured URLs of a cluster are used
      * @throws IllegalArgumentException when a CA file can't be used
      */
-    public ElasticsearchPreflight(List<ClusterSettings> clusters, AutoScalingGroups groups) {
+    public ElasticsearchPreflight(List<ClusterSettings> clusters, AutoScalingGroups groups, TargetBook book) {
         clusters.forEach(settings -> this.clusters.put(settings.cluster().value(),
                 new ClusterPreflight(settings, groups, book, threads)));
-    }
-
-    /** Starts to follow {@code targets}, which has the addresses of nodes. */
-    public void followTargets(KafkaSettings kafka, Topics topics, EventSerdes serdes, String clientId) {
-        targets = TopicReader.fromBeginning(kafka, clientId, serdes.deserializer())
-                .follow(topics.targets(), entry -> targetChanged(entry.key(), entry.value(), entry.appendedAt()))
-                .start();
-    }
-
-    /** Waits until {@link #followTargets} has read the present targets. Returns false after the timeout. */
-    public boolean awaitTargets(Duration timeout) throws InterruptedException {
-        return targets != null && targets.awaitCaughtUp(timeout);
-    }
-
-    /**
-     * Takes a record of {@code targets}. Without any, the configured URLs of a cluster are used.
-     *
-     * @param value a {@link io.evenkeel.core.cluster.NodeTarget} or
-     *     {@link io.evenkeel.core.health.HealthInput.ClusterExpected}; null for a tombstone
-     */
-    public void targetChanged(String key, @Nullable Target value, Instant appendedAt) {
-        if (clusters.containsKey(TargetBook.clusterOf(key))) {
-            var _ = book.changed(key, value, appendedAt);
-        }
     }
 
     @Override
@@ -96,9 +64,6 @@ public final class ElasticsearchPreflight implements PreflightProbe, AutoCloseab
 
     @Override
     public void close() {
-        if (targets != null) {
-            targets.close();
-        }
         threads.shutdownNow();
         clusters.values().forEach(ClusterPreflight::close);
     }

@@ -1,11 +1,8 @@
 package io.evenkeel.probe;
 
-import io.evenkeel.core.cluster.NodeId;
-import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.probe.ProbeResult;
-import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaSettings;
@@ -25,7 +22,6 @@ final class KafkaBus implements AgentBus {
     private final EventSerdes serdes;
     private final Topics topics;
     private final EventPublisher results;
-    private final EventPublisher targets;
     private final String group;
     private volatile @Nullable TopicReader targetReader;
     private volatile @Nullable RestartingWorker membership;
@@ -37,7 +33,6 @@ final class KafkaBus implements AgentBus {
         this.serdes = serdes;
         this.topics = topics;
         this.results = new EventPublisher(impatient(kafka), clientId + "-results", serdes.serializer());
-        this.targets = new EventPublisher(kafka, clientId + "-targets", serdes.serializer());
     }
 
     /**
@@ -83,18 +78,6 @@ final class KafkaBus implements AgentBus {
     }
 
     @Override
-    public void put(Target target) {
-        // The publisher logs a failure. The next discovery finds the difference again.
-        var _ = targets.send(topics.targets(), target);
-    }
-
-    @Override
-    public void delete(NodeId node) {
-        int partition = new Partitioning(topics.targets().partitions()).forCluster(node.cluster());
-        var _ = targets.sendTombstone(topics.targets(), node.toString(), partition);
-    }
-
-    @Override
     public void close() {
         var member = membership;
         if (member != null) {
@@ -105,6 +88,5 @@ final class KafkaBus implements AgentBus {
             reader.close();
         }
         results.close();
-        targets.close();
     }
 }

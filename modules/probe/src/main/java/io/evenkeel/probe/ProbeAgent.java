@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The agent of one vantage. It discovers the targets of its clusters, shares them with the other agents of the vantage,
+ * The agent of one vantage. It reads the targets of its clusters, shares them with the other agents of the vantage,
  * probes its own and publishes the results on {@code probe-results}. While Kafka is down it continues to probe, and
  * results are lost. The topics must exist, see {@link io.evenkeel.events.kafka.TopicBootstrap}. Can be started once.
  */

@@ -48,8 +48,7 @@ final class ProbedTargets implements AutoCloseable {
         this.schedule = schedule;
         for (var cluster : settings.clusters()) {
             String id = cluster.cluster().value();
-            clusters.put(id, new ClusterProbes(cluster, groups, book, bus, schedule, reporter, () -> shares.hold(id),
-                    settings.discoveryInterval()));
+            clusters.put(id, new ClusterProbes(cluster, groups, book, bus, schedule, reporter, () -> shares.hold(id)));
         }
     }
 

@@ -148,9 +148,8 @@ final class AgentResultsTest {
         var endpoint = localNode == null
                 ? null
                 : new HealthEndpointSettings("127.0.0.1", 0, localNode, Duration.ofSeconds(1), Credentials.NONE);
-        var settings =
-                new AgentSettings(VANTAGE, "test/1", List.of(cluster), Duration.ofSeconds(1), endpoint, references);
-        opened(new ProbeAgent(settings, bus, AutoScalingGroups.NONE)).start();
+        var settings = new AgentSettings(VANTAGE, "test/1", List.of(cluster), endpoint, references);
+        opened(new ProbeAgent(settings, bus.discovering(settings), AutoScalingGroups.NONE)).start();
     }
 
     private static ClusterSettings cluster(String id, Map<String, String> urls) {

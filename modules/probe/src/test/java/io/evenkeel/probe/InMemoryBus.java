@@ -7,6 +7,9 @@ import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.Keys;
+import io.evenkeel.probe.discovery.AutoScalingGroups;
+import io.evenkeel.probe.discovery.TargetBook;
+import io.evenkeel.probe.discovery.TargetWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Records what one agent publishes. The agent has all shares by default. */
-final class InMemoryBus implements AgentBus {
+/** Records what one agent publishes, and gives it targets. The agent has all shares by default. */
+final class InMemoryBus implements AgentBus, TargetWriter {
 
     static final Set<Integer> ALL = IntStream.range(0, Shares.COUNT).boxed().collect(Collectors.toUnmodifiableSet());
 
@@ -29,7 +32,9 @@ final class InMemoryBus implements AgentBus {
     private final List<ClusterFacts> facts = new CopyOnWriteArrayList<>();
     private volatile @Nullable TargetListener targets;
     private volatile @Nullable ShareListener shares;
+    private final TargetBook book = new TargetBook();
     private volatile boolean down;
+    private @Nullable Discovery discovery;
 
     InMemoryBus() {
         this(ALL);
@@ -44,6 +49,15 @@ final class InMemoryBus implements AgentBus {
         targets = targetListener;
         shares = shareListener;
         own(firstShares);
+        if (discovery != null) {
+            discovery.start();
+        }
+    }
+
+    /** Discovers the targets of these clusters once the agent has started, as {@code run} does. */
+    InMemoryBus discovering(AgentSettings settings) {
+        discovery = new Discovery(settings.clusters(), Duration.ofSeconds(1), AutoScalingGroups.NONE, book, this);
+        return this;
     }
 
     void own(Set<Integer> now) {
@@ -113,8 +127,9 @@ final class InMemoryBus implements AgentBus {
         tell(deleted.toString(), null);
     }
 
-    /** Simulates a record of another agent. */
+    /** Simulates a record of the topic. */
     void tell(String key, @Nullable Target value) {
+        book.changed(key, value, Instant.EPOCH);
         var listening = targets;
         if (listening != null) {
             listening.changed(key, value, Instant.EPOCH);
@@ -123,6 +138,9 @@ final class InMemoryBus implements AgentBus {
 
     @Override
     public void close() {
+        if (discovery != null) {
+            discovery.close();
+        }
         targets = null;
         shares = null;
     }

@@ -117,8 +117,8 @@ class MemberCasesTest {
         var settings = new ClusterSettings(new ClusterId("search"), "search",
                 DiscoverySettings.of(List.of(seed), List.of(), List.of()), "canary",
                 new ProbePace(Duration.ofMillis(200), Duration.ofMillis(190)), List.of(VANTAGE), Credentials.NONE);
-        return new ProbeAgent(new AgentSettings(VANTAGE, "test/1", List.of(settings), Duration.ofSeconds(1), null), bus,
-                AutoScalingGroups.NONE);
+        var agent = new AgentSettings(VANTAGE, "test/1", List.of(settings), null);
+        return new ProbeAgent(agent, bus.discovering(agent), AutoScalingGroups.NONE);
     }
 
     private List<NodeTarget> targets() {

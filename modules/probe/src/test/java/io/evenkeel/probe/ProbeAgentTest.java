@@ -40,7 +40,7 @@ final class ProbeAgentTest {
 
     private final FakeElasticsearch node = new FakeElasticsearch();
     private final InMemoryBus bus = new InMemoryBus();
-    private final ProbeAgent agent = new ProbeAgent(settings(), bus, AutoScalingGroups.NONE);
+    private final ProbeAgent agent = new ProbeAgent(settings(), bus.discovering(settings()), AutoScalingGroups.NONE);
 
     @AfterEach
     void close() {
@@ -234,7 +234,7 @@ final class ProbeAgentTest {
     private AgentSettings settings() {
         var endpoint = new HealthEndpointSettings("127.0.0.1", 0, node.url(), Duration.ofSeconds(1), Credentials.NONE);
         return new AgentSettings(VANTAGE, "test/1", List.of(cluster(Duration.ofMillis(200), Duration.ofMillis(190))),
-                Duration.ofSeconds(1), endpoint);
+                endpoint);
     }
 
     private ClusterSettings cluster(Duration interval, Duration timeout) {

@@ -68,8 +68,7 @@ final class SharingTest {
 
         bus.own(UPPER);
 
-        int cluster = Shares.of(CLUSTER.value()) > 5 ? 1 : 0;
-        assertThat(agent.status().targets()).isEqualTo(sharesOf(UPPER).size() + cluster);
+        assertThat(agent.status().targets()).isEqualTo(sharesOf(UPPER).size());
         bus.own(Set.of());
         assertThat(agent.status().targets()).isZero();
     }
@@ -87,7 +86,7 @@ final class SharingTest {
     }
 
     @Test
-    void onlyTheAgentResponsibleForTheClusterPublishesItsTargets() {
+    void onlyTheAgentResponsibleForTheClusterReadsItsFacts() {
         int own = Shares.of(CLUSTER.value());
         var others = new HashSet<>(InMemoryBus.ALL);
         others.remove(own);
@@ -96,11 +95,11 @@ final class SharingTest {
         start(idle, Duration.ofMillis(200));
         start(busy, Duration.ofMillis(200));
 
-        await().untilAsserted(() -> assertThat(busy.written()).isNotEmpty());
-        assertThat(idle.written()).isEmpty();
+        await().untilAsserted(() -> assertThat(busy.facts()).isNotEmpty());
+        assertThat(idle.facts()).isEmpty();
 
         idle.own(InMemoryBus.ALL);
-        await().untilAsserted(() -> assertThat(idle.written()).isNotEmpty());
+        await().untilAsserted(() -> assertThat(idle.facts()).isNotEmpty());
     }
 
     @Test
@@ -151,8 +150,7 @@ final class SharingTest {
         var discovery = DiscoverySettings.of(List.of("http://127.0.0.1:1"), List.of(), List.of());
         var cluster = new ClusterSettings(CLUSTER, "search", discovery, "canary",
                 new ProbePace(interval, Duration.ofMillis(190)), List.of(VANTAGE), Credentials.NONE);
-        var agent = new ProbeAgent(
-                new AgentSettings(VANTAGE, "test/" + agents.size(), List.of(cluster), Duration.ofSeconds(1), null), bus,
+        var agent = new ProbeAgent(new AgentSettings(VANTAGE, "test/" + agents.size(), List.of(cluster), null), bus,
                 AutoScalingGroups.NONE);
         agents.add(agent);
         agent.start();

@@ -31,7 +31,7 @@ final class AcceptCommand implements Callable<Integer> {
                 return 1;
             }
             out.println(cluster + " is the cluster with the UUID " + uuid.get()
-                    + " from now on. Agents find its nodes within their discovery interval.");
+                    + " from now on. Evenkeel finds its nodes within the discovery interval.");
         }
         return 0;
     }

@@ -38,6 +38,8 @@ final class AgentCommandFaultIT {
                 var bench = new PipelineBench(folder.resolve("bench"), TOPICS, List.of("unused"))) {
             var file = folder.resolve("evenkeel.yaml");
             Files.writeString(file, configuration(bench, nodes, List.of("n0", "n1")), UTF_8);
+            bench.run("run", "{name: a, zone: a}",
+                    "  - {id: one, nodes: %s}".formatted(nodes.configuration(List.of("n0", "n1"))));
             var agent = bench.evenkeel("agent", List.of("agent", "--config", file.toString(), "--vantage", "a"));
             try (var results =
                     new RecordedEvents<>(bench.kafka(), TOPICS.probeResults(), bench.serdes().deserializer())) {
@@ -76,7 +78,7 @@ final class AgentCommandFaultIT {
                   - id: one
                     nodes: %s
                     probe: {interval: 500ms, timeout: 400ms}
-                agent: {health: {enabled: false}, metrics: {port: %d}, discoveryInterval: 1s}
+                agent: {health: {enabled: false}, metrics: {port: %d}}
                 """.formatted(bench.kafka().bootstrapServers(), TOPICS.prefix(), bench.registry().url(),
                 nodes.configuration(names), metricsPort);
     }

@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -69,13 +70,13 @@ final class ConfirmationFaultIT {
     @BeforeAll
     static void start() throws Exception {
         bench = new PipelineBench(folder.resolve("bench"), TOPICS, List.of());
-        var run = bench.run("run", "{name: a, zone: zone-1}, {name: b, zone: zone-2}",
-                item("slow", "30s", "3s") + item("quick", "2s", "1s"));
         KILLED.forEach(name -> node("slow", name));
         node("slow", "paused");
         proxied("slow", "reset");
         node("quick", "frozen");
         proxied("quick", "cut");
+        var run = bench.run("run", "{name: a, zone: zone-1}, {name: b, zone: zone-2}",
+                item("slow", "30s", "3s") + item("quick", "2s", "1s"));
         await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
         transitions = new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(), bench.serdes().deserializer());
         results = new RecordedEvents<>(bench.kafka(), TOPICS.probeResults(), bench.serdes().deserializer());
@@ -105,12 +106,16 @@ final class ConfirmationFaultIT {
     }
 
     private static String item(String id, String interval, String timeout) {
+        String nodes = CLUSTERS.getOrDefault(id, List.of())
+                .stream()
+                .map(node -> "{name: %s, url: '%s', zone: zone-1, roles: [data]}".formatted(node.name(), node.url()))
+                .collect(Collectors.joining(", "));
         return """
                   - id: %s
-                    seeds: ["http://127.0.0.1:1"]
+                    nodes: [%s]
                     probe: {interval: %s, timeout: %s}
                     health: {failureThreshold: 3, recoveryThreshold: 1, minimumHealthy: 0s}
-                """.formatted(id, interval, timeout).indent(2);
+                """.formatted(id, nodes, interval, timeout).indent(2);
     }
 
     private static void node(String cluster, String name) {
@@ -140,7 +145,7 @@ final class ConfirmationFaultIT {
         return new AgentSettings(vantage, "test/" + vantage.name(),
                 List.of(cluster("slow", Duration.ofSeconds(30), Duration.ofSeconds(3)),
                         cluster("quick", Duration.ofSeconds(2), Duration.ofSeconds(1))),
-                Duration.ofSeconds(30), null);
+                null);
     }
 
     private static ClusterSettings cluster(String id, Duration interval, Duration timeout) {

@@ -165,7 +165,8 @@ final class SecuredClusterFaultIT {
                                     deadman: {type: heartbeat, url: {file: %s}}
                                   route: {channels: [chat], groupWait: 1s, groupInterval: 1s}
                                   heartbeat: {channels: [deadman], every: 5s}
-                                agent: {discoveryInterval: 1s, metrics: {port: %d}}
+                                discoveryInterval: 1s
+                                agent: {metrics: {port: %d}}
                                 metrics: {port: %d}
                                 api: {port: %d, tokens: [{name: ann, token: {file: %s}}]}
                                 """

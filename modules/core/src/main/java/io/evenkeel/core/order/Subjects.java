@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Subjects(Collection<ClusterId> clusters, Collection<ServiceId> services, Nodes nodes) {
 
-    /** The nodes that agents have found. Asked only about subjects that are nodes. */
+    /** The nodes that discovery has found. Asked only about subjects that are nodes. */
     @FunctionalInterface
     public interface Nodes {
 

@@ -33,7 +33,7 @@ public final class Rights {
         return switch (role) {
             case RUN -> List.of(beginning(TOPIC, prefix, CREATE, READ, WRITE, DESCRIBE_CONFIGS),
                     beginning(GROUP, prefix, READ), beginning(TRANSACTIONAL_ID, prefix, WRITE));
-            case AGENT -> List.of(on(List.of(topics.targets()), READ, WRITE, DESCRIBE_CONFIGS),
+            case AGENT -> List.of(on(List.of(topics.targets()), READ, DESCRIBE_CONFIGS),
                     on(List.of(topics.probeResults(), topics.dataComparisons(), topics.clusterFacts()), WRITE,
                             DESCRIBE_CONFIGS),
                     beginning(GROUP, prefix + "agents.", READ));

@@ -56,8 +56,9 @@ final class DiscoveryLog {
         var lasting = now.stream().filter(target -> unwatched.contains(target.node())).toList();
         if (!lasting.isEmpty() && !warned) {
             LOG.atWarn()
-                    .setMessage("some nodes are not watched; set clusters[].nodes[].url to addresses that agents "
-                            + "can reach, or http.publish_host in elasticsearch.yml")
+                    .setMessage(
+                            "some nodes are not watched; set clusters[].nodes[].url to addresses that run and agents "
+                                    + "can reach, or http.publish_host in elasticsearch.yml")
                     .addKeyValue("cluster", cluster)
                     .addKeyValue("count", lasting.size())
                     .addKeyValue("nodes", lasting.stream().map(NodeTarget::node).limit(SHOWN).toList())

@@ -19,8 +19,8 @@ import java.util.function.Function;
 
 /**
  * Gives each member of a cluster the name of its record in {@code targets}. A node is identified by its node id. It
- * keeps its name, whatever other nodes are called, until it is renamed. Agents that see the same members find the same
- * names.
+ * keeps its name, whatever other nodes are called, until it is renamed. Processes that see the same members find the
+ * same names.
  */
 final class NodeNaming {
 

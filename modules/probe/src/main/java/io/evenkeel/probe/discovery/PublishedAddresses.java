@@ -14,8 +14,8 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
 /**
- * Tries each address that a node publishes, once. Agents often can't use it: behind NAT or a proxy, in a container, or
- * with a certificate for another name. A probe of such an address would say nothing about the node.
+ * Tries each address that a node publishes, once. Evenkeel often can't use it: behind NAT or a proxy, in a container,
+ * or with a certificate for another name. A probe of such an address would say nothing about the node.
  */
 final class PublishedAddresses {
 
@@ -33,7 +33,7 @@ final class PublishedAddresses {
     /**
      * Takes the address from those nodes that do not respond there.
      *
-     * @param targets an address that one of them has was tried before, maybe from another vantage
+     * @param targets an address that one of them has was tried before, maybe by another process
      */
     List<SeenNode> tried(List<SeenNode> members, Collection<NodeTarget> targets) throws InterruptedException {
         var known =

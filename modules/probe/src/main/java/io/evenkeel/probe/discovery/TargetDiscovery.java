@@ -25,7 +25,7 @@ import org.slf4j.event.Level;
 
 /**
  * Keeps the records of one cluster in {@code targets} up to date: reads the sources, compares them with the topic and
- * publishes the differences. Agents of several vantages do the same and get the same result. For one thread at a time.
+ * publishes the differences. All {@code run} processes do the same and get the same result. For one thread at a time.
  */
 public final class TargetDiscovery {
 
@@ -89,7 +89,7 @@ public final class TargetDiscovery {
                 uuids.accepted() == null && listing.isPresent()
                         ? new ClusterUuids(listing.get().clusterUuid(), null)
                         : uuids);
-        // Read last, since another agent may have published in the meantime.
+        // Read last, since another process may have published in the meantime.
         var changes = plan.next(book.present(subject.cluster()), sources, clock.instant());
         boolean many = changes.size() > LOGGED_SINGLY;
         if (many) {

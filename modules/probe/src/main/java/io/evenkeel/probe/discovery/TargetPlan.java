@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which records {@code targets} should have for one cluster. Agents that read the same from their sources get
- * the same records. A source that fails changes nothing.
+ * Decides which records {@code targets} should have for one cluster. Processes that read the same from their sources
+ * get the same records. A source that fails changes nothing.
  * <ul>
  * <li>A node that Elasticsearch no longer lists stays EXPECTED, since its absence is what we want to detect.
  * <li>When Auto Scaling terminates its instance, it becomes RETIRING, and never EXPECTED again.
@@ -43,7 +43,7 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
     static final String UNSEEN = "unseen";
 
     TargetPlan {
-        // Configurations of agents may list them in different orders.
+        // Configuration files may list them in different orders.
         vantages = vantages.stream().sorted(Comparator.comparing(Vantage::name)).toList();
     }
 
@@ -270,7 +270,7 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
             return stillRetired ? Phase.RETIRED : Phase.EXPECTED;
         }
 
-        /** It was renamed, or two agents have named a new node differently. */
+        /** It was renamed, or two processes have named a new node differently. */
         private boolean hasAnotherName(NodeTarget target) {
             return target.member().id() != null
                     && seen.values().stream().anyMatch(member -> member.id().equals(target.member().id()));

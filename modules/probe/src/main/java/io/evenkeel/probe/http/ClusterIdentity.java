@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** What the topic {@code targets} says about the identity of a cluster and its nodes. */
 public interface ClusterIdentity {
 
-    /** For a cluster that no agent has seen yet. */
+    /** For a cluster that has not been discovered yet. */
     ClusterIdentity NEW = new ClusterIdentity() {
         @Override
         public Optional<ClusterId> id() {

@@ -258,6 +258,12 @@ final class TargetDiscoveryTest {
 
     /** Updates the book at once. In production the topic does so after a moment. */
     private final class BookWriter implements TargetWriter {
+
+        @Override
+        public boolean awaitCaughtUp(Duration timeout) {
+            return true;
+        }
+
         @Override
         public void put(Target target) {
             written.add(target);

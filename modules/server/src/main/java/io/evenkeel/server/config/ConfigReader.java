@@ -80,6 +80,7 @@ final class ConfigReader {
         if (clusters.stream().map(Cluster::id).distinct().count() != clusters.size()) {
             root.complain("clusters", "must have different ids");
         }
+        var discoveryInterval = root.duration("discoveryInterval", Duration.ofSeconds(10), SECOND, HOUR);
         String pipelineRegion = DnsReader.region(kafkaSection, null);
         var services = new ArrayList<Service>();
         for (var section : root.sections("services")) {
@@ -98,8 +99,8 @@ final class ConfigReader {
         complaints.throwIfAny();
         var policies =
                 PolicyJson.revised(new PolicySet(HealthPolicy.defaults(PolicySet.NO_REVISION), health, decision));
-        return new EvenkeelConfig(kafka, registry, vantages, clusters, services, policies, actions, alerts, agent,
-                metrics, api, writes, drills);
+        return new EvenkeelConfig(kafka, registry, vantages, clusters, discoveryInterval, services, policies, actions,
+                alerts, agent, metrics, api, writes, drills);
     }
 
     private static Kafka kafka(Section section) {
@@ -312,8 +313,7 @@ final class ConfigReader {
         var localNode = health.optionalUrl("localNode").orElse(LOCAL_NODE);
         return new Agent(health.text("host", HealthEndpointSettings.HOST),
                 health.integer("port", HealthEndpointSettings.PORT, 0, 65_535),
-                enabled ? Optional.of(localNode) : Optional.empty(),
-                section.duration("discoveryInterval", Duration.ofSeconds(10), SECOND, HOUR), references(section),
+                enabled ? Optional.of(localNode) : Optional.empty(), references(section),
                 metrics(section.section("metrics"), AGENT_METRICS_PORT));
     }
 

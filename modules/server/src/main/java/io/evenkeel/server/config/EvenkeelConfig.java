@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param policies the numbers of the rules, which are published to the topic {@code policies}
  */
 public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vantages, List<Cluster> clusters,
-        List<Service> services, PolicySet policies, Actions actions, Alerts alerts, Agent agent, Metrics metrics,
-        Api api, Writes writes, Drills drills) {
+        Duration discoveryInterval, List<Service> services, PolicySet policies, Actions actions, Alerts alerts,
+        Agent agent, Metrics metrics, Api api, Writes writes, Drills drills) {
 
     /** The ids of all clusters, in the order of the file. */
     public List<ClusterId> clusterIds() {
@@ -126,8 +126,8 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
      * @param localNode the node that {@code /health} reports on; empty if the endpoint is disabled
      * @param references addresses outside all clusters, to find out whether the network of the agent works
      */
-    public record Agent(String healthHost, int healthPort, Optional<URI> localNode, Duration discoveryInterval,
-            List<URI> references, Metrics metrics) {}
+    public record Agent(String healthHost, int healthPort, Optional<URI> localNode, List<URI> references,
+            Metrics metrics) {}
 
     /**
      * Where a process serves its metrics.

@@ -13,14 +13,14 @@ import java.util.HashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the configuration into settings of an agent. */
+/** Turns the configuration into settings of an agent, and of discovery. */
 public final class AgentSetup {
 
     private AgentSetup() {}
 
     public static AgentSettings agent(EvenkeelConfig read, Vantage own, @Nullable HealthEndpointSettings endpoint) {
-        return new AgentSettings(own, own.name() + "/" + ProcessHandle.current().pid(), clusters(read),
-                read.agent().discoveryInterval(), endpoint, read.agent().references());
+        return new AgentSettings(own, own.name() + "/" + ProcessHandle.current().pid(), clusters(read), endpoint,
+                read.agent().references());
     }
 
     public static List<ClusterSettings> clusters(EvenkeelConfig read) {

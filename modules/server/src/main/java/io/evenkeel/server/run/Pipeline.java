@@ -31,7 +31,11 @@ import io.evenkeel.events.kafka.TopicBootstrap;
 import io.evenkeel.events.rights.Rights;
 import io.evenkeel.events.rights.Role;
 import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.probe.ClusterSettings;
+import io.evenkeel.probe.Discovery;
 import io.evenkeel.probe.ElasticsearchPreflight;
+import io.evenkeel.probe.discovery.TargetBook;
+import io.evenkeel.probe.discovery.TargetTopic;
 import io.evenkeel.probe.http.TlsTrust;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.EvenkeelConfig;
@@ -89,6 +93,8 @@ public final class Pipeline implements AutoCloseable {
     private final Topics topics;
     private final KafkaSettings kafka;
     private final EventSerdes serdes;
+    private final List<ClusterSettings> clusters;
+    private final TargetBook targets = new TargetBook();
     private final Readiness readiness = new Readiness();
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final TopologyMeters meters = new TopologyMeters(registry);
@@ -104,6 +110,7 @@ public final class Pipeline implements AutoCloseable {
         this.signal = signal;
         topics = new Topics(config.kafka().topicPrefix());
         kafka = new KafkaSettings(config.kafka().clientSettings());
+        clusters = AgentSetup.clusters(config);
         serdes = started(new EventSerdes(config.registry().settings()));
     }
 
@@ -116,14 +123,14 @@ public final class Pipeline implements AutoCloseable {
         var aws = openAws(config.actions().times().callTimeout());
         serveMetrics();
         var timeout = config.actions().times().callTimeout();
-        var probe =
-                started(new ElasticsearchPreflight(AgentSetup.clusters(config), started(Groups.over(aws, timeout))));
+        var groups = started(Groups.over(aws, timeout));
+        var probe = started(new ElasticsearchPreflight(clusters, groups, targets));
         var rehearsals =
                 config.services().stream().map(service -> Rehearsals.of(service, aws, probe, timeout)).toList();
         var metrics = started(new MetricPublishers(rehearsals, config.policies().decision().armed()));
         var rules = startRules();
         metrics.follow(kafka, topics, serdes, "evenkeel-services-" + instance);
-        followTargets(probe);
+        discoverTargets(groups);
         startActions(rules.policies(), aws, probe, watchQueues(rules.publisher()), rehearsals);
         if (!rehearsals.isEmpty()) {
             started(new RestartingWorker("traffic-checks",
@@ -133,9 +140,11 @@ public final class Pipeline implements AutoCloseable {
         finishStart(rules);
     }
 
-    /** Evaluates, decides and alerts. It has no client of AWS, and nothing that could carry out a request. */
+    /** Discovers, evaluates, decides and alerts. It has nothing that could carry out a request. */
     public void startWithoutActions() throws InterruptedException {
-        finishStart(startRules());
+        var rules = startRules();
+        discoverTargets(started(Groups.of(config)));
+        finishStart(rules);
     }
 
     /** What the other parts need of HEALTH, DECISION and ALERT. */
@@ -313,13 +322,12 @@ public final class Pipeline implements AutoCloseable {
     }
 
     private ClusterTasks clusterTasks(PolicyTable policies, QueueProbe queues) {
-        var clusters = config.clusters().stream().map(cluster -> {
+        var admins = config.clusters().stream().map(cluster -> {
             var credentials = cluster.credentials(cluster.admin());
             return new AdminAccess(cluster.id(), cluster.urls(), cluster.admin()::header,
                     TlsTrust.context(credentials));
         }).toList();
-        return new ElasticsearchTasks(clusters, queues,
-                revision -> policies.revision(revision).map(PolicySet::decision),
+        return new ElasticsearchTasks(admins, queues, revision -> policies.revision(revision).map(PolicySet::decision),
                 config.actions().times().callTimeout());
     }
 
@@ -331,9 +339,10 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /** Pre-flight checks need the addresses of nodes, so this waits for them. */
-    private void followTargets(ElasticsearchPreflight probe) throws InterruptedException {
-        probe.followTargets(kafka, topics, serdes, "evenkeel-targets-" + instance);
-        awaitRead(topics.targets(), () -> probe.awaitTargets(KAFKA_WITHIN));
+    private void discoverTargets(Groups groups) throws InterruptedException {
+        var topic = started(new TargetTopic(kafka, serdes, topics, "evenkeel-targets-" + instance, targets));
+        awaitRead(topics.targets(), () -> topic.awaitCaughtUp(KAFKA_WITHIN));
+        started(new Discovery(clusters, config.discoveryInterval(), groups, targets, topic)).start();
     }
 
     private AwsPlace place(ClusterId id) {

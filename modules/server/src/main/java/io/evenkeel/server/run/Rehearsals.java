@@ -7,6 +7,7 @@ import io.evenkeel.actions.aws.AwsAdapters;
 import io.evenkeel.core.cluster.AwsPlace;
 import io.evenkeel.core.facts.PreflightProbe;
 import io.evenkeel.probe.ElasticsearchPreflight;
+import io.evenkeel.probe.discovery.TargetBook;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AgentSetup;
 import io.evenkeel.server.process.Groups;
@@ -25,7 +26,8 @@ public final class Rehearsals implements AutoCloseable {
         timeout = config.actions().times().callTimeout();
         try {
             aws = AwsAdapters.open(timeout);
-            clusters = new ElasticsearchPreflight(AgentSetup.clusters(config), Groups.over(aws, timeout));
+            clusters = new ElasticsearchPreflight(AgentSetup.clusters(config), Groups.over(aws, timeout),
+                    new TargetBook());
         } catch (RuntimeException failed) {
             throw uncheckable(failed);
         }

@@ -90,9 +90,9 @@ class ConfigFileTest {
                        brake: {incidents: 20, window: 21s}, facts: {use: required},
                        approval: [replace, failover]}
             actions: {home: /var/lib/evenkeel, lease: 23s, callTimeout: 7s}
+            discoveryInterval: 11s
             agent:
               health: {host: 0.0.0.0, port: 8081, localNode: "http://localhost:9200"}
-              discoveryInterval: 11s
               metrics: {enabled: false, host: 127.0.0.2, port: 9466}
               references: ["https://example.com/", "tcp://10.0.0.2:53"]
             metrics: {enabled: false, host: 0.0.0.0, port: 9465}
@@ -177,10 +177,11 @@ class ConfigFileTest {
         assertThat(decision.failover()).isEqualTo(new FailoverPolicy(Duration.ofSeconds(77), true, true));
         assertThat(config.actions()).isEqualTo(new EvenkeelConfig.Actions(Path.of("/var/lib/evenkeel"),
                 new ActionTimes(Duration.ofSeconds(23), Duration.ofSeconds(7), Duration.ofSeconds(15))));
-        assertThat(config.agent()).isEqualTo(new EvenkeelConfig.Agent("0.0.0.0", 8081,
-                Optional.of(URI.create("http://localhost:9200")), Duration.ofSeconds(11),
-                List.of(URI.create("https://example.com/"), URI.create("tcp://10.0.0.2:53")),
-                new EvenkeelConfig.Metrics(false, "127.0.0.2", 9466)));
+        assertThat(config.discoveryInterval()).hasSeconds(11);
+        assertThat(config.agent())
+                .isEqualTo(new EvenkeelConfig.Agent("0.0.0.0", 8081, Optional.of(URI.create("http://localhost:9200")),
+                        List.of(URI.create("https://example.com/"), URI.create("tcp://10.0.0.2:53")),
+                        new EvenkeelConfig.Metrics(false, "127.0.0.2", 9466)));
         assertThat(config.metrics()).isEqualTo(new EvenkeelConfig.Metrics(false, "0.0.0.0", 9465));
         assertThat(config.api().settings()).isEqualTo(new ApiSettings("0.0.0.0", 9468,
                 Optional.of(new ApiSettings.Tls(Path.of("/etc/api.crt"), Path.of("/etc/api.key")))));
@@ -264,8 +265,7 @@ class ConfigFileTest {
     void theRevisionDependsOnThePolicyAlone() {
         String revision = parse(SMALLEST).policies().revision();
         assertThat(revision).matches("[0-9a-f]{12}");
-        assertThat(parse(SMALLEST + "# changed\nagent: {discoveryInterval: 3s}\n").policies().revision())
-                .isEqualTo(revision);
+        assertThat(parse(SMALLEST + "# changed\ndiscoveryInterval: 3s\n").policies().revision()).isEqualTo(revision);
         assertThat(parse(SMALLEST + "decision: {armed: true}\n").policies().revision()).isNotEqualTo(revision);
     }
 
