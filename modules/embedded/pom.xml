@@ -12,6 +12,7 @@
   <name>Evenkeel embedded</name>
   <description>A Kafka broker and a schema registry on loopback, for evenkeel watch and the lab</description>
   <dependencies>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-http</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>

@@ -8,5 +8,7 @@
   <logger name="org.apache.kafka" level="${EVENKEEL_KAFKA_LOG_LEVEL:-ERROR}"/>
   <!-- The broker inside evenkeel watch. -->
   <logger name="kafka" level="${EVENKEEL_KAFKA_LOG_LEVEL:-ERROR}"/>
+  <!-- Any caller can cause its warnings, and so fill the disk. -->
+  <logger name="org.eclipse.jetty" level="ERROR"/>
   <root level="WARN"><appender-ref ref="STDERR"/></root>
 </configuration>

@@ -1,25 +1,18 @@
 package io.evenkeel.dashboard.api;
 
-import java.io.IOException;
-import java.io.OutputStream;
+import io.evenkeel.http.Response;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
  * The response to a request.
  *
- * @param body becomes JSON, unless it is {@link Text} or {@link Events}
+ * @param body becomes JSON, unless it is {@link Text} or a {@link Response.Stream} of events
  * @param headers in addition to those that all responses have
  */
 record ApiResponse(int status, Object body, Map<String, String> headers) {
 
     record Text(String contentType, String content) {}
-
-    /** Server-sent events. */
-    @FunctionalInterface
-    interface Events {
-        void writeTo(OutputStream out) throws IOException;
-    }
 
     static ApiResponse of(int status, Object body) {
         return new ApiResponse(status, body, Map.of());

@@ -1,8 +1,6 @@
 package io.evenkeel.dashboard.api;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsExchange;
-import java.util.List;
+import io.evenkeel.http.Request;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,8 +23,8 @@ final class BrowserRules {
     private BrowserRules() {}
 
     /** Refuses DNS rebinding. With TLS, the browser does that, because the certificate lacks the foreign name. */
-    static Optional<ApiResponse> checkHost(HttpExchange exchange) {
-        return exchange instanceof HttpsExchange || LOOPBACK.matcher(header(exchange, "Host")).matches()
+    static Optional<ApiResponse> checkHost(Request request) {
+        return request.tls() || LOOPBACK.matcher(request.header("Host")).matches()
                 ? Optional.empty()
                 : Optional.of(ApiResponse.error(403, "without TLS, the page is served only to localhost",
                         "set api.tls, or let your proxy send the header Host: localhost"));
@@ -35,22 +33,17 @@ final class BrowserRules {
     /**
      * Refuses forged requests. Another origin can set a header only after a CORS preflight, which always fails here.
      */
-    static Optional<ApiResponse> checkOrigin(HttpExchange exchange) {
-        boolean own = OWN_SITE.contains(header(exchange, "Sec-Fetch-Site"))
-                && (exchange.getRequestMethod().equals("GET") || !header(exchange, PAGE_HEADER).isEmpty());
+    static Optional<ApiResponse> checkOrigin(Request request) {
+        boolean own = OWN_SITE.contains(request.header("Sec-Fetch-Site"))
+                && (request.method().equals("GET") || !request.header(PAGE_HEADER).isEmpty());
         return own
-                ? checkHost(exchange)
+                ? checkHost(request)
                 : Optional.of(ApiResponse.error(403, "only the page of Evenkeel may use a session",
                         "send the header Authorization: Bearer TOKEN"));
     }
 
     /** Also if a proxy ends TLS. */
-    static boolean usesTls(HttpExchange exchange) {
-        return exchange instanceof HttpsExchange || header(exchange, "Origin").startsWith("https:");
-    }
-
-    /** Empty if it is missing. */
-    static String header(HttpExchange exchange, String name) {
-        return String.join("; ", exchange.getRequestHeaders().getOrDefault(name, List.of()));
+    static boolean usesTls(Request request) {
+        return request.tls() || request.header("Origin").startsWith("https:");
     }
 }

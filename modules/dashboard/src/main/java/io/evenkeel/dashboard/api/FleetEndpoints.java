@@ -9,6 +9,7 @@ import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.whatif.AssumedLoss;
 import io.evenkeel.core.whatif.WhatIf;
 import io.evenkeel.dashboard.api.RequestInput.Keys;
+import io.evenkeel.http.Response;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +51,7 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
             return ApiResponse.error(503, "too many event streams are open", "start another 'evenkeel serve'");
         }
         var hello = new Hello(PageFiles.API_VERSION, call.caller().name(), call.caller().access().label());
-        ApiResponse.Events events = out -> feed.stream(out, hello, call.stillValid());
+        Response.Stream events = out -> feed.stream(out, hello, call.stillValid());
         // Without this header, nginx holds the events back.
         return ApiResponse.of(200, events).with("X-Accel-Buffering", "no");
     }

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.http.Response;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -70,7 +70,7 @@ final class LiveFeed implements AutoCloseable {
     }
 
     /** Writes events until the client leaves or loses its access. */
-    void stream(OutputStream out, Object hello, BooleanSupplier allowed) throws IOException {
+    void stream(Response.Sink out, Object hello, BooleanSupplier allowed) throws IOException {
         addStreams(1);
         try {
             send(out, "hello", hello);
@@ -98,9 +98,8 @@ final class LiveFeed implements AutoCloseable {
         return changed;
     }
 
-    private static void send(OutputStream out, String event, Object data) throws IOException {
-        out.write(("event: " + event + "\ndata: " + json(data) + "\n\n").getBytes(UTF_8));
-        out.flush();
+    private static void send(Response.Sink out, String event, Object data) throws IOException {
+        out.send("event: " + event + "\ndata: " + json(data) + "\n\n");
     }
 
     private static String json(Object value) throws JsonProcessingException {

@@ -2,14 +2,11 @@ package io.evenkeel.dashboard.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.HttpExchange;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.dashboard.api.Endpoints.Endpoint;
 import io.evenkeel.events.kafka.NotAcknowledgedException;
-import java.io.IOException;
-import java.nio.ByteBuffer;
+import io.evenkeel.http.Request;
 import java.nio.charset.CharacterCodingException;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +19,6 @@ import org.slf4j.LoggerFactory;
  * {@code /ready} and the {@link PageFiles} need neither a token nor a session.
  */
 final class RequestHandler {
-
-    static final int MAX_BODY_BYTES = 64 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(RequestHandler.class);
     private static final Pattern BEARER = Pattern.compile("(?i:Bearer) +([!-~]+) *");
@@ -39,14 +34,13 @@ final class RequestHandler {
         this.endpoints = endpoints;
     }
 
-    /** @throws IOException only if the connection is broken */
-    ApiResponse handle(HttpExchange exchange) throws IOException {
+    ApiResponse handle(Request request) {
         try {
-            var open = handlePublic(exchange);
-            return open.isPresent() ? open.get() : handleProtected(exchange);
+            var open = handlePublic(request);
+            return open.isPresent() ? open.get() : handleProtected(request);
         } catch (NotAcknowledgedException refused) {
             LOG.atWarn()
-                    .addKeyValue("remote", remote(exchange))
+                    .addKeyValue("remote", request.remote())
                     .addKeyValue("error", refused.getMessage())
                     .log("request not stored");
             return ApiResponse.error(503, String.valueOf(refused.getMessage()), "try again");
@@ -62,58 +56,57 @@ final class RequestHandler {
         } catch (RuntimeException bug) {
             LOG.atError()
                     .setCause(bug)
-                    .addKeyValue("method", exchange.getRequestMethod())
-                    .addKeyValue("path", exchange.getRequestURI().getPath())
+                    .addKeyValue("method", request.method())
+                    .addKeyValue("path", request.path())
                     .log("request failed");
             return ApiResponse.error(500, "internal error", "see the log of 'evenkeel serve'");
         }
     }
 
-    private Optional<ApiResponse> handlePublic(HttpExchange exchange) {
-        String path = String.valueOf(exchange.getRequestURI().getPath());
+    private Optional<ApiResponse> handlePublic(Request request) {
+        String path = request.path();
         if (path.equals("/ready")) {
             return Optional.of(endpoints.ready());
         }
-        if (!exchange.getRequestMethod().equals("GET")) {
+        if (!request.method().equals("GET")) {
             return Optional.empty();
         }
         return switch (path) {
             case "/openapi.json" -> Optional.of(PageFiles.openApi());
             case "/",
                     "/ui" ->
-                BrowserRules.header(exchange, "Accept").contains("text/html")
+                request.header("Accept").contains("text/html")
                         ? Optional.of(ApiResponse.of(302, Map.of()).with("Location", "/ui/"))
                         : Optional.empty();
-            default -> PageFiles.find(path).map(file -> BrowserRules.checkHost(exchange).orElse(file));
+            default -> PageFiles.find(path).map(file -> BrowserRules.checkHost(request).orElse(file));
         };
     }
 
-    private ApiResponse handleProtected(HttpExchange exchange) throws IOException, InterruptedException {
-        var caller = authenticate(exchange);
+    private ApiResponse handleProtected(Request request) throws InterruptedException {
+        var caller = authenticate(request);
         if (caller.isEmpty()) {
             return unauthorized();
         }
-        var refusal = bearer(exchange).isPresent() ? Optional.<ApiResponse>empty() : BrowserRules.checkOrigin(exchange);
+        var refusal = bearer(request).isPresent() ? Optional.<ApiResponse>empty() : BrowserRules.checkOrigin(request);
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        return "/api/v1/session".equals(exchange.getRequestURI().getPath())
-                ? handleSession(exchange, caller.get())
-                : handle(exchange, caller.get());
+        return "/api/v1/session".equals(request.path())
+                ? handleSession(request, caller.get())
+                : handle(request, caller.get());
     }
 
-    private Optional<Token> authenticate(HttpExchange exchange) {
-        return bearer(exchange).map(tokens::owner)
-                .orElseGet(() -> sessions.owner(BrowserRules.header(exchange, "Cookie")));
+    private Optional<Token> authenticate(Request request) {
+        return bearer(request).map(tokens::owner).orElseGet(() -> sessions.owner(request.header("Cookie")));
     }
 
     /** Only a token opens a session. Otherwise a stolen cookie could renew itself for ever. */
-    private ApiResponse handleSession(HttpExchange exchange, Token caller) {
+    private ApiResponse handleSession(Request request, Token caller) {
         var who = ApiResponse.of(200, Map.of("name", caller.name(), "access", caller.access().label()));
-        return switch (exchange.getRequestMethod()) {
+        return switch (request.method()) {
             case "GET" -> who;
-            case "POST" -> bearer(exchange)
-                    .map(token -> who.with("Set-Cookie", sessions.open(token, BrowserRules.usesTls(exchange))))
+            case "POST" -> bearer(request)
+                    .map(token -> who.with("Set-Cookie", sessions.open(token, BrowserRules.usesTls(request))))
                     .orElseGet(RequestHandler::unauthorized);
             case "DELETE" -> who.with("Set-Cookie", Sessions.end());
             default -> methodNotAllowed("DELETE, GET, POST");
@@ -129,9 +122,9 @@ final class RequestHandler {
                 .with("WWW-Authenticate", "Bearer");
     }
 
-    private ApiResponse handle(HttpExchange exchange, Token caller) throws IOException, InterruptedException {
-        String method = exchange.getRequestMethod();
-        var methods = endpoints.of(String.valueOf(exchange.getRequestURI().getPath()));
+    private ApiResponse handle(Request request, Token caller) throws InterruptedException {
+        String method = request.method();
+        var methods = endpoints.of(request.path());
         if (methods.isEmpty()) {
             return ApiResponse.error(404, "no such path", "paths: " + String.join(", ", endpoints.paths()));
         }
@@ -143,45 +136,35 @@ final class RequestHandler {
             return ApiResponse.error(403, "this token has only access: " + caller.access().label(),
                     "use a token with access: " + endpoint.access().label());
         }
-        return handle(exchange, caller, endpoint);
+        return handle(request, caller, endpoint);
     }
 
-    private ApiResponse handle(HttpExchange exchange, Token caller, Endpoint endpoint)
-            throws IOException, InterruptedException {
+    private ApiResponse handle(Request request, Token caller, Endpoint endpoint) throws InterruptedException {
         String text = "";
         if (endpoint.takesBody()) {
-            String type = String.valueOf(exchange.getRequestHeaders().getFirst("Content-Type"));
+            String type = request.header("Content-Type");
             if (!JSON.matcher(type.toLowerCase(Locale.ROOT)).matches()) {
                 return ApiResponse.error(415, "the body must be JSON in UTF-8",
                         "send the header Content-Type: application/json");
             }
-            byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
-            if (body.length > MAX_BODY_BYTES) {
-                return ApiResponse.error(413, "the body is too large", "at most " + MAX_BODY_BYTES + " bytes");
-            }
             try {
-                text = UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString();
+                text = UTF_8.newDecoder().decode(request.body()).toString();
             } catch (CharacterCodingException malformed) {
                 return ApiResponse.error(400, "the body is not valid UTF-8");
             }
         }
-        String query = exchange.getRequestURI().getRawQuery();
         return endpoint.handler()
-                .handle(new ApiRequest(caller, query == null ? "" : query, text, remote(exchange),
-                        () -> authenticate(exchange).isPresent()));
+                .handle(new ApiRequest(caller, request.query(), text, request.remote(),
+                        () -> authenticate(request).isPresent()));
     }
 
     /** Empty if there is not exactly one well-formed token. */
-    private static Optional<String> bearer(HttpExchange exchange) {
-        var headers = exchange.getRequestHeaders().getOrDefault("Authorization", List.of());
+    private static Optional<String> bearer(Request request) {
+        var headers = request.headers("Authorization");
         if (headers.size() != 1) {
             return Optional.empty();
         }
         var bearer = BEARER.matcher(headers.getFirst());
         return bearer.matches() ? Optional.of(bearer.group(1)) : Optional.empty();
-    }
-
-    private static String remote(HttpExchange exchange) {
-        return exchange.getRemoteAddress().getAddress().getHostAddress();
     }
 }

@@ -44,7 +44,7 @@ class AccessTest {
     @AfterEach
     void stop() {
         http.shutdownNow();
-        server.close(0);
+        server.close();
     }
 
     private String token(Permission level) {

@@ -11,6 +11,7 @@ import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.kafka.NotAcknowledgedException;
+import io.evenkeel.http.Port;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -47,7 +48,7 @@ class ApiServerTest {
     @AfterEach
     void stop() {
         client.close();
-        server.close(0);
+        server.close();
     }
 
     private static HttpRequest.Builder as(HttpRequest.Builder request, String authorization) {
@@ -215,7 +216,7 @@ class ApiServerTest {
 
     @Test
     void largeAndMalformedBodiesAreRejected() throws Exception {
-        String large = "{\"subject\": \"primary\", \"reason\": \"" + "r".repeat(RequestHandler.MAX_BODY_BYTES) + "\"}";
+        String large = "{\"subject\": \"primary\", \"reason\": \"" + "r".repeat(Port.API.maxBodyBytes()) + "\"}";
         assertError(client.post(SILENCES, large), 413, "at most 65536 bytes");
         assertError(client.post(SILENCES, large.replaceAll("r{60000}", "")), 400, "at most 1000 characters");
         assertError(client.send(

@@ -40,7 +40,7 @@ class LiveFeedTest {
         var out = new ByteArrayOutputStream();
         Thread.startVirtualThread(() -> {
             try {
-                feed.stream(out, "hi", () -> allowed);
+                feed.stream(text -> out.writeBytes(text.getBytes(UTF_8)), "hi", () -> allowed);
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
             }

@@ -31,7 +31,7 @@ class OrderEndpointsTest {
     @AfterEach
     void stop() {
         client.close();
-        server.close(0);
+        server.close();
     }
 
     @Test

@@ -15,14 +15,14 @@ record RegistryCall(String method, List<String> path, String query, String body)
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    static RegistryCall of(String method, URI uri, byte[] body) {
+    static RegistryCall of(String method, URI uri, String body) {
         // Split before decoding: a subject's name may hold an encoded slash. A plus is a plus in a path.
         var path = Arrays.stream(uri.getRawPath().split("/"))
                 .filter(part -> !part.isEmpty())
                 .map(part -> URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8))
                 .toList();
         var query = uri.getRawQuery();
-        return new RegistryCall(method, path, query == null ? "" : query, new String(body, StandardCharsets.UTF_8));
+        return new RegistryCall(method, path, query == null ? "" : query, body);
     }
 
     /** Whether the query has this name with the value true. */

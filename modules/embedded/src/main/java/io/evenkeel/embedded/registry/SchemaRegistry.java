@@ -1,22 +1,18 @@
 package io.evenkeel.embedded.registry;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
+import io.evenkeel.http.Port;
+import io.evenkeel.http.Request;
+import io.evenkeel.http.Response;
+import io.evenkeel.http.WebServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +35,7 @@ public final class SchemaRegistry implements AutoCloseable {
     private final @Nullable String authorization;
     private volatile RegistryLimit limit = RegistryLimit.NONE;
     private int port;
-    private @Nullable HttpServer server;
-    private @Nullable ExecutorService threads;
+    private @Nullable WebServer server;
 
     /**
      * Call {@link #start} afterwards.
@@ -83,38 +78,20 @@ public final class SchemaRegistry implements AutoCloseable {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
             var api = new RegistryApi(new Registrations(new StateFile(file.toAbsolutePath())));
-            var started = server(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port));
-            var executor = Executors.newVirtualThreadPerTaskExecutor();
-            started.setExecutor(executor);
-            started.createContext("/", exchange -> serve(api, exchange));
-            started.start();
-            port = started.getAddress().getPort();
-            server = started;
-            threads = executor;
+            server = WebServer.start(Port.REGISTRY, "127.0.0.1", port, tls == null ? null : tls.get(),
+                    request -> serve(api, request));
+            port = server.port();
         } catch (IOException e) {
             throw new UncheckedIOException("can't start the schema registry on port " + port + ": " + e.getMessage(),
                     e);
         }
     }
 
-    private HttpServer server(InetSocketAddress address) throws IOException {
-        if (tls == null) {
-            return HttpServer.create(address, 0);
-        }
-        var secured = HttpsServer.create(address, 0);
-        secured.setHttpsConfigurator(new HttpsConfigurator(tls.get()));
-        return secured;
-    }
-
     /** Stops the server. {@link #start} uses the same port again. */
     public synchronized void stop() {
         if (server != null) {
-            server.stop(0);
+            server.close();
             server = null;
-        }
-        if (threads != null) {
-            threads.shutdownNow();
-            threads = null;
         }
     }
 
@@ -141,27 +118,20 @@ public final class SchemaRegistry implements AutoCloseable {
         return URI.create((tls == null ? "http" : "https") + "://127.0.0.1:" + port);
     }
 
-    private void serve(RegistryApi api, HttpExchange exchange) throws IOException {
-        try (exchange) {
-            var body = exchange.getRequestBody().readAllBytes();
-            var call = RegistryCall.of(exchange.getRequestMethod(), exchange.getRequestURI(), body);
-            try {
-                if (authorization != null
-                        && !authorization.equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
-                    throw RegistryError.notLoggedIn();
-                }
-                limit.check(call);
-                send(exchange, 200, api.answer(call));
-            } catch (RegistryError e) {
-                send(exchange, e.status(), error(e.code(), String.valueOf(e.getMessage())));
-            } catch (RuntimeException e) {
-                LOG.atError()
-                        .setMessage("registry request failed")
-                        .addKeyValue("path", exchange.getRequestURI())
-                        .setCause(e)
-                        .log();
-                send(exchange, 500, error(50001, "Error in the backend data store: " + e));
+    private Response serve(RegistryApi api, Request request) {
+        try {
+            if (authorization != null && !authorization.equals(request.header("Authorization"))) {
+                throw RegistryError.notLoggedIn();
             }
+            var call = RegistryCall.of(request.method(), request.uri(),
+                    StandardCharsets.UTF_8.decode(request.body()).toString());
+            limit.check(call);
+            return response(200, api.answer(call));
+        } catch (RegistryError e) {
+            return response(e.status(), error(e.code(), String.valueOf(e.getMessage())));
+        } catch (RuntimeException e) {
+            LOG.atError().setCause(e).addKeyValue("request", request).log("registry request failed");
+            return response(500, error(50001, "Error in the backend data store"));
         }
     }
 
@@ -169,12 +139,8 @@ public final class SchemaRegistry implements AutoCloseable {
         return Map.of("error_code", code, "message", message);
     }
 
-    private static void send(HttpExchange exchange, int status, Object answer) throws IOException {
-        var bytes = answer instanceof RegistryApi.Json(var text)
-                ? text.getBytes(StandardCharsets.UTF_8)
-                : JSON.writeValueAsBytes(answer);
-        exchange.getResponseHeaders().set("Content-Type", CONTENT_TYPE);
-        exchange.sendResponseHeaders(status, bytes.length);
-        exchange.getResponseBody().write(bytes);
+    private static Response response(int status, Object answer) {
+        return Response.of(status, CONTENT_TYPE,
+                answer instanceof RegistryApi.Json(var text) ? text : JSON.valueToTree(answer).toString());
     }
 }

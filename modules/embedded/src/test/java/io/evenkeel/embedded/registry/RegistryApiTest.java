@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -131,7 +130,7 @@ final class RegistryApiTest {
     /** Each call reads the file anew: whatever holds here holds over a restart. */
     private String call(String method, String path, String body) throws RegistryError {
         var api = new RegistryApi(new Registrations(new StateFile(folder.resolve("registry.json"))));
-        var answer = api.answer(RegistryCall.of(method, URI.create(path), body.getBytes(StandardCharsets.UTF_8)));
+        var answer = api.answer(RegistryCall.of(method, URI.create(path), body));
         return answer instanceof RegistryApi.Json(var text) ? text : json(answer);
     }
 

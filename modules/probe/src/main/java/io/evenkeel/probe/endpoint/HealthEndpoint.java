@@ -1,15 +1,13 @@
 package io.evenkeel.probe.endpoint;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.evenkeel.http.Port;
+import io.evenkeel.http.Request;
+import io.evenkeel.http.Response;
+import io.evenkeel.http.WebServer;
 import io.evenkeel.probe.http.ProbeHttp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,16 +29,20 @@ public final class HealthEndpoint implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HealthEndpoint.class);
     private static final int CONNECTIONS = 64;
 
-    private final HttpServer server;
-    private final ExecutorService threads;
     private final ProbeHttp http;
     private final LocalNode node;
+    private final WebServer server;
 
-    private HealthEndpoint(HttpServer server, ExecutorService threads, ProbeHttp http, LocalNode node) {
-        this.server = server;
-        this.threads = threads;
-        this.http = http;
-        this.node = node;
+    private HealthEndpoint(HealthEndpointSettings settings) {
+        http = new ProbeHttp(settings.credentials(), CONNECTIONS);
+        node = new LocalNode(http, settings.nodeUrl(), settings.deadline());
+        try {
+            server = WebServer.start(Port.HEALTH, settings.host(), settings.port(), null, this::reply);
+        } catch (IOException e) {
+            http.close();
+            throw new UncheckedIOException("failed to start the health endpoint on " + settings.host() + ":"
+                    + settings.port() + ": " + e.getMessage(), e);
+        }
     }
 
     /**
@@ -49,14 +51,7 @@ public final class HealthEndpoint implements AutoCloseable {
      * @throws UncheckedIOException when the address can't be bound; the message names it
      */
     public static HealthEndpoint start(HealthEndpointSettings settings) {
-        var server = bind(settings);
-        var threads = Executors.newVirtualThreadPerTaskExecutor();
-        var http = new ProbeHttp(settings.credentials(), CONNECTIONS);
-        var endpoint =
-                new HealthEndpoint(server, threads, http, new LocalNode(http, settings.nodeUrl(), settings.deadline()));
-        server.setExecutor(threads);
-        server.createContext("/", endpoint::handle);
-        server.start();
+        var endpoint = new HealthEndpoint(settings);
         LOG.atInfo()
                 .setMessage("health endpoint listens")
                 .addKeyValue("host", settings.host())
@@ -68,7 +63,7 @@ public final class HealthEndpoint implements AutoCloseable {
 
     /** The port that was bound. */
     public int port() {
-        return server.getAddress().getPort();
+        return server.port();
     }
 
     /** Whether {@code /health/ready} would return 200 now. */
@@ -78,61 +73,28 @@ public final class HealthEndpoint implements AutoCloseable {
 
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        server.close();
         http.close();
     }
 
-    private static HttpServer bind(HealthEndpointSettings settings) {
-        try {
-            return HttpServer.create(new InetSocketAddress(settings.host(), settings.port()), 0);
-        } catch (IOException e) {
-            throw new UncheckedIOException("failed to start the health endpoint on " + settings.host() + ":"
-                    + settings.port() + ": " + e.getMessage(), e);
-        }
+    private Response reply(Request request) {
+        return request.method().equals("GET") || request.method().equals("HEAD")
+                ? reply(request.path())
+                : Response.text(405, "Method Not Allowed").with(Map.of("Allow", "GET, HEAD"));
     }
 
-    private void handle(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            write(exchange, reply(exchange));
-        }
-    }
-
-    private HealthReply reply(HttpExchange exchange) {
-        String method = exchange.getRequestMethod();
-        if (!method.equals("GET") && !method.equals("HEAD")) {
-            exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-            return HealthReply.text(405, "Method Not Allowed");
-        }
-        return reply(String.valueOf(exchange.getRequestURI().getPath()));
-    }
-
-    private HealthReply reply(String path) {
+    private Response reply(String path) {
         try {
             return switch (path) {
                 case "/health" -> node.health();
                 case "/health/live" -> node.live();
                 case "/health/ready" -> node.ready();
                 case "/health/cluster" -> node.cluster();
-                default -> HealthReply.text(404, "Not Found");
+                default -> Response.text(404, "Not Found");
             };
         } catch (RuntimeException e) {
             LOG.atError().setMessage("failed to answer the health request").setCause(e).addKeyValue("path", path).log();
-            return HealthReply.text(503, "Service Unavailable");
+            return Response.text(503, "Service Unavailable");
         }
-    }
-
-    private static void write(HttpExchange exchange, HealthReply reply) throws IOException {
-        byte[] body = reply.body().getBytes(UTF_8);
-        var headers = exchange.getResponseHeaders();
-        headers.set("Content-Type", reply.contentType());
-        headers.set("Cache-Control", "no-store");
-        if (exchange.getRequestMethod().equals("HEAD")) {
-            headers.set("Content-Length", Integer.toString(body.length));
-            exchange.sendResponseHeaders(reply.status(), -1);
-            return;
-        }
-        exchange.sendResponseHeaders(reply.status(), body.length);
-        exchange.getResponseBody().write(body);
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.core.probe.ClusterView.Colour;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.Proof;
+import io.evenkeel.http.Response;
 import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
@@ -40,12 +41,12 @@ final class LocalNode {
         this.deadline = deadline;
     }
 
-    HealthReply health() {
+    Response health() {
         var colour = colour(get(Elasticsearch.HEALTH, deadline));
         return switch (colour) {
-            case GREEN, YELLOW -> HealthReply.text(200, "OK");
-            case RED -> HealthReply.text(503, "Elasticsearch cluster status: red");
-            case UNKNOWN -> HealthReply.text(503, "Service Unavailable");
+            case GREEN, YELLOW -> Response.text(200, "OK");
+            case RED -> Response.text(503, "Elasticsearch cluster status: red");
+            case UNKNOWN -> Response.text(503, "Service Unavailable");
         };
     }
 
@@ -53,7 +54,7 @@ final class LocalNode {
      * Auto Scaling may terminate the instance if this check fails. So a node is dead only if it refuses connections or
      * does not answer. An expired certificate or an error of this agent does not count.
      */
-    HealthReply live() {
+    Response live() {
         var body = MAPPER.createObjectNode();
         ProbeResponse response;
         try {
@@ -68,7 +69,7 @@ final class LocalNode {
         return reply(!dead, body);
     }
 
-    HealthReply ready() {
+    Response ready() {
         var response = get(Elasticsearch.MASTER, deadline);
         boolean ready = Elasticsearch.master(response) == Master.SEEN;
         var body = MAPPER.createObjectNode();
@@ -78,7 +79,7 @@ final class LocalNode {
     }
 
     /** Colour and master as this node sees them. If it does not respond, its last known colour and the age of that. */
-    HealthReply cluster() {
+    Response cluster() {
         long end = System.nanoTime() + deadline.toNanos();
         var health = get(Elasticsearch.HEALTH, deadline);
         var colour = colour(health);
@@ -143,9 +144,9 @@ final class LocalNode {
         return value.name().toLowerCase(Locale.ROOT);
     }
 
-    private static HealthReply reply(boolean healthy, ObjectNode body) {
+    private static Response reply(boolean healthy, ObjectNode body) {
         try {
-            return HealthReply.json(healthy ? 200 : 503, MAPPER.writeValueAsString(body));
+            return Response.of(healthy ? 200 : 503, "application/json", MAPPER.writeValueAsString(body));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("failed to write JSON", e);
         }

@@ -1,16 +1,14 @@
 package io.evenkeel.server.process;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.evenkeel.http.Port;
+import io.evenkeel.http.Request;
+import io.evenkeel.http.Response;
+import io.evenkeel.http.WebServer;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,25 +22,19 @@ public final class MetricsEndpoint implements AutoCloseable {
     /** Prometheus, any version; "Text-based format" in its documentation. */
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
 
-    private final HttpServer server;
-    private final ExecutorService threads;
-    private final PrometheusMeterRegistry registry;
-    private final Readiness readiness;
+    private final WebServer server;
 
-    private MetricsEndpoint(HttpServer server, ExecutorService threads, PrometheusMeterRegistry registry,
-            Readiness readiness) {
+    private MetricsEndpoint(WebServer server) {
         this.server = server;
-        this.threads = threads;
-        this.registry = registry;
-        this.readiness = readiness;
     }
 
     /** Starts to listen. Empty if the port is taken, since several processes may share a machine. */
     public static Optional<MetricsEndpoint> open(EvenkeelConfig.Metrics settings, PrometheusMeterRegistry registry,
             Readiness readiness) {
-        HttpServer server;
+        WebServer server;
         try {
-            server = HttpServer.create(new InetSocketAddress(settings.host(), settings.port()), 0);
+            server = WebServer.start(Port.METRICS, settings.host(), settings.port(), null,
+                    request -> answer(request, registry, readiness));
         } catch (IOException | IllegalArgumentException refused) {
             LOG.atWarn()
                     .addKeyValue("host", settings.host())
@@ -51,11 +43,7 @@ public final class MetricsEndpoint implements AutoCloseable {
                     .log("metrics are not served: set metrics.port, agent.metrics.port or writer.metrics.port to a free port");
             return Optional.empty();
         }
-        var threads = Executors.newVirtualThreadPerTaskExecutor();
-        var endpoint = new MetricsEndpoint(server, threads, registry, readiness);
-        server.setExecutor(threads);
-        server.createContext("/", endpoint::handle);
-        server.start();
+        var endpoint = new MetricsEndpoint(server);
         LOG.atInfo()
                 .addKeyValue("host", settings.host())
                 .addKeyValue("port", endpoint.port())
@@ -64,45 +52,28 @@ public final class MetricsEndpoint implements AutoCloseable {
     }
 
     /** The port that it listens on. */
-    int port() {
-        return server.getAddress().getPort();
+    public int port() {
+        return server.port();
     }
 
-    private void handle(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            boolean head = exchange.getRequestMethod().equals("HEAD");
-            if (!head && !exchange.getRequestMethod().equals("GET")) {
-                exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-                exchange.sendResponseHeaders(405, -1);
-            } else {
-                switch (exchange.getRequestURI().getPath()) {
-                    case "/metrics" -> answer(exchange, head, 200, registry.scrape(TEXT));
-                    case "/ready" -> {
-                        var reasons = readiness.reasons();
-                        answer(exchange, head, reasons.isEmpty() ? 200 : 503,
-                                reasons.isEmpty() ? "ready\n" : String.join("\n", reasons) + "\n");
-                    }
-                    default -> exchange.sendResponseHeaders(404, -1);
-                }
+    private static Response answer(Request request, PrometheusMeterRegistry registry, Readiness readiness) {
+        if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
+            return Response.text(405, "Method Not Allowed").with(Map.of("Allow", "GET, HEAD"));
+        }
+        return switch (request.path()) {
+            case "/metrics" -> Response.of(200, TEXT, registry.scrape(TEXT));
+            case "/ready" -> {
+                var reasons = readiness.reasons();
+                yield reasons.isEmpty()
+                        ? Response.text(200, "ready\n")
+                        : Response.text(503, String.join("\n", reasons) + "\n");
             }
-        } catch (RuntimeException failed) {
-            LOG.atWarn().addKeyValue("error", failed.toString()).log("failed to answer /metrics");
-            throw failed;
-        }
-    }
-
-    private static void answer(HttpExchange exchange, boolean head, int status, String text) throws IOException {
-        byte[] body = text.getBytes(UTF_8);
-        exchange.getResponseHeaders().set("Content-Type", TEXT);
-        exchange.sendResponseHeaders(status, head ? -1 : body.length);
-        if (!head) {
-            exchange.getResponseBody().write(body);
-        }
+            default -> Response.text(404, "Not Found");
+        };
     }
 
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        server.close();
     }
 }

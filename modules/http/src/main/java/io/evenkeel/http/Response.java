@@ -1,0 +1,53 @@
+package io.evenkeel.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The response to a {@link Request}. The server leaves the body out for HEAD, and forbids caches to store it. */
+public record Response(int status, Map<String, String> headers, Body body) {
+
+    public sealed interface Body {}
+
+    record Bytes(ByteBuffer content) implements Body {}
+
+    /**
+     * A body that lasts, such as server-sent events. It runs on a virtual thread. The handler must keep the number of
+     * streams below half of {@link Port#maxConnections}, because the server does not close them to make room.
+     */
+    @FunctionalInterface
+    public non-sealed interface Stream extends Body {
+        void writeTo(Sink sink) throws IOException;
+    }
+
+    @FunctionalInterface
+    public interface Sink {
+        /** @throws IOException if the caller has left, or does not read */
+        void send(String text) throws IOException;
+    }
+
+    public static Response of(int status, String contentType, byte[] content) {
+        return new Response(status, Map.of("Content-Type", contentType), new Bytes(ByteBuffer.wrap(content)));
+    }
+
+    public static Response of(int status, String contentType, String text) {
+        return of(status, contentType, text.getBytes(UTF_8));
+    }
+
+    public static Response text(int status, String text) {
+        return of(status, "text/plain; charset=utf-8", text);
+    }
+
+    public static Response stream(String contentType, Stream stream) {
+        return new Response(200, Map.of("Content-Type", contentType), stream);
+    }
+
+    public Response with(Map<String, String> moreHeaders) {
+        var all = new HashMap<>(headers);
+        all.putAll(moreHeaders);
+        return new Response(status, all, body);
+    }
+}
