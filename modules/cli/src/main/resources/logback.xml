@@ -2,7 +2,9 @@
   <!-- Logs go to stderr, since stdout is for the output of commands. EVENKEEL_LOG_LEVEL=DEBUG logs every probe. -->
   <appender name="STDERR" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
-    <encoder><pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level %-28logger{0} %msg %kvp%n%rEx</pattern></encoder>
+    <encoder class="ch.qos.logback.core.encoder.LayoutWrappingEncoder">
+      <layout class="io.evenkeel.cli.LogLayout"/>
+    </encoder>
   </appender>
   <logger name="io.evenkeel" level="${EVENKEEL_LOG_LEVEL:-INFO}"/>
   <logger name="org.apache.kafka" level="${EVENKEEL_KAFKA_LOG_LEVEL:-ERROR}"/>

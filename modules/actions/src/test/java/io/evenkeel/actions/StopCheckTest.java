@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.gate.StopSignals;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ class StopCheckTest {
     void aHoldThatKafkaHasButThisProcessHasNotReadYetStopsTheCall() {
         var check = check(() -> CompletableFuture.runAsync(
                 () -> signals.put(new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse(PRIMARY.value()),
-                        "ann", "upgrade", T0, new Expiry.At(T0.plusSeconds(600))), false))));
+                        Author.verified("ann"), "upgrade", T0, new Expiry.At(T0.plusSeconds(600))), false))));
         assertThat(check.refusal(replace(), 0))
                 .hasValueSatisfying(refusal -> assertThat(refusal).startsWith("hold: ann holds primary"));
     }

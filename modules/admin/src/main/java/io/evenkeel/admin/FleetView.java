@@ -23,7 +23,7 @@ import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.notification.FiringAlert;
 import io.evenkeel.core.notification.NotificationState;
-import io.evenkeel.core.order.HoldRelease;
+import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrderRecord;
 import io.evenkeel.core.policy.PolicySet;
@@ -135,7 +135,7 @@ public final class FleetView {
     private static Optional<StandingOrder> order(LogRecord<StandingOrderRecord> record) {
         return switch (record.event().orElse(null)) {
             case StandingOrder order -> Optional.of(order);
-            case HoldRelease _ -> Optional.empty();
+            case OrderRelease _ -> Optional.empty();
             case null -> StandingOrder.unreadable(record.key(), record.appendedAt());
         };
     }

@@ -15,11 +15,12 @@ import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.IncidentId;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.OrderKeys;
+import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import io.evenkeel.core.remedy.CommandLine;
@@ -82,24 +83,26 @@ public final class Orders {
      * @param lasting null for ever
      * @param silencing whether it also suppresses the alerts that planned work causes
      */
-    public StandingOrder hold(Subject subject, @Nullable Duration lasting, boolean silencing, Author author)
+    public StandingOrder hold(Subject subject, @Nullable Duration lasting, boolean silencing, Attribution attribution)
             throws InterruptedException {
         if (silencing && lasting == null) {
             throw new OrderRefusedException(
                     "nothing is held: a hold that silences alerts must expire. Add a duration, such as --for 4h, or leave out --silence");
         }
-        return log
-                .set(new StandingOrder.Hold(terms(shortId(), subjects.checkAny(subject), lasting, author), silencing));
+        return log.set(
+                new StandingOrder.Hold(terms(shortId(), subjects.checkAny(subject), lasting, attribution), silencing));
     }
 
     /** Adds a silence beside all others. */
-    public StandingOrder silence(Subject subject, Duration lasting, Author author) throws InterruptedException {
-        return set(shortId(), Kind.SILENCE, subjects.checkSilenced(subject), lasting, author);
+    public StandingOrder silence(Subject subject, Duration lasting, Attribution attribution)
+            throws InterruptedException {
+        return set(shortId(), Kind.SILENCE, subjects.checkSilenced(subject), lasting, attribution);
     }
 
     /** Keeps one silence for each author and subject, so that a program can safely repeat its request. */
-    public StandingOrder putSilence(Subject subject, Duration lasting, Author author) throws InterruptedException {
-        return set(author.name(), Kind.SILENCE, subjects.checkSilenced(subject), lasting, author);
+    public StandingOrder putSilence(Subject subject, Duration lasting, Attribution attribution)
+            throws InterruptedException {
+        return set(attribution.by().name(), Kind.SILENCE, subjects.checkSilenced(subject), lasting, attribution);
     }
 
     /**
@@ -108,12 +111,12 @@ public final class Orders {
      * @param action null for all
      * @param lasting null for ever, which also ends the orders that disarm the same subject
      */
-    public Armed arm(Subject subject, @Nullable String action, @Nullable Duration lasting, Author author)
+    public Armed arm(Subject subject, @Nullable String action, @Nullable Duration lasting, Attribution attribution)
             throws InterruptedException {
-        var order = set(shortId(), Kind.ARM, subjects.checkArmed(subject, action), lasting, author);
+        var order = set(shortId(), Kind.ARM, subjects.checkArmed(subject, action), lasting, attribution);
         var active = fleet.orders();
         if (lasting == null) {
-            end(active.of(Kind.DISARM, order.subject()));
+            end(active.of(Kind.DISARM, order.subject()), order.by(), order.reason());
         }
         return new Armed(order,
                 active.of(Kind.DISARM).stream().filter(other -> !other.subject().equals(order.subject())).toList());
@@ -125,7 +128,7 @@ public final class Orders {
      *
      * @return false if there is no such dry run, or if the policy does not arm
      */
-    public boolean confirmOrders() throws InterruptedException {
+    public boolean confirmOrders(Attribution attribution) throws InterruptedException {
         if (!fleet.hasPolicy()) {
             throw new OrderRefusedException("'evenkeel run' has not started on these topics yet. Start it first");
         }
@@ -133,49 +136,40 @@ public final class Orders {
         if (!waits || fleet.newestPolicy().filter(policy -> policy.decision().armed()).isEmpty()) {
             return false;
         }
-        log.release(OrderKeys.AFTER_LOSS);
+        log.release(new OrderRelease(OrderKeys.AFTER_LOSS, attribution.by(), attribution.reason()));
         return true;
     }
 
     /** @param action null for all */
-    public StandingOrder disarm(Subject subject, @Nullable String action, Author author) throws InterruptedException {
-        var order = set(shortId(), Kind.DISARM, subjects.checkArmed(subject, action), null, author);
-        end(fleet.orders().of(Kind.ARM, order.subject()));
+    public StandingOrder disarm(Subject subject, @Nullable String action, Attribution attribution)
+            throws InterruptedException {
+        var order = set(shortId(), Kind.DISARM, subjects.checkArmed(subject, action), null, attribution);
+        end(fleet.orders().of(Kind.ARM, order.subject()), order.by(), order.reason());
         return order;
     }
 
     /**
-     * Ends the orders of one person on a subject.
+     * Ends the orders on a subject that have the name of this author, verified or not.
      *
-     * @param id if not null, ends this order instead, whoever gave it
+     * @param reason may be empty, except for a hold of everything
+     * @param id if not null, ends this order instead, even if another operator gave it
      */
-    public Released release(Kind kind, Subject subject, String by, @Nullable String id) throws InterruptedException {
-        if (kind == Kind.HOLD && subject.equals(Subject.everything())) {
-            throw new OrderRefusedException("to end a hold of everything, give your name and a reason:"
-                    + ActiveOrders.releaseCommands(inForce(kind, subject)));
-        }
-        var released = select(kind, subject, by, id);
-        end(released.ended());
-        return released;
-    }
-
-    /** As {@link #release}, for holds of everything. Kafka keeps who ended them, and why. */
-    public Released releaseEverything(Author author, @Nullable String id) throws InterruptedException {
-        var released = select(Kind.HOLD, Subject.everything(), author.name(), id);
-        for (var hold : released.ended()) {
-            log.release(new HoldRelease(hold.id(), author.name(), author.reason()));
-        }
-        return released;
-    }
-
-    private Released select(Kind kind, Subject subject, String by, @Nullable String id) {
+    public Released release(Kind kind, Subject subject, Author by, String reason, @Nullable String id)
+            throws InterruptedException {
         var all = inForce(kind, subject);
-        var ended = all.stream().filter(order -> id == null ? order.by().equals(by) : id.equals(order.id())).toList();
+        if (kind == Kind.HOLD && subject.equals(Subject.everything()) && reason.isBlank()) {
+            throw new OrderRefusedException(
+                    "to end a hold of everything, give your name and a reason:" + ActiveOrders.releaseCommands(all));
+        }
+        var ended = all.stream()
+                .filter(order -> id == null ? order.by().name().equals(by.name()) : id.equals(order.id()))
+                .toList();
         var others = all.stream().filter(order -> !ended.contains(order)).toList();
         if (ended.isEmpty()) {
-            throw new OrderRefusedException("you (" + by + ") have given no " + ActiveOrders.name(kind, subject)
+            throw new OrderRefusedException("you (" + by.name() + ") have given no " + ActiveOrders.name(kind, subject)
                     + ". Others have. To end theirs:" + ActiveOrders.releaseCommands(others));
         }
+        end(ended, by, reason);
         return new Released(ended, others);
     }
 
@@ -200,14 +194,14 @@ public final class Orders {
      * @param subject a cluster, a zone, or everything for the brake
      * @return the holds that still cover the subject
      */
-    public List<StandingOrder> resume(Subject subject, Author author) throws InterruptedException {
+    public List<StandingOrder> resume(Subject subject, Attribution attribution) throws InterruptedException {
         var holds = fleet.orders().of(Kind.HOLD).stream().filter(hold -> hold.covers(subject.toString())).toList();
         if (!holds.isEmpty() && ownStops(subject).filter(List::isEmpty).isPresent()) {
             throw new OrderRefusedException("there is nothing to resume: a person holds " + subject + ". To end that:"
                     + ActiveOrders.releaseCommands(holds));
         }
-        log.give(OneTimeOrder.resumption(uniqueId(), subjects.checkResumed(subject), author.name(), author.reason(),
-                now()));
+        log.give(OneTimeOrder.resumption(uniqueId(), subjects.checkResumed(subject), attribution.by(),
+                attribution.reason(), now()));
         return holds;
     }
 
@@ -226,13 +220,14 @@ public final class Orders {
      * @param to the id of a cluster of the service, or its role: {@code primary} or {@code standby}
      * @param forced labels of gates
      */
-    public OrderDraft draftSwitch(String service, String to, List<String> forced, Duration within, Author author) {
+    public OrderDraft draftSwitch(String service, String to, List<String> forced, Duration within,
+            Attribution attribution) {
         var snapshot = fleet.decision();
         String target =
                 snapshot.policies().decision().service(service).map(known -> resolveSide(known, to).value()).orElse(to);
         var gates = gates(forced, Instruction.Switch.FORCEABLE);
         String name = subjects.checkService(service);
-        return draft(snapshot, new Instruction.Switch(newIncident(name), name, target, gates, within), author);
+        return draft(snapshot, new Instruction.Switch(newIncident(name), name, target, gates, within), attribution);
     }
 
     /**
@@ -260,29 +255,29 @@ public final class Orders {
                 .toList();
     }
 
-    public OrderDraft draftUnblock(String service, Author author) {
+    public OrderDraft draftUnblock(String service, Attribution attribution) {
         String name = subjects.checkService(service);
-        return draft(fleet.decision(), new Instruction.Unblock(newIncident(name), name), author);
+        return draft(fleet.decision(), new Instruction.Unblock(newIncident(name), name), attribution);
     }
 
     /**
      * @param node {@code cluster/node} or {@code cluster/instance}
      * @param forced labels of gates
      */
-    public OrderDraft draftReplacement(Subject node, List<String> forced, Duration within, Author author) {
+    public OrderDraft draftReplacement(Subject node, List<String> forced, Duration within, Attribution attribution) {
         var gates = gates(forced, Instruction.Replace.FORCEABLE);
         var target = subjects.findNode(node);
         String name = target.node().toString();
         return draft(fleet.decision(),
-                new Instruction.Replace(newIncident(name), name, target.incarnation(), gates, within), author);
+                new Instruction.Replace(newIncident(name), name, target.incarnation(), gates, within), attribution);
     }
 
     private String newIncident(String subject) {
         return new IncidentId(subject, now()).toString();
     }
 
-    private OrderDraft draft(DecisionSnapshot snapshot, Instruction.Start start, Author author) {
-        var order = OneTimeOrder.operation(uniqueId(), start, author.name(), author.reason(), now());
+    private OrderDraft draft(DecisionSnapshot snapshot, Instruction.Start start, Attribution attribution) {
+        var order = OneTimeOrder.operation(uniqueId(), start, attribution.by(), attribution.reason(), now());
         return new OrderDraft(order,
                 OperationPlan.of(snapshot.state(), snapshot.policies().decision(), order, start, snapshot.asOf()));
     }
@@ -298,9 +293,9 @@ public final class Orders {
     }
 
     /** Returns one line about the incident. */
-    public String acknowledge(String incident, Author author) throws InterruptedException {
+    public String acknowledge(String incident, Attribution attribution) throws InterruptedException {
         String title = describe(incident).orElseThrow(() -> new OrderRefusedException(History.unknown(incident)));
-        log.give(OneTimeOrder.acknowledgement(uniqueId(), incident, author.name(), author.reason(), now()));
+        log.give(OneTimeOrder.acknowledgement(uniqueId(), incident, attribution.by(), attribution.reason(), now()));
         return title;
     }
 
@@ -321,7 +316,7 @@ public final class Orders {
     }
 
     /** @param service may be null, unless several services use the cluster that failed */
-    public Approved approve(String incident, @Nullable String service, Duration lasting, Author author)
+    public Approved approve(String incident, @Nullable String service, Duration lasting, Attribution attribution)
             throws InterruptedException {
         ActionVerdict decision;
         try {
@@ -338,11 +333,11 @@ public final class Orders {
                 throw noDecision(incident);
             }
             String subject = service == null ? id.subject() : service;
-            approve(new Instruction.Approve(incident, subject, null), lasting, author);
+            approve(new Instruction.Approve(incident, subject, null), lasting, attribution);
             return new Approved(subject, null);
         }
 
-        approveAsSeen(decision, lasting, author);
+        approveAsSeen(decision, lasting, attribution);
         return new Approved(decision.subject(), decision);
     }
 
@@ -366,8 +361,10 @@ public final class Orders {
     }
 
     /** Approves the action of this decision. DECISION asks again if the failure has changed since. */
-    public void approveAsSeen(ActionVerdict seen, Duration lasting, Author author) throws InterruptedException {
-        approve(new Instruction.Approve(seen.incident(), seen.subject(), seen.transitionVersion()), lasting, author);
+    public void approveAsSeen(ActionVerdict seen, Duration lasting, Attribution attribution)
+            throws InterruptedException {
+        approve(new Instruction.Approve(seen.incident(), seen.subject(), seen.transitionVersion()), lasting,
+                attribution);
     }
 
     /** The verdict that an approval would answer. */
@@ -406,25 +403,28 @@ public final class Orders {
                 + "'. To see the incidents: " + CommandLine.of(new Remedy.ListAlerts()));
     }
 
-    private void approve(Instruction.Approve approval, Duration lasting, Author author) throws InterruptedException {
-        var now = now();
-        log.give(new OneTimeOrder(uniqueId(), approval, author.name(), author.reason(), now, now.plus(lasting)));
-    }
-
-    private StandingOrder set(String id, Kind kind, Subject subject, @Nullable Duration lasting, Author author)
+    private void approve(Instruction.Approve approval, Duration lasting, Attribution attribution)
             throws InterruptedException {
-        return log.set(kind.with(terms(id, subject, lasting, author)));
+        var now = now();
+        log.give(
+                new OneTimeOrder(uniqueId(), approval, attribution.by(), attribution.reason(), now, now.plus(lasting)));
     }
 
-    private StandingOrder.Terms terms(String id, Subject subject, @Nullable Duration lasting, Author author) {
+    private StandingOrder set(String id, Kind kind, Subject subject, @Nullable Duration lasting,
+            Attribution attribution) throws InterruptedException {
+        return log.set(kind.with(terms(id, subject, lasting, attribution)));
+    }
+
+    private StandingOrder.Terms terms(String id, Subject subject, @Nullable Duration lasting, Attribution attribution) {
         var now = now();
-        return new StandingOrder.Terms(id, subject, author.name(), author.reason(), now,
+        return new StandingOrder.Terms(id, subject, attribution.by(), attribution.reason(), now,
                 Expiry.after(now, Optional.ofNullable(lasting)));
     }
 
-    private void end(List<StandingOrder> orders) throws InterruptedException {
+    /** Ends exactly these orders. */
+    public void end(List<StandingOrder> orders, Author by, String reason) throws InterruptedException {
         for (var order : orders) {
-            log.release(order.key());
+            log.release(new OrderRelease(order.key(), by, reason));
         }
     }
 

@@ -8,11 +8,11 @@ import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
-import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.OrderKeys;
+import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrderRecord;
-import io.evenkeel.events.Keys;
+import io.evenkeel.events.PolicyRecord;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import java.time.Duration;
@@ -78,8 +78,9 @@ final class RecentChanges {
     }
 
     /** A policy has several records. */
-    private Optional<String> describePolicy(LogRecord<?> record) {
-        return Optional.of("policy " + Keys.revisionOf(record.key()) + " was published")
+    private Optional<String> describePolicy(LogRecord<PolicyRecord> record) {
+        return record.event()
+                .map(part -> part.publishedBy() + " published the policy " + part.revision())
                 .filter(text -> changes.stream().map(Change::text).noneMatch(text::equals));
     }
 
@@ -106,11 +107,14 @@ final class RecentChanges {
         var subject = OrderKeys.subject(record.key());
         String name = "the " + kind + " on " + (subject.equals(Subject.everything()) ? "everything" : subject);
         if (record.isTombstone()) {
-            return OrderKeys.endsByTombstone(record.key()) ? Optional.of(name + " has ended") : Optional.empty();
+            return OrderKeys.endsByTombstone(record.key())
+                    ? Optional.of(name + " was deleted, without an author")
+                    : Optional.empty();
         }
         return record.event().map(event -> switch (event) {
             case StandingOrder order -> order.by() + " set " + name + ": " + order.reason();
-            case HoldRelease release -> release.by() + " released " + name + ": " + release.reason();
+            case OrderRelease release ->
+                release.by() + " released " + name + (release.reason().isBlank() ? "" : ": " + release.reason());
         });
     }
 }

@@ -16,7 +16,9 @@ import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.NodeHealth;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.OrderKeys;
+import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrderRecord;
 import io.evenkeel.core.policy.PolicySet;
@@ -89,7 +91,7 @@ public final class Recovery {
         disarm(topics.standingOrders() + " has lost records");
         for (var order : lost) {
             if (order.kind() == StandingOrder.Kind.ARM) {
-                publisher.sendTombstone(topics.standingOrders(), order.key(), 0).toCompletableFuture().join();
+                publish(topics.standingOrders(), new OrderRelease(order.key(), Author.EVENKEEL, "its record was lost"));
             } else {
                 publish(topics.standingOrders(), order.withTimes(now, order.terms().expiry()));
             }

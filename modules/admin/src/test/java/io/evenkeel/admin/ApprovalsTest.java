@@ -10,6 +10,7 @@ import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.IncidentId;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.events.Topics;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +33,8 @@ class ApprovalsTest {
         log.publish(new Topics().decisions(), new ActionVerdict(INCIDENT, "primary/d1", Action.REPLACE_INSTANCE,
                 verdict, "the node is UP", gates, T0, 1, "r1"));
 
-        assertThatThrownBy(() -> orders.approve(INCIDENT, null, Duration.ofMinutes(1), new Author("ann", "looked")))
+        assertThatThrownBy(() -> orders.approve(INCIDENT, null, Duration.ofMinutes(1),
+                new Attribution(Author.verified("ann"), "looked")))
                 .hasMessage("nothing waits for approval of primary/d1: " + reason);
         assertThat(log.oneTimeOrders()).isEmpty();
     }

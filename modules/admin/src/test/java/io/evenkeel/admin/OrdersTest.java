@@ -8,6 +8,7 @@ import io.evenkeel.core.action.Action;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Verdict;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class OrdersTest {
     private static final Topics TOPICS = new Topics();
-    private static final Author ANN = new Author("ann", "upgrade");
+    private static final Attribution ANN = new Attribution(Author.verified("ann"), "upgrade");
     private static final Duration HOUR = Duration.ofHours(1);
 
     private Instant now = SampleAlerts.T0;
@@ -45,9 +46,11 @@ class OrdersTest {
 
     @Test
     void anOrderNeedsANameAndAReason() {
-        assertThatThrownBy(() -> orders.hold(Subject.everything(), null, false, new Author("ann", " ")))
+        assertThatThrownBy(
+                () -> orders.hold(Subject.everything(), null, false, new Attribution(Author.verified("ann"), " ")))
                 .hasMessageContaining("the reason is empty");
-        assertThatThrownBy(() -> orders.hold(Subject.everything(), null, false, new Author("", "upgrade")))
+        assertThatThrownBy(
+                () -> orders.hold(Subject.everything(), null, false, new Attribution(Author.typed(""), "upgrade")))
                 .hasMessageContaining("the name is empty");
     }
 
@@ -74,12 +77,12 @@ class OrdersTest {
     @Test
     void aHoldOfEverythingEndsOnlyWithANameAndAReason() throws Exception {
         var hold = orders.hold(Subject.everything(), null, false, ANN);
-        assertThatThrownBy(() -> orders.release(Kind.HOLD, Subject.everything(), "ann", null))
+        assertThatThrownBy(() -> orders.release(Kind.HOLD, Subject.everything(), ANN.by(), "", null))
                 .hasMessageContaining("evenkeel release '*' --by NAME --reason TEXT --id " + hold.id());
-        assertThatThrownBy(() -> orders.releaseEverything(new Author("bob", "fixed"), null))
+        assertThatThrownBy(() -> orders.release(Kind.HOLD, Subject.everything(), Author.verified("bob"), "fixed", null))
                 .hasMessageContaining("Others have");
 
-        orders.releaseEverything(new Author("bob", "fixed"), hold.id());
+        orders.release(Kind.HOLD, Subject.everything(), Author.verified("bob"), "fixed", hold.id());
 
         assertThat(fleet.orders().all()).isEmpty();
     }
@@ -87,9 +90,11 @@ class OrdersTest {
     @Test
     void aReleaseLeavesTheOrdersOfOthers() throws Exception {
         orders.hold(Subject.parse("primary"), HOUR, false, ANN);
-        var bobs = orders.hold(Subject.parse("primary"), HOUR, false, new Author("bob", "new disks"));
+        var bobs = orders.hold(Subject.parse("primary"), HOUR, false,
+                new Attribution(Author.verified("bob"), "new disks"));
 
-        assertThat(orders.release(Kind.HOLD, Subject.parse("primary"), "ann", null).remaining()).containsExactly(bobs);
+        assertThat(orders.release(Kind.HOLD, Subject.parse("primary"), ANN.by(), "", null).remaining())
+                .containsExactly(bobs);
         assertThat(fleet.orders().all()).containsExactly(bobs);
     }
 
@@ -98,7 +103,7 @@ class OrdersTest {
         log.append(TOPICS.standingOrders(), "hold/primary#1", new byte[0], _ -> "of a newer version");
         assertThat(fleet.orders().of(Kind.HOLD)).hasSize(1);
 
-        orders.release(Kind.HOLD, Subject.parse("primary"), "ann", "1");
+        orders.release(Kind.HOLD, Subject.parse("primary"), ANN.by(), "", "1");
 
         assertThat(fleet.orders().all()).isEmpty();
     }

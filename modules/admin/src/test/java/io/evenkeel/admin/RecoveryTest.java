@@ -15,9 +15,10 @@ import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.OrderKeys;
+import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.testing.SampleAlerts;
@@ -59,7 +60,7 @@ class RecoveryTest {
     void aTombstoneOnAHoldOfEverythingDisarmsAndBringsTheHoldBack() {
         var hold = followedHold(Subject.everything());
         now = now.plusSeconds(60);
-        log.release(hold.key());
+        log.publishTombstone(hold.key());
 
         checkOrders();
 
@@ -72,8 +73,9 @@ class RecoveryTest {
 
     @Test
     void anOrderThatAPersonHasJustEndedIsNotLost() {
-        log.release(new HoldRelease(followedHold(Subject.everything()).id(), "ann", "the image is fixed"));
-        log.release(followedHold(Subject.parse("primary")).key());
+        log.release(
+                new OrderRelease(followedHold(Subject.everything()).key(), Author.typed("ann"), "the image is fixed"));
+        log.publishTombstone(followedHold(Subject.parse("primary")).key());
 
         checkOrders();
 
@@ -84,7 +86,7 @@ class RecoveryTest {
     void aTombstoneOnAnExpiredHoldOfEverythingIsNoLoss() {
         var hold = followedHold(Subject.everything());
         now = hold.expiresAt().orElseThrow();
-        log.release(hold.key());
+        log.publishTombstone(hold.key());
 
         checkOrders();
 
@@ -134,7 +136,7 @@ class RecoveryTest {
 
     /** A hold that is on its topic, and in the state of DECISION. */
     private StandingOrder followedHold(Subject subject) {
-        var terms = new StandingOrder.Terms("1", subject, "ann", "a bad image", now,
+        var terms = new StandingOrder.Terms("1", subject, Author.verified("ann"), "a bad image", now,
                 Expiry.after(now, Optional.of(Duration.ofHours(1))));
         var hold = log.set(new StandingOrder.Hold(terms, true));
         store(state -> state.put(hold));

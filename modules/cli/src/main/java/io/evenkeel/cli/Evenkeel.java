@@ -3,6 +3,7 @@ package io.evenkeel.cli;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.OrderRefusedException;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.config.ConfigException;
@@ -91,6 +92,7 @@ public final class Evenkeel implements Runnable {
                 .setExpandAtFiles(false)
                 .registerConverter(Duration.class, Evenkeel::duration)
                 .registerConverter(Subject.class, Subject::parse)
+                .registerConverter(Author.class, Author::typed)
                 .setExecutionStrategy(Evenkeel::execute)
                 .setParameterExceptionHandler(Evenkeel::correct)
                 .setExecutionExceptionHandler(Evenkeel::explain);
@@ -108,6 +110,11 @@ public final class Evenkeel implements Runnable {
             var last = command.subcommand().commandSpec();
             throw new ParameterException(last.commandLine(),
                     "write " + command.matchedOptions().getFirst().longestName() + " after '" + last.name() + "'");
+        }
+        // The help has colours, and no text from outside.
+        if (command != null && parsed.asCommandLineList().stream().noneMatch(CommandLine::isUsageHelpRequested)) {
+            var last = parsed.asCommandLineList().getLast();
+            last.setOut(new TerminalWriter(last.getOut())).setErr(new TerminalWriter(last.getErr()));
         }
         return new CommandLine.RunLast().execute(parsed);
     }
@@ -131,10 +138,10 @@ public final class Evenkeel implements Runnable {
             String word = unmatched.getUnmatched().getFirst();
             String positional = command.getSubcommands().isEmpty() ? "argument" : "command";
             String kind = word.startsWith("-") ? "option" : positional;
-            err.println(command.getColorScheme().errorText("unknown " + kind + " '" + word + "'"));
+            err.println("unknown " + kind + " '" + word + "'");
             UnmatchedArgumentException.printSuggestions(wrong, err);
         } else {
-            err.println(command.getColorScheme().errorText(wrong.getMessage()));
+            err.println(wrong.getMessage());
             err.println("Example: " + HelpLayout.examples(command.getCommandSpec()).getFirst());
         }
         err.println("Help: " + command.getCommandSpec().qualifiedName() + " --help");
@@ -150,10 +157,9 @@ public final class Evenkeel implements Runnable {
         LoggerFactory.getLogger(Evenkeel.class).atDebug().setCause(error).log("command failed");
         String message = error.getMessage() == null ? error.getClass().getSimpleName() : error.getMessage();
         command.getErr()
-                .println(command.getColorScheme()
-                        .errorText(error instanceof KafkaException || KafkaFailures.isRefusal(error)
-                                ? KafkaFailures.text(error)
-                                : message));
+                .println(error instanceof KafkaException || KafkaFailures.isRefusal(error)
+                        ? KafkaFailures.text(error)
+                        : message);
         return error instanceof ConfigException ? 2 : 1;
     }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.cli;
 
+import io.evenkeel.core.text.Printable;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,13 +19,8 @@ public final class TextTable {
 
     /** @param cells one for each heading */
     public TextTable row(String... cells) {
-        rows.add(Stream.of(cells).map(TextTable::printable).toList());
+        rows.add(Stream.of(cells).map(Printable::line).toList());
         return this;
-    }
-
-    /** Replaces line breaks and escape characters, for text that can contain user input. */
-    public static String printable(String text) {
-        return text.replaceAll("\\p{Cc}", " ");
     }
 
     public boolean isEmpty() {

@@ -1,7 +1,7 @@
 package io.evenkeel.drills;
 
 import io.evenkeel.admin.AdminSession;
-import io.evenkeel.admin.Author;
+import io.evenkeel.admin.Attribution;
 import io.evenkeel.admin.OrderDraft;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeSearch;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a drill may start, and what it breaks. It changes nothing. */
-public record DrillGates(Drill drill, Fault fault, Site site, AdminSession session, Author author) {
+public record DrillGates(Drill drill, Fault fault, Site site, AdminSession session, Attribution attribution) {
 
     /** Time for the gates, beyond the configured delay of a replacement. */
     private static final Duration LOOK_AHEAD = Duration.ofMinutes(5);
@@ -131,7 +131,7 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
 
     OrderDraft draftSwitch(ClusterId to) {
         return session.orders()
-                .draftSwitch(site.service().id().value(), to.value(), List.of(), CATCH_UP_WITHIN, author);
+                .draftSwitch(site.service().id().value(), to.value(), List.of(), CATCH_UP_WITHIN, attribution);
     }
 
     static Optional<String> whyNoSwitch(OrderDraft draft) {

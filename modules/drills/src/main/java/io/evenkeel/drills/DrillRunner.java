@@ -88,7 +88,7 @@ public final class DrillRunner {
         var startedAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         abortAt = startedAt.plus(drill.abort().after());
         record = new RunRecord(session, new DrillRun(UUID.randomUUID().toString().substring(0, 8), drill.name(),
-                gates.author().name(), site.service().id(), target, DrillRun.Status.RUNNING, null, startedAt));
+                gates.attribution().by(), site.service().id(), target, DrillRun.Status.RUNNING, null, startedAt));
         clients = new DrillClients(site, target.cluster(), this::await);
         moves = new TrafficMoves(gates, this::await, this::watch);
         measurement = new Measurement(gates, record.run(), clients.all());

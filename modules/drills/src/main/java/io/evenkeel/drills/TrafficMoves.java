@@ -45,7 +45,7 @@ final class TrafficMoves {
     void unblock() throws InterruptedException {
         if (service.catchUp() != null) {
             operate("the write block is removed",
-                    () -> gates.session().orders().draftUnblock(service.id().value(), gates.author()));
+                    () -> gates.session().orders().draftUnblock(service.id().value(), gates.attribution()));
         }
     }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.drills.stage.StageFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,9 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ShellCommandIT {
 
-    private static final DrillRun RUN = new DrillRun("3f9a", "stop-node", "ann", new ServiceId("search"),
-            new DrillRun.Target(DrillRun.Scope.NODE, new ClusterId("primary"), "d1", "i-1", "10.0.0.1"),
-            DrillRun.Status.RUNNING, null, Instant.EPOCH);
+    private static final DrillRun RUN =
+            new DrillRun("3f9a", "stop-node", Author.verified("ann"), new ServiceId("search"),
+                    new DrillRun.Target(DrillRun.Scope.NODE, new ClusterId("primary"), "d1", "i-1", "10.0.0.1"),
+                    DrillRun.Status.RUNNING, null, Instant.EPOCH);
 
     @Test
     void aFailureHasTheLastLineOfTheOutput() {

@@ -11,6 +11,7 @@ import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.testing.SampleAlerts;
@@ -30,7 +31,7 @@ class SituationTest {
     private final InMemoryLog log = new InMemoryLog(() -> NOW);
 
     private Optional<String> realFailure(String node) {
-        var run = new DrillRun("3f9a", "stop-node", "ann", SEARCH.id(),
+        var run = new DrillRun("3f9a", "stop-node", Author.verified("ann"), SEARCH.id(),
                 new DrillRun.Target(DrillRun.Scope.NODE, PRIMARY, node, "i-1", "10.0.0.1"), DrillRun.Status.RUNNING,
                 null, NOW);
         return Situation.read(log.view("primary", "standby"), SEARCH).realFailure(run);
@@ -43,8 +44,8 @@ class SituationTest {
     @Test
     void anotherDeadNodeAbortsEvenIfItIsSilenced() {
         runsOn(PRIMARY);
-        log.set(new StandingOrder.Silence(
-                new StandingOrder.Terms("1", Subject.parse("primary"), "ann", "drill", NOW, Expiry.never())));
+        log.set(new StandingOrder.Silence(new StandingOrder.Terms("1", Subject.parse("primary"), Author.verified("ann"),
+                "drill", NOW, Expiry.never())));
         log.publish(TOPICS.alerts(), SampleAlerts.of(AlertName.NODE_DOWN));
 
         assertThat(realFailure("data-2")).isEmpty();

@@ -1,5 +1,7 @@
 package io.evenkeel.events;
 
+import io.evenkeel.core.order.Author;
+
 /**
  * A part of a policy: the thresholds and limits that all rules use. A fleet of hundreds of clusters does not fit in one
  * record.
@@ -7,6 +9,6 @@ package io.evenkeel.events;
  * @param revision hash of the whole content
  * @param part from 1
  * @param content of this part; all parts together are JSON
- * @param publishedBy the person or process that published it, for information only
+ * @param publishedBy never verified, because no policy passes through {@code serve}
  */
-public record PolicyRecord(String revision, int part, int parts, String content, String publishedBy) {}
+public record PolicyRecord(String revision, int part, int parts, String content, Author publishedBy) {}

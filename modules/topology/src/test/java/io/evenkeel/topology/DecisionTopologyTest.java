@@ -33,6 +33,7 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
@@ -105,8 +106,8 @@ class DecisionTopologyTest {
     @Test
     void aReleasedHoldIsATombstoneThatReachesTheRules() throws Exception {
         try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, SOURCE).get())) {
-            var hold = new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse(CLUSTER.value()), "alex",
-                    "deploy", T0, new Expiry.At(T0.plusSeconds(3_600))), false);
+            var hold = new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse(CLUSTER.value()),
+                    Author.verified("alex"), "deploy", T0, new Expiry.At(T0.plusSeconds(3_600))), false);
             driver.write(TOPICS.standingOrders(), hold, T0);
             twoDataNodesOneDown(driver);
             driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(60));
@@ -161,7 +162,8 @@ class DecisionTopologyTest {
             assertThat(driver.read(TOPICS.decisions(), Decision.class))
                     .anyMatch(decision -> decision.subject().equals("*/brake"));
             driver.write(TOPICS.oneTimeOrders(),
-                    OneTimeOrder.resumption("1", Subject.everything(), "ann", "looked", T0), T0.plusSeconds(7));
+                    OneTimeOrder.resumption("1", Subject.everything(), Author.verified("ann"), "looked", T0),
+                    T0.plusSeconds(7));
             driver.write(TOPICS.healthProgress(),
                     new HealthProgress(Partitioning.SPREAD.forCluster(STANDBY), T0.plusSeconds(12)),
                     T0.plusSeconds(12));

@@ -9,6 +9,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.VantageTransition;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
@@ -58,9 +59,10 @@ class ForeignRecordsTest {
     /** Orders have no schema, so they are not among the samples. */
     private static List<Object> events() {
         var events = new ArrayList<>(SampleEvents.events());
-        events.add(new StandingOrder.Arm(
-                new StandingOrder.Terms("1", Subject.everything(), "stranger", "", Samples.T0, Expiry.never())));
-        events.add(OneTimeOrder.resumption("id", Subject.parse("primary"), "stranger", "", Samples.T0));
+        events.add(new StandingOrder.Arm(new StandingOrder.Terms("1", Subject.everything(), Author.verified("stranger"),
+                "", Samples.T0, Expiry.never())));
+        events.add(
+                OneTimeOrder.resumption("id", Subject.parse("primary"), Author.verified("stranger"), "", Samples.T0));
         return events;
     }
 

@@ -10,6 +10,7 @@ import io.evenkeel.actions.InstanceHealth.PreState;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Partitioning;
@@ -106,8 +107,8 @@ final class ActionConsumerFaultIT {
     @Test
     void aHoldOrABrakeFileRefuses() throws Exception {
         parts.send(world.topics.standingOrders(),
-                new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("primary"), "ann", "test",
-                        Instant.now(), new Expiry.At(Instant.now().plusSeconds(600))), false));
+                new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("primary"), Author.verified("ann"),
+                        "test", Instant.now(), new Expiry.At(Instant.now().plusSeconds(600))), false));
         try (var consumer = world.consumer()) {
             consumer.start();
             world.request("r1", "group-1", "i-1");

@@ -7,6 +7,7 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import java.io.IOException;
@@ -99,8 +100,8 @@ final class SharedRequests implements AutoCloseable {
         world.parts()
                 .send(topics.topics.standingOrders(),
                         new StandingOrder.Hold(
-                                new StandingOrder.Terms("1", Subject.parse(ActionProcess.PRIMARY.value()), "test",
-                                        "stop", now, new Expiry.At(now.plusSeconds(600))),
+                                new StandingOrder.Terms("1", Subject.parse(ActionProcess.PRIMARY.value()),
+                                        Author.verified("test"), "stop", now, new Expiry.At(now.plusSeconds(600))),
                                 false));
         return Instant.now();
     }

@@ -1,6 +1,7 @@
 package io.evenkeel.admin.status;
 
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param silencing whether it is a hold that also suppresses alerts
  * @param until null if only a person can end it
  */
-public record OrderRow(@Nullable String id, StandingOrder.Kind kind, boolean silencing, Subject subject, String by,
+public record OrderRow(@Nullable String id, StandingOrder.Kind kind, boolean silencing, Subject subject, Author by,
         String reason, Instant setAt, @Nullable Instant until, String releaseCommand) {
 
     public static OrderRow of(StandingOrder order) {

@@ -8,8 +8,8 @@ import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.notification.NotificationPolicy;
-import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrderRecord;
 import io.evenkeel.events.Keys;
@@ -111,13 +111,13 @@ public final class InMemoryLog implements EventLog, OperatorLog {
         return order;
     }
 
-    @Override
-    public void release(String key) {
+    /** As another program might end an order. */
+    public void publishTombstone(String key) {
         append(topics.standingOrders(), key, null, bytes -> bytes);
     }
 
     @Override
-    public void release(HoldRelease release) {
+    public void release(OrderRelease release) {
         publish(topics.standingOrders(), release);
     }
 

@@ -1,6 +1,7 @@
 package io.evenkeel.cli.drill;
 
-import io.evenkeel.admin.Author;
+import io.evenkeel.admin.Attribution;
+import io.evenkeel.cli.AuthorOption;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.Confirmation;
 import io.evenkeel.core.cluster.Subject;
@@ -63,9 +64,8 @@ final class DrillRunCommand implements Callable<Integer> {
             description = "how long to wait until it may start; default: not at all")
     private Duration patience = Duration.ZERO;
 
-    @Option(names = "--by", paramLabel = "NAME", defaultValue = "${env:SUDO_USER:-${sys:user.name}}",
-            description = "your name; default: your account")
-    private String by = "";
+    @Mixin
+    private AuthorOption by = new AuthorOption();
 
     @Option(names = "--dry-run", description = "only check and show the plan")
     private boolean dryRun;
@@ -84,7 +84,7 @@ final class DrillRunCommand implements Callable<Integer> {
         output.checkWritable();
         try (var setup = new DrillSetup(read, service); var session = config.openSession(read)) {
             var gates = new DrillGates(drill, setup.fault(drill), setup.site(compared), session,
-                    new Author(by, "drill " + drill.name()));
+                    new Attribution(by.author(), "drill " + drill.name()));
             return switch (awaitAnswer(gates)) {
                 case DrillGates.Answer.Refused(var reason, _) -> refuse(drill, reason);
                 case DrillGates.Answer.Allowed(var target) -> run(gates, target);

@@ -1,9 +1,9 @@
 package io.evenkeel.cli.drill;
 
 import io.evenkeel.cli.ConfigOption;
-import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.text.Printable;
 import io.evenkeel.drills.Fault;
 import io.evenkeel.drills.ShellCommand;
 import io.evenkeel.drills.stage.StageFailure;
@@ -35,7 +35,7 @@ final class DrillUndoCommand implements Callable<Integer> {
             for (var run : open) {
                 undo(read, run);
                 session.orders().store(run.withUndo(null).withStatus(DrillRun.Status.ABORTED));
-                out.println(TextTable.printable("The drill " + run.drill() + " of " + run.by() + " has ended"
+                out.println(Printable.line("The drill " + run.drill() + " of " + run.by() + " has ended"
                         + (run.undo() == null ? "." : ", and " + run.undo() + " of " + run.target() + " is undone.")));
                 if (session.fleet()
                         .service(run.service())
@@ -56,7 +56,7 @@ final class DrillUndoCommand implements Callable<Integer> {
             return;
         }
         if (!(read.drills().faults().get(run.undo()) instanceof Fault.Shell shell)) {
-            throw new IllegalStateException(config.file() + " has no drills.faults." + TextTable.printable(run.undo())
+            throw new IllegalStateException(config.file() + " has no drills.faults." + Printable.line(run.undo())
                     + ". Use the file that the drill has used");
         }
         try {

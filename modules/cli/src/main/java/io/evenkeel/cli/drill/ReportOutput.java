@@ -3,6 +3,7 @@ package io.evenkeel.cli.drill;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.text.Printable;
 import io.evenkeel.core.text.ReportTimes;
 import io.evenkeel.drills.report.Report;
 import io.evenkeel.drills.report.ReportPage;
@@ -33,7 +34,7 @@ final class ReportOutput {
     /** With JSON, it goes to standard error. */
     void print(String line) {
         var out = output.isJson() ? spec.commandLine().getErr() : spec.commandLine().getOut();
-        out.println(TextTable.printable(line));
+        out.println(Printable.line(line));
         out.flush();
     }
 

@@ -20,7 +20,8 @@ public final class AcknowledgeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var session = options.openSession(options.read())) {
-            options.print("acknowledged: " + session.orders().acknowledge(incident, options.author(reason.text())));
+            options.print(
+                    "acknowledged: " + session.orders().acknowledge(incident, options.attribution(reason.text())));
         }
         return 0;
     }

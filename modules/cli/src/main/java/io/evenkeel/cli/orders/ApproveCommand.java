@@ -34,7 +34,7 @@ public final class ApproveCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var session = options.openSession(options.read())) {
-            var approved = session.orders().approve(incident, service, lasting, options.author(reason.text()));
+            var approved = session.orders().approve(incident, service, lasting, options.attribution(reason.text()));
             var decision = approved.decision();
             if (decision == null) {
                 options.print("the action on " + approved.subject() + " is approved for " + incident);

@@ -32,12 +32,13 @@ public final class ArmCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         try (var session = options.openSession(options.read())) {
             if (armed.subject().equals(Subject.everything()) && armed.action() == null && lasting == null
-                    && session.orders().confirmOrders()) {
+                    && session.orders().confirmOrders(options.attribution(reason.text()))) {
                 options.print("Evenkeel is armed, as its policy says. To end it: "
                         + CommandLine.of(new Remedy.Disarm(Subject.everything(), null)));
                 return 0;
             }
-            var result = session.orders().arm(armed.subject(), armed.action(), lasting, options.author(reason.text()));
+            var result =
+                    session.orders().arm(armed.subject(), armed.action(), lasting, options.attribution(reason.text()));
             var order = result.order();
             options.print(order.subject() + " is armed" + order.expiresAt().map(end -> " until " + end).orElse("")
                     + ". To end it: " + CommandLine.of(Remedy.ending(order)));

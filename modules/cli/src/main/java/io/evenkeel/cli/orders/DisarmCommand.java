@@ -23,7 +23,7 @@ public final class DisarmCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var read = options.read();
         try (var session = options.openSession(read)) {
-            var order = session.orders().disarm(disarmed.subject(), disarmed.action(), options.author(reason));
+            var order = session.orders().disarm(disarmed.subject(), disarmed.action(), options.attribution(reason));
             options.print(order.subject() + " is disarmed until somebody arms it again.");
             options.printScope(read, order);
         }

@@ -44,7 +44,7 @@ public final class HoldCommand implements Callable<Integer> {
         var duration = options.has("--for") || isEverything() ? lasting : USUAL;
         var read = options.read();
         try (var session = options.openSession(read)) {
-            var hold = session.orders().hold(subject, duration, silence, options.author(reason.text()));
+            var hold = session.orders().hold(subject, duration, silence, options.attribution(reason.text()));
             options.print((isEverything() ? "everything" : hold.subject()) + " is on hold until "
                     + hold.expiresAt().map(Object::toString).orElse("a person releases it") + "."
                     + (silence ? silenced(read) : ""));

@@ -1,9 +1,11 @@
 package io.evenkeel.cli.orders;
 
 import io.evenkeel.admin.AdminSession;
-import io.evenkeel.admin.Author;
+import io.evenkeel.admin.Attribution;
+import io.evenkeel.cli.AuthorOption;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.core.decision.OrderScope;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
@@ -11,7 +13,6 @@ import io.evenkeel.server.config.EvenkeelConfig;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -22,12 +23,11 @@ final class OrderOptions {
     private ConfigOption config = new ConfigOption();
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
-    @Option(names = "--by", paramLabel = "NAME", defaultValue = "${env:SUDO_USER:-${sys:user.name}}",
-            description = "your name; default: your account")
-    private String by = "";
+    @Mixin
+    private AuthorOption by = new AuthorOption();
 
-    String by() {
-        return by;
+    Author by() {
+        return by.author();
     }
 
     boolean has(String option) {
@@ -46,8 +46,8 @@ final class OrderOptions {
         return new ParameterException(spec.commandLine(), why);
     }
 
-    Author author(String reason) {
-        return new Author(by, reason);
+    Attribution attribution(String reason) {
+        return new Attribution(by.author(), reason);
     }
 
     void print(String line) {

@@ -55,8 +55,8 @@ public final class OrdersCommand implements Callable<Integer> {
         var table = new TextTable("ORDER", "SUBJECT", "EXPIRES", "GIVEN", "BY", "ID", "REASON");
         active.forEach(order -> table.row(order.label(), order.subject().toString(),
                 order.until() == null ? "never" : ReportTimes.relative(order.until(), now),
-                ReportTimes.relative(order.setAt(), now), order.by(), Objects.requireNonNullElse(order.id(), ""),
-                order.reason()));
+                ReportTimes.relative(order.setAt(), now), order.by().toString(),
+                Objects.requireNonNullElse(order.id(), ""), order.reason()));
         table.print(out);
     }
 }

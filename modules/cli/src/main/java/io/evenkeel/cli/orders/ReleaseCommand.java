@@ -29,9 +29,8 @@ public final class ReleaseCommand implements Callable<Integer> {
     private What what = new What();
     @Option(names = "--id", paramLabel = "ID", description = "end this order, even if another operator gave it")
     private @Nullable String id;
-    @Option(names = "--reason", paramLabel = "TEXT",
-            description = "why; a hold of * needs it and --by, others do not record it")
-    private @Nullable String reason;
+    @Option(names = "--reason", paramLabel = "TEXT", description = "why; a hold of * needs it and --by")
+    private String reason = "";
 
     /** One of these; none for a hold. */
     static final class What {
@@ -54,12 +53,11 @@ public final class ReleaseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var kind = what.kind();
-        String signedReason = options.has("--by") && reason != null && !reason.isBlank() ? reason : null;
         try (var session = options.openSession(options.read())) {
             var subject = kind.subject(named);
-            var released = kind == Kind.HOLD && subject.equals(Subject.everything()) && signedReason != null
-                    ? session.orders().releaseEverything(options.author(signedReason), id)
-                    : session.orders().release(kind, subject, options.by(), id);
+            // The name of an account, such as root, is not enough to end the stop of everything.
+            boolean unnamed = kind == Kind.HOLD && subject.equals(Subject.everything()) && !options.has("--by");
+            var released = session.orders().release(kind, subject, options.by(), unnamed ? "" : reason, id);
             options.print(ActiveOrders.name(kind, subject) + " is released" + left(released.remaining()));
         }
         return 0;

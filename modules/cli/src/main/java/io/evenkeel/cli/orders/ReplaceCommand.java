@@ -40,7 +40,7 @@ public final class ReplaceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, JsonProcessingException {
-        var author = options.author(reason.text());
+        var author = options.attribution(reason.text());
         try (var session = options.openSession(options.read())) {
             return operation.run(session, session.orders().draftReplacement(node, forced, within, author));
         }

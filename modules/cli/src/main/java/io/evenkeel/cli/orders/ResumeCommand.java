@@ -29,7 +29,7 @@ public final class ResumeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var session = options.openSession(options.read())) {
-            var holds = session.orders().resume(subject, options.author(reason.text()));
+            var holds = session.orders().resume(subject, options.attribution(reason.text()));
             options.print("Evenkeel may replace the failing nodes of "
                     + (subject.equals(Subject.everything()) ? "all clusters" : subject)
                     + " one after the other. To stop that: " + CommandLine

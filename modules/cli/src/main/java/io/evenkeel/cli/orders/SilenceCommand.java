@@ -34,7 +34,7 @@ public final class SilenceCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var read = options.read();
         try (var session = options.openSession(read)) {
-            var order = session.orders().silence(subject, lasting, options.author(reason.text()));
+            var order = session.orders().silence(subject, lasting, options.attribution(reason.text()));
             options.print(
                     "alerts about " + order.subject() + " are silenced until " + order.expiresAt().orElseThrow() + ".");
             options.printScope(read, order);

@@ -64,7 +64,7 @@ public final class SwitchCommand implements Callable<Integer> {
         if (unblock != (to == null)) {
             throw options.refused("give either --to CLUSTER or --unblock");
         }
-        var author = options.author(reason.text());
+        var author = options.attribution(reason.text());
         if (direct) {
             return switchDirectly();
         }

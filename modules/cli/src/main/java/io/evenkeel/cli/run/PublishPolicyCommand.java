@@ -1,5 +1,6 @@
 package io.evenkeel.cli.run;
 
+import io.evenkeel.cli.AuthorOption;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
@@ -33,6 +34,9 @@ public final class PublishPolicyCommand implements Callable<Integer> {
 
     @Mixin
     private ConfigOption config = new ConfigOption();
+    @Mixin
+    private AuthorOption by = new AuthorOption();
+
     @Spec
     private CommandSpec spec;
 
@@ -48,7 +52,7 @@ public final class PublishPolicyCommand implements Callable<Integer> {
         try (var serdes = new EventSerdes(read.registry().settings());
                 var publisher = new EventPublisher(new KafkaSettings(read.kafka().clientSettings()), "evenkeel-cli",
                         serdes.serializer())) {
-            new PolicyPublisher(publisher, topics).publish(read.policies(), "evenkeel config publish")
+            new PolicyPublisher(publisher, topics).publish(read.policies(), by.author())
                     .get(ACKNOWLEDGED_WITHIN_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException failed) {
             throw new IllegalStateException(

@@ -10,6 +10,7 @@ import io.evenkeel.admin.status.FleetStatus;
 import io.evenkeel.admin.status.Headline;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
+import io.evenkeel.cli.TerminalWriter;
 import io.evenkeel.events.json.Json;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -79,7 +80,9 @@ public final class StatusCommand implements Callable<Integer> {
     private void watch(FleetView fleet) throws InterruptedException, JsonProcessingException {
         String clear = Ansi.AUTO.enabled() && !output.isJson() ? CLEAR_SCREEN : "";
         while (true) {
-            out().println(clear + frame(fleet));
+            String frame = frame(fleet);
+            TerminalWriter.control(out(), clear);
+            out().println(frame);
             if (output.isClosed()) {
                 return;
             }

@@ -10,6 +10,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.text.Printable;
 import io.evenkeel.core.text.ReportTimes;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -71,14 +72,14 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
         out.println();
         var last = status.lastAction();
         if (last != null) {
-            out.println("Last action: " + TextTable.printable(last.title()) + ", " + relative(last.at()));
+            out.println("Last action: " + Printable.line(last.title()) + ", " + relative(last.at()));
         }
         status.services()
                 .stream()
                 .filter(service -> service.lastDrill() != null)
                 .limit(NAMED_DRILLS)
                 .forEach(service -> out
-                        .println("Last drill of " + service.name() + ": " + TextTable.printable(lastDrill(service))));
+                        .println("Last drill of " + service.name() + ": " + Printable.line(lastDrill(service))));
     }
 
     private void printAlerts() {
@@ -103,9 +104,9 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
             String owner = incident.acknowledgedBy() == null
                     ? "not acknowledged"
                     : "acknowledged by " + incident.acknowledgedBy();
-            out.println(TextTable.printable("  %s  %s  %-6s  %s".formatted(incident.severity().label(), title,
+            out.println(Printable.line("  %s  %s  %-6s  %s".formatted(incident.severity().label(), title,
                     since(incident.since()), owner)));
-            out.println("        " + TextTable.printable(incident.command()));
+            out.println("        " + Printable.line(incident.command()));
         }
     }
 
@@ -160,7 +161,8 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
             boolean normal = order.kind() == StandingOrder.Kind.ARM && order.until() == null;
             if (!normal || detail != Detail.PROBLEMS) {
                 table.row(order.label() + " " + order.subject(),
-                        order.until() == null ? "never" : relative(order.until()), order.by(), order.reason());
+                        order.until() == null ? "never" : relative(order.until()), order.by().toString(),
+                        order.reason());
             }
         }
         printTable(table);

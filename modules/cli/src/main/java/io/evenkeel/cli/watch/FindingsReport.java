@@ -4,6 +4,7 @@ import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.text.Printable;
 import io.evenkeel.server.watch.Findings;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ final class FindingsReport {
     static void print(Findings findings, PrintWriter out) {
         long up = findings.nodes().stream().filter(node -> node.state() == NodeState.UP).count();
         out.println();
-        out.println(TextTable.printable("%s (%s) is %s: %d of %d nodes are up%s".formatted(findings.id(),
+        out.println(Printable.line("%s (%s) is %s: %d of %d nodes are up%s".formatted(findings.id(),
                 findings.clusterName(), findings.state(), up, findings.nodes().size(),
                 findings.state() == ClusterState.HEALTHY ? "" : "; " + findings.reason())));
         out.println();
@@ -58,7 +59,7 @@ final class FindingsReport {
         if (!lines.isEmpty()) {
             out.println();
             out.println(heading + ":");
-            lines.forEach(line -> out.println("  " + TextTable.printable(line)));
+            lines.forEach(line -> out.println("  " + Printable.line(line)));
         }
     }
 }

@@ -3,7 +3,7 @@ package io.evenkeel.cli.watch;
 import io.evenkeel.admin.Change;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.cli.OutputOption;
-import io.evenkeel.cli.TextTable;
+import io.evenkeel.core.text.Printable;
 import io.evenkeel.core.text.ReportTimes;
 import io.evenkeel.server.process.ShutdownSignal;
 import io.evenkeel.server.watch.ConfigText;
@@ -121,7 +121,7 @@ public final class WatchCommand implements Callable<Integer> {
                 var changes = local.fleet().recentChanges();
                 for (var change : changes.reversed()) {
                     if (change.at().isAfter(begin) && !shown.contains(change)) {
-                        progress(ReportTimes.clock(change.at()) + "  " + TextTable.printable(change.text()));
+                        progress(ReportTimes.clock(change.at()) + "  " + Printable.line(change.text()));
                     }
                 }
                 shown = changes;

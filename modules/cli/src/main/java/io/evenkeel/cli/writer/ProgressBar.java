@@ -1,5 +1,6 @@
 package io.evenkeel.cli.writer;
 
+import io.evenkeel.cli.TerminalWriter;
 import io.evenkeel.writer.restore.Restore;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,8 @@ final class ProgressBar implements Restore.Progress {
         int filled = percent * WIDTH / 100;
         String line = "[%s%s] %3d%%  %s".formatted("#".repeat(filled), " ".repeat(WIDTH - filled), percent, task);
         if (!line.equals(shown)) {
-            out.print(line + (isTerminal && percent < 100 ? "\r" : "\n"));
+            out.print(line);
+            TerminalWriter.control(out, isTerminal && percent < 100 ? "\r" : "\n");
             out.flush();
             shown = line;
         }

@@ -50,11 +50,11 @@ final class AlertsIT {
                 .contains("acknowledged: ");
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(hook.newest("loud").path("kind").asText()).isEqualTo("ACKNOWLEDGED"));
-        assertThat(hook.newest("loud").path("acknowledgedBy").asText()).isEqualTo("ann");
+        assertThat(hook.newest("loud").path("acknowledgedBy").asText()).isEqualTo("ann (not verified)");
         assertThat(call(0, "alerts", "--config", config)).contains("loud/n1 is down");
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(call(1, "status", "loud", "--config", config))
-                        .containsPattern("loud/n1 is down.* acknowledged by ann"));
+                        .containsPattern("loud/n1 is down.* acknowledged by ann \\(not verified\\)"));
         report(agent, true);
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(hook.newest("loud").path("kind").asText()).isEqualTo("RESOLVED"));
@@ -79,7 +79,8 @@ final class AlertsIT {
                 .untilAsserted(() -> assertThat(hook.taken("quiet")).noneMatch(told -> told.startsWith("FIRING")));
         assertThat(call(0, "alerts", "--config", config))
                 .containsPattern("SEVERITY +SINCE +ALERT +TITLE +INCIDENT +SUPPRESSED")
-                .containsPattern("warn .*quiet/n1 is down.* +quiet/n1@\\d+ +silenced by ann: known disk");
+                .containsPattern(
+                        "warn .*quiet/n1 is down.* +quiet/n1@\\d+ +silenced by ann \\(not verified\\): known disk");
         assertThat(call(2, "release", "cluster=quiet", "--silence", "--by", "bob", "--config", config)).containsPattern(
                 "evenkeel release cluster=quiet --silence --id [0-9a-f]{8} +# silence of cluster=quiet by ann");
         call(0, "release", "cluster=quiet", "--silence", "--by", "ann", "--config", config);
@@ -121,7 +122,7 @@ final class AlertsIT {
         call(0, "hold", "loud", "--by", "ann", "--reason", "upgrade", "--config", config);
         call(0, "hold", "loud", "--by", "bob", "--reason", "look", "--for", "30s", "--config", config);
         assertThat(call(0, "release", "loud", "--by", "bob", "--config", config)).contains("hold of loud is released",
-                "orders of other operators are still in force", "by ann: upgrade");
+                "orders of other operators are still in force", "by ann (not verified): upgrade");
         assertThat(call(0, "orders", "--config", config)).contains("upgrade").doesNotContain("look");
         call(0, "release", "loud", "--by", "ann", "--config", config);
         assertThat(call(0, "orders", "--config", config)).doesNotContain("upgrade");

@@ -13,6 +13,7 @@ import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.health.IncidentId;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import java.io.IOException;
@@ -337,7 +338,7 @@ final class HoldCasesTest {
 
     private void give(Instruction.Start start) {
         pipeline.publish(TOPICS.oneTimeOrders(),
-                OneTimeOrder.operation(start.incident(), start, "eve", "r", pipeline.now()));
+                OneTimeOrder.operation(start.incident(), start, Author.verified("eve"), "r", pipeline.now()));
     }
 
     private static NodeId id(String node) {

@@ -27,8 +27,9 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.TrafficCheck;
-import io.evenkeel.core.order.HoldRelease;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrderRecord;
 import io.evenkeel.core.policy.PolicySet;
@@ -279,7 +280,7 @@ final class InMemoryPipeline implements AutoCloseable {
         private Optional<PolicyPointer> newest = Optional.empty();
 
         void publish(PolicySet policy) {
-            PolicyJson.records(policy, "test").forEach(part -> log.publish(TOPICS.policies(), part));
+            PolicyJson.records(policy, Author.typed("test")).forEach(part -> log.publish(TOPICS.policies(), part));
             revisions.put(policy.revision(), policy);
             newest = Optional
                     .of(new PolicyPointer(policy.revision(), newest.map(last -> last.version() + 1).orElse(0L)));
@@ -338,12 +339,7 @@ final class InMemoryPipeline implements AutoCloseable {
         }
 
         @Override
-        public void release(String key) {
-            publishTombstone(key);
-        }
-
-        @Override
-        public void release(HoldRelease release) {
+        public void release(OrderRelease release) {
             publish(TOPICS.standingOrders(), release);
         }
 

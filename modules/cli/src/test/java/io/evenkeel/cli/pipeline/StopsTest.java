@@ -3,6 +3,7 @@ package io.evenkeel.cli.pipeline;
 import static io.evenkeel.cli.pipeline.InMemoryPipeline.TOPICS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.admin.Change;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
@@ -210,6 +211,30 @@ final class StopsTest {
     }
 
     @Test
+    void everyOrderAndEveryReleaseOfACommandHasAnAuthorWhoIsNotVerified() {
+        for (String line : List.of("hold shop", "release shop", "disarm search", "release search --disarm",
+                "alerts silence shop", "release shop --silence", "disarm shop", "arm shop")) {
+            pipeline.call(0, line + " --by ann --reason r");
+        }
+
+        assertThat(pipeline.call(0, "orders")).contains("ann (not verified)");
+        assertThat(pipeline.fleet().recentChanges()).extracting(Change::text)
+                .contains("ann (not verified) released the hold on shop: r",
+                        "ann (not verified) released the disarm on search: r",
+                        "ann (not verified) released the silence on shop: r",
+                        "ann (not verified) released the disarm on shop: r");
+    }
+
+    @Test
+    void noTextControlsTheTerminal() {
+        pipeline.call(0, "hold shop --reason a\033[2Jb\u202e");
+
+        assertThat(pipeline.call(2, "release standby") + pipeline.call(2, "alerts silence cluster=\033[2J --reason r"))
+                .contains("a [2Jb", "cluster=\\u001b[2J")
+                .doesNotContain("\033", "\u202e");
+    }
+
+    @Test
     void aHoldOfEverythingOutlastsATombstoneAShortHoldAndForce() {
         assertThat(pipeline.call(0, "hold '*' --by ann --reason r")).contains("until a person releases it");
         pipeline.call(0, "hold '*' --for 5s --by ann --reason r");
@@ -217,7 +242,7 @@ final class StopsTest {
         assertThat(pipeline.call(0, "orders")).containsPattern("hold +\\* +never");
         assertThat(pipeline.call(2, "release '*' --reason r")).contains("give your name and a reason");
         assertThat(pipeline.call(1, "switch search --to standby --force hold --reason r"))
-                .contains("ann holds everything")
+                .contains("ann (not verified) holds everything")
                 .doesNotContain("add: --force");
 
         pipeline.publishTombstone(pipeline.fleet().orders().all().getFirst().key());

@@ -18,6 +18,7 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
@@ -109,8 +110,8 @@ class StatusReportTest {
         alerts.add(
                 new AlertRow("search-a/n1@1", Alert.Severity.WARN, "", "search-a", FAILED_AT, null, "explained", ""));
         inProgress.add(new ActionRow("", "replace logs-a/n2", List.of("logs-a"), NOW.minusSeconds(14), "requested"));
-        orders.add(OrderRow.of(new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("logs-b"), "ann",
-                "upgrade", NOW, new Expiry.At(NOW.plusSeconds(600))), false)));
+        orders.add(OrderRow.of(new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("logs-b"),
+                Author.verified("ann"), "upgrade", NOW, new Expiry.At(NOW.plusSeconds(600))), false)));
 
         assertThat(text()).isEqualTo("""
                 search is served by search-a, which is FAILED. 1 incident needs attention.

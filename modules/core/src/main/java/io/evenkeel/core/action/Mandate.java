@@ -1,5 +1,6 @@
 package io.evenkeel.core.action;
 
+import io.evenkeel.core.order.Author;
 import java.time.Instant;
 import java.util.List;
 
@@ -9,7 +10,7 @@ import java.util.List;
  * @param givenAt append time of the order
  * @param waived gates that the person has forced, and those that only ask for proof of a fault
  */
-public record Mandate(String by, Instant givenAt, List<GateName> waived) {
+public record Mandate(Author by, Instant givenAt, List<GateName> waived) {
 
     public Mandate {
         waived = List.copyOf(waived);

@@ -2,6 +2,7 @@ package io.evenkeel.core.drill;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
@@ -15,12 +16,11 @@ import org.jspecify.annotations.Nullable;
  * One run of a drill. Its process publishes it before each step that matters, and repeats it as a sign of life.
  *
  * @param drill the name of the drill
- * @param by name of the person
  * @param undo the fault whose undo command must still run; null if there is none. The command itself stays in the
  *     configuration file, so that a record cannot make a machine run anything else
  * @param startedAt by the clock of the drill's machine
  */
-public record DrillRun(String id, String drill, String by, ServiceId service, Target target, Status status,
+public record DrillRun(String id, String drill, Author by, ServiceId service, Target target, Status status,
         @Nullable String undo, Instant startedAt) {
 
     public static final Duration REPEATED_EVERY = Duration.ofSeconds(5);

@@ -128,7 +128,7 @@ public final class NotificationRules {
         var suppression = suppression();
         for (var group : state.groups().values()) {
             if ((incident.equals(group.incident()) || group.has(incident)) && !group.isAcknowledged()) {
-                var acknowledged = group.acknowledged(order.by());
+                var acknowledged = group.acknowledged(order.by().toString());
                 state.put(acknowledged);
                 if (group.isNotified()) {
                     send(Kind.ACKNOWLEDGED, GroupAlerts.of(acknowledged, state, suppression));

@@ -1,6 +1,7 @@
 package io.evenkeel.core.order;
 
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.text.Printable;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -8,11 +9,10 @@ import java.time.Instant;
  * An order that is applied once.
  *
  * @param id unique
- * @param by name of the person; not blank
  * @param givenAt append time of its record; before that, the sender's clock
  * @param expiresAt ignored if it arrives later
  */
-public record OneTimeOrder(String id, Instruction instruction, String by, String reason, Instant givenAt,
+public record OneTimeOrder(String id, Instruction instruction, Author by, String reason, Instant givenAt,
         Instant expiresAt) {
 
     /** An order that starts an operation expires soon, so that a process that starts later surprises no one. */
@@ -22,20 +22,18 @@ public record OneTimeOrder(String id, Instruction instruction, String by, String
     private static final Duration TAKEN_WITHIN = Duration.ofMinutes(10);
 
     public OneTimeOrder {
-        if (by.isBlank()) {
-            throw new IllegalArgumentException("order " + id + " must name the person who gave it");
-        }
+        reason = Printable.line(reason);
     }
 
-    public static OneTimeOrder operation(String id, Instruction.Start start, String by, String reason, Instant now) {
+    public static OneTimeOrder operation(String id, Instruction.Start start, Author by, String reason, Instant now) {
         return new OneTimeOrder(id, start, by, reason, now, now.plus(STARTS_WITHIN));
     }
 
-    public static OneTimeOrder acknowledgement(String id, String incident, String by, String reason, Instant now) {
+    public static OneTimeOrder acknowledgement(String id, String incident, Author by, String reason, Instant now) {
         return new OneTimeOrder(id, new Instruction.Acknowledge(incident), by, reason, now, now.plus(TAKEN_WITHIN));
     }
 
-    public static OneTimeOrder resumption(String id, Subject subject, String by, String reason, Instant now) {
+    public static OneTimeOrder resumption(String id, Subject subject, Author by, String reason, Instant now) {
         return new OneTimeOrder(id, new Instruction.Resume(subject), by, reason, now, now.plus(TAKEN_WITHIN));
     }
 

@@ -44,7 +44,7 @@ public final class OrderKeys {
         return end < 0 || end == key.length() - 1 ? null : key.substring(end + 1);
     }
 
-    /** False for a hold of everything: only a {@link HoldRelease} ends it. */
+    /** False for a hold of everything: only an {@link OrderRelease} ends it. */
     public static boolean endsByTombstone(String key) {
         return !key.equals(of(Kind.HOLD, Subject.everything(), id(key)));
     }

@@ -4,6 +4,7 @@ import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.text.Printable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -23,7 +24,7 @@ public sealed interface StandingOrder extends StandingOrderRecord {
      */
     record Hold(Terms terms, boolean silencing) implements StandingOrder {
 
-        /** Nobody can force such a hold, and only a {@link HoldRelease} ends it early. */
+        /** Nobody can force such a hold, and only an {@link OrderRelease} ends it early. */
         public boolean coversEverything() {
             return subject().equals(Subject.everything());
         }
@@ -70,10 +71,14 @@ public sealed interface StandingOrder extends StandingOrderRecord {
      * What every standing order has.
      *
      * @param id distinguishes orders of the same kind on the same subject; null if another program gave none
-     * @param by name of the person
      * @param setAt append time of its record; before that, the sender's clock
      */
-    record Terms(@Nullable String id, Subject subject, String by, String reason, Instant setAt, Expiry expiry) {}
+    record Terms(@Nullable String id, Subject subject, Author by, String reason, Instant setAt, Expiry expiry) {
+
+        public Terms {
+            reason = Printable.line(reason);
+        }
+    }
 
     /** The name of a case in keys, in JSON and on the command line. */
     enum Kind {
@@ -107,14 +112,14 @@ public sealed interface StandingOrder extends StandingOrderRecord {
     static Optional<StandingOrder> unreadable(String key, Instant appendedAt) {
         return OrderKeys.kind(key)
                 .filter(kind -> kind != Kind.ARM)
-                .map(kind -> kind.with(new Terms(OrderKeys.id(key), OrderKeys.subject(key), "unknown",
+                .map(kind -> kind.with(new Terms(OrderKeys.id(key), OrderKeys.subject(key), Author.UNKNOWN,
                         "the record of this order can't be decoded", appendedAt, Expiry.never())));
     }
 
     /** Keeps everything in dry run until a person has checked the orders. */
     static StandingOrder afterLoss(String evidence, Instant now) {
-        return new Disarm(
-                new Terms(OrderKeys.AFTER_LOSS_ID, Subject.everything(), "evenkeel", evidence, now, Expiry.never()));
+        return new Disarm(new Terms(OrderKeys.AFTER_LOSS_ID, Subject.everything(), Author.EVENKEEL, evidence, now,
+                Expiry.never()));
     }
 
     Terms terms();
@@ -136,7 +141,7 @@ public sealed interface StandingOrder extends StandingOrderRecord {
         return terms().subject();
     }
 
-    default String by() {
+    default Author by() {
         return terms().by();
     }
 

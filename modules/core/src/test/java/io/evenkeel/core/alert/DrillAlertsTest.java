@@ -8,6 +8,7 @@ import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionWorld;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.order.Author;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,8 +31,8 @@ class DrillAlertsTest {
     private Instant now = T0;
 
     private static DrillRun run(DrillRun.Target target) {
-        return new DrillRun("3f9a", "stop-node", "ann", new ServiceId("search"), target, DrillRun.Status.RUNNING,
-                "stop-node", T0);
+        return new DrillRun("3f9a", "stop-node", Author.verified("ann"), new ServiceId("search"), target,
+                DrillRun.Status.RUNNING, "stop-node", T0);
     }
 
     private void apply(AlertInput input) {

@@ -13,6 +13,7 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
@@ -97,8 +98,8 @@ class ApprovalTest {
     }
 
     private static StandingOrder hold(Instant now) {
-        return new StandingOrder.Hold(
-                new StandingOrder.Terms("1", Subject.parse("primary"), "alex", "looking", now, Expiry.never()), false);
+        return new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("primary"), Author.verified("alex"),
+                "looking", now, Expiry.never()), false);
     }
 
     private static DecisionWorld needing(Action action) {

@@ -32,6 +32,7 @@ import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
@@ -164,12 +165,13 @@ public final class DecisionWorld {
 
     DecisionWorld set(StandingOrder.Kind kind, String subject) {
         return apply(new DecisionInput.StandingOrderSet(kind.with(new StandingOrder.Terms("1", kind.subject(subject),
-                "alex", "deploy", now, new Expiry.At(now.plus(Duration.ofHours(1)))))));
+                Author.verified("alex"), "deploy", now, new Expiry.At(now.plus(Duration.ofHours(1)))))));
     }
 
     DecisionWorld holdAndSilence(String subject) {
-        return apply(new DecisionInput.StandingOrderSet(new StandingOrder.Hold(new StandingOrder.Terms("1",
-                Subject.parse(subject), "alex", "deploy", now, new Expiry.At(now.plus(Duration.ofHours(1)))), true)));
+        return apply(new DecisionInput.StandingOrderSet(
+                new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse(subject), Author.verified("alex"),
+                        "deploy", now, new Expiry.At(now.plus(Duration.ofHours(1)))), true)));
     }
 
     DecisionWorld approve(String incident) {
@@ -178,20 +180,20 @@ public final class DecisionWorld {
 
     DecisionWorld acknowledge(String incident) {
         return apply(new DecisionInput.OneTimeOrderGiven(
-                OneTimeOrder.acknowledgement("order-" + version++, incident, "alex", "looked", now)));
+                OneTimeOrder.acknowledgement("order-" + version++, incident, Author.verified("alex"), "looked", now)));
     }
 
     /** With a new id each time. */
     OneTimeOrder approval(String incident) {
         String of = incident.substring(0, incident.indexOf('@'));
         return new OneTimeOrder("order-" + version++,
-                new Instruction.Approve(incident, of.contains("/") ? of : SERVICE.value(), null), "alex", "looked", now,
-                now.plusSeconds(1_800));
+                new Instruction.Approve(incident, of.contains("/") ? of : SERVICE.value(), null),
+                Author.verified("alex"), "looked", now, now.plusSeconds(1_800));
     }
 
     DecisionWorld resume(String subject) {
-        return apply(new DecisionInput.OneTimeOrderGiven(
-                OneTimeOrder.resumption("order-" + version++, Subject.parse(subject), "alex", "looked", now)));
+        return apply(new DecisionInput.OneTimeOrderGiven(OneTimeOrder.resumption("order-" + version++,
+                Subject.parse(subject), Author.verified("alex"), "looked", now)));
     }
 
     DecisionWorld node(String name, NodeState to) {
@@ -276,7 +278,7 @@ public final class DecisionWorld {
     private OneTimeOrder operate(String subject, Function<String, Instruction.Start> inIncident) {
         later(1);
         var order = OneTimeOrder.operation("order-" + version++,
-                inIncident.apply(new IncidentId(subject, now).toString()), "alex", "planned", now);
+                inIncident.apply(new IncidentId(subject, now).toString()), Author.verified("alex"), "planned", now);
         apply(new DecisionInput.OneTimeOrderGiven(order));
         return order;
     }

@@ -21,6 +21,7 @@ import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
@@ -246,7 +247,7 @@ class OrderedSwitchTest {
         switchTo(STANDBY, GateName.HOLD);
         assertThat(world.last().decidedBy()).contains(GateName.HOLD);
         assertThat(world.requests).isEmpty();
-        var mandate = new Mandate("alex", world.now, List.of(GateName.HOLD));
+        var mandate = new Mandate(Author.verified("alex"), world.now, List.of(GateName.HOLD));
         assertThat(world.state.standingOrders().values())
                 .filteredOn(order -> ((StandingOrder.Hold) order).isForcedBy(mandate))
                 .extracting(order -> order.subject().toString())

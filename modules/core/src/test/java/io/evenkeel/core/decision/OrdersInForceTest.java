@@ -11,8 +11,8 @@ import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import io.evenkeel.core.remedy.CommandLine;
@@ -31,7 +31,7 @@ class OrdersInForceTest {
     }
 
     private static StandingOrder order(String by, Kind kind, String subject, Instant now, Duration lasting) {
-        return kind.with(new StandingOrder.Terms(by, kind.subject(subject), by, "work", now,
+        return kind.with(new StandingOrder.Terms(by, kind.subject(subject), Author.verified(by), "work", now,
                 lasting.isZero() ? Expiry.never() : new Expiry.At(now.plus(lasting))));
     }
 
@@ -49,7 +49,7 @@ class OrdersInForceTest {
 
     @Test
     void theReleaseOfAHoldOfEverythingMustNameAPerson() {
-        assertThatThrownBy(() -> new HoldRelease("1", " ", "")).hasMessageContaining("name the person");
+        assertThatThrownBy(() -> Author.typed(" ")).hasMessageContaining("the name is empty");
     }
 
     @Test

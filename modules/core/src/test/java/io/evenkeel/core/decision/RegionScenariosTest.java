@@ -22,6 +22,7 @@ import io.evenkeel.core.decision.event.Steering;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
@@ -172,8 +173,8 @@ class RegionScenariosTest {
     @ParameterizedTest
     @EnumSource(names = {"HOLD", "DISARM"})
     void eachOrderThatStopsAFailoverSaysWhetherRoute53MayStillMoveTraffic(Kind kind) {
-        var order = kind.with(
-                new StandingOrder.Terms("1", Subject.everything(), "ann", "test", DecisionWorld.T0, Expiry.never()));
+        var order = kind.with(new StandingOrder.Terms("1", Subject.everything(), Author.verified("ann"), "test",
+                DecisionWorld.T0, Expiry.never()));
         for (boolean fallback : List.of(true, false)) {
             var service = new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY, null, Placement.UNKNOWN,
                     new MetricPolicy("us-west-2", MetricPolicy.PERIOD, fallback));

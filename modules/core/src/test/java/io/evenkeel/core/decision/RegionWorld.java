@@ -30,6 +30,7 @@ import io.evenkeel.core.health.HealthOutput;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
@@ -187,8 +188,8 @@ final class RegionWorld {
     }
 
     RegionWorld order(StandingOrder.Kind kind, int minutes) {
-        decide(new DecisionInput.StandingOrderSet(kind.with(new StandingOrder.Terms("1", Subject.everything(), "ann",
-                "test", now, new Expiry.At(now.plus(Duration.ofMinutes(minutes)))))));
+        decide(new DecisionInput.StandingOrderSet(kind.with(new StandingOrder.Terms("1", Subject.everything(),
+                Author.verified("ann"), "test", now, new Expiry.At(now.plus(Duration.ofMinutes(minutes)))))));
         return this;
     }
 
@@ -197,7 +198,7 @@ final class RegionWorld {
         decide(new DecisionInput.OneTimeOrderGiven(OneTimeOrder.operation("order-" + counter++,
                 new Instruction.Switch(new IncidentId(service, now).toString(), service, to.value(), List.of(),
                         Duration.ofMinutes(2)),
-                "ann", "test", now)));
+                Author.verified("ann"), "test", now)));
         return this;
     }
 
@@ -205,7 +206,7 @@ final class RegionWorld {
         var fault = state.failover(search().service.id(), search().service.primary()).orElseThrow();
         decide(new DecisionInput.OneTimeOrderGiven(
                 new OneTimeOrder("order-" + counter++, new Instruction.Approve(fault.incident(), fault.subject(), null),
-                        "ann", "test", now, now.plusSeconds(600))));
+                        Author.verified("ann"), "test", now, now.plusSeconds(600))));
         return this;
     }
 

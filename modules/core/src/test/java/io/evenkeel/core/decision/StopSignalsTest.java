@@ -11,8 +11,9 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.gate.StopSignals;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.HoldRelease;
+import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
 import java.time.Instant;
@@ -115,7 +116,7 @@ class StopSignalsTest {
         signals.put(order(StandingOrder.Kind.HOLD, "*", T0.plusSeconds(60)));
         signals.release("hold/*#1");
         assertThat(gate(REPLACE)).hasValue("hold");
-        signals.put(new HoldRelease("1", "ann", "test"));
+        signals.put(new OrderRelease("hold/*#1", Author.verified("ann"), "test"));
         assertThat(signals.refusal(REPLACE, 0)).isEmpty();
     }
 
@@ -156,12 +157,13 @@ class StopSignalsTest {
         unarmed.ordersComplete(nanos);
         assertThat(unarmed.refusal(REPLACE, 0)).hasValueSatisfying(why -> assertThat(why).startsWith("armed: "));
         unarmed.put(new StandingOrder.Arm(new StandingOrder.Terms("1", Subject.parseWithAction("primary/replace"),
-                "ann", "test", T0, Expiry.never())));
+                Author.verified("ann"), "test", T0, Expiry.never())));
         assertThat(unarmed.refusal(REPLACE, 0)).isEmpty();
         assertThat(unarmed.refusal(failOver(7), 0)).isPresent();
     }
 
     private static StandingOrder order(StandingOrder.Kind kind, String subject, Instant until) {
-        return kind.with(new StandingOrder.Terms("1", kind.subject(subject), "ann", "test", T0, new Expiry.At(until)));
+        return kind.with(new StandingOrder.Terms("1", kind.subject(subject), Author.verified("ann"), "test", T0,
+                new Expiry.At(until)));
     }
 }

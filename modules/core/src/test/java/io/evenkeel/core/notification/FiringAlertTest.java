@@ -7,6 +7,7 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.Alert.Status;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Instant;
@@ -26,8 +27,8 @@ class FiringAlertTest {
     }
 
     private static StandingOrder silence(String subject, Instant until) {
-        return new StandingOrder.Silence(
-                new StandingOrder.Terms("1", Subject.parse(subject), "ann", "known disk", T0, new Expiry.At(until)));
+        return new StandingOrder.Silence(new StandingOrder.Terms("1", Subject.parse(subject), Author.verified("ann"),
+                "known disk", T0, new Expiry.At(until)));
     }
 
     @Test

@@ -36,6 +36,7 @@ import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.StandingOrder;
@@ -187,7 +188,7 @@ final class NightWorld {
     NightWorld hold(String subject, boolean silencing, String until, String reason) {
         read(new DecisionInput.StandingOrderSet(
                 new StandingOrder.Hold(
-                        new StandingOrder.Terms(ORDER, Subject.parse(subject), "ann", reason, now,
+                        new StandingOrder.Terms(ORDER, Subject.parse(subject), Author.verified("ann"), reason, now,
                                 new Expiry.At(MIDNIGHT.plusSeconds(LocalTime.parse(until).toSecondOfDay()))),
                         silencing)));
         return this;

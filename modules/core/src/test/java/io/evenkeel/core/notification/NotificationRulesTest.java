@@ -12,6 +12,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.notification.Notification.Kind;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
@@ -362,8 +363,8 @@ class NotificationRulesTest {
 
     @Test
     void aSilencingHoldOfAServiceExplainsNoDeadNode() {
-        var order = new StandingOrder.Hold(
-                new StandingOrder.Terms("1", Subject.parse("search"), "ann", "", world.now, Expiry.never()), true);
+        var order = new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("search"), Author.verified("ann"),
+                "", world.now, Expiry.never()), true);
         var alert = new Alert(
                 "primary/d1@1", 1, Alert.Status.FIRING, Severity.WARN, "primary", new TreeMap<>(Map.of(Labels.NAME,
                         AlertName.NODE_DOWN.label(), Labels.CLUSTER, "primary", Labels.SERVICE, "search")),

@@ -10,6 +10,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.OrderKeys;
@@ -118,7 +119,7 @@ final class NotificationWorld {
 
     void silence(String subject, Duration lasting) {
         apply(new DecisionInput.StandingOrderSet(new StandingOrder.Silence(new StandingOrder.Terms("1",
-                Subject.parse(subject), "ann", "new disks", now, new Expiry.At(now.plus(lasting))))));
+                Subject.parse(subject), Author.verified("ann"), "new disks", now, new Expiry.At(now.plus(lasting))))));
     }
 
     void release(String subject) {
@@ -128,7 +129,7 @@ final class NotificationWorld {
 
     void acknowledge(String incident) {
         apply(new DecisionInput.OneTimeOrderGiven(
-                OneTimeOrder.acknowledgement("o" + sent.size(), incident, "ann", "I look", now)));
+                OneTimeOrder.acknowledgement("o" + sent.size(), incident, Author.verified("ann"), "I look", now)));
     }
 
     void tick() {

@@ -12,6 +12,7 @@ import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
@@ -106,7 +107,7 @@ final class Operators {
     private void operate(Function<String, Instruction.Start> inIncident, String subject) {
         var sentAt = onAWrongClock();
         var start = inIncident.apply(new IncidentId(subject, sentAt).toString());
-        var order = OneTimeOrder.operation("order-" + ++given, start, NAME, REASON, sentAt)
+        var order = OneTimeOrder.operation("order-" + ++given, start, Author.verified(NAME), REASON, sentAt)
                 .appendedAt(world.timeline().instant());
         world.timeline().note(NAME + " orders " + start);
         orders.accept(order);
@@ -124,7 +125,8 @@ final class Operators {
         long lasts = chance.between(MINUTE, longest);
         var sentAt = onAWrongClock();
         var expiry = expires ? new Expiry.At(sentAt.plusMillis(lasts)) : Expiry.never();
-        var order = kind.apply(new StandingOrder.Terms("order-" + ++given, subject, NAME, REASON, sentAt, expiry));
+        var order = kind.apply(
+                new StandingOrder.Terms("order-" + ++given, subject, Author.verified(NAME), REASON, sentAt, expiry));
         actions.give(order);
         if (!expires || chance.happens(0.7)) {
             world.timeline().in(chance.between(MINUTE / 2, lasts), () -> actions.release(order));
@@ -197,7 +199,7 @@ final class Operators {
 
     private void order(Instruction instruction) {
         var sentAt = onAWrongClock();
-        var order = new OneTimeOrder("order-" + ++given, instruction, NAME, REASON, sentAt,
+        var order = new OneTimeOrder("order-" + ++given, instruction, Author.verified(NAME), REASON, sentAt,
                 sentAt.plusMillis(chance.between(MINUTE, 30 * MINUTE))).appendedAt(world.timeline().instant());
         world.timeline().note(NAME + " gives " + instruction + ", until " + order.expiresAt());
         orders.accept(order);

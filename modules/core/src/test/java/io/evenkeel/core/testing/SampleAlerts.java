@@ -52,6 +52,7 @@ import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.remedy.Remedy;
@@ -224,9 +225,13 @@ public final class SampleAlerts {
                     new Remedy.PublishPolicy("evenkeel.yaml")));
             case BRAKE_FILE -> sample.report(RunProblems.brakeFile("host-1", "/var/lib/evenkeel/BRAKE", true));
             case DRILL_INTERRUPTED ->
-                sample.on(new AlertInput.Drilled(new DrillRun("3f9a0c1e", "stop-node", "ann", new ServiceId("search"),
-                        new DrillRun.Target(DrillRun.Scope.NODE, PRIMARY, "data-2", "i-0abc", "10.0.1.2"),
-                        DrillRun.Status.RUNNING, "stop-node", T0))).pass(Duration.ofMinutes(1));
+                sample.on(
+                        new AlertInput.Drilled(
+                                new DrillRun("3f9a0c1e", "stop-node", Author.verified("ann"), new ServiceId("search"),
+                                        new DrillRun.Target(DrillRun.Scope.NODE, PRIMARY, "data-2", "i-0abc",
+                                                "10.0.1.2"),
+                                        DrillRun.Status.RUNNING, "stop-node", T0)))
+                        .pass(Duration.ofMinutes(1));
             case ORDERS_LOST -> sample.report(RunProblems.ordersLost("the topics are new"));
             case TOPIC_WRONG -> sample.report(RunProblems.wrongTopics(List.of("evenkeel.standing-orders.v1")));
             case RIGHTS_MISSING -> sample.report(RunProblems.rights("host-1",

@@ -33,6 +33,7 @@ import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
 import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.policy.PolicySet;
@@ -140,8 +141,9 @@ final class Fleet {
     }
 
     Fleet hold(String subject) {
-        return apply(new DecisionInput.StandingOrderSet(new StandingOrder.Hold(new StandingOrder.Terms("1",
-                Subject.parse(subject), "alex", "upgrade", now, new Expiry.At(now.plus(Duration.ofHours(4)))), false)));
+        return apply(new DecisionInput.StandingOrderSet(
+                new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse(subject), Author.verified("alex"),
+                        "upgrade", now, new Expiry.At(now.plus(Duration.ofHours(4)))), false)));
     }
 
     /** The members that the elected master of the primary lists. */

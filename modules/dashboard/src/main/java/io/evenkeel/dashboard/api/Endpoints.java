@@ -1,11 +1,12 @@
 package io.evenkeel.dashboard.api;
 
-import io.evenkeel.admin.Author;
+import io.evenkeel.admin.Attribution;
 import io.evenkeel.admin.OrderRefusedException;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.notification.Matcher;
 import io.evenkeel.core.notification.Silences;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.DurationLimits;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.dashboard.api.RequestInput.Given;
@@ -44,7 +45,7 @@ final class Endpoints {
      */
     record Endpoint(Permission access, boolean takesBody, Handler handler) {}
 
-    record Acknowledged(String incident, String title, String by) {}
+    record Acknowledged(String incident, String title, Author by) {}
 
     @FunctionalInterface
     interface Handler {
@@ -142,7 +143,7 @@ final class Endpoints {
         }
         StandingOrder order;
         try {
-            order = ports.orders().putSilence(Subject.parse(given.text("subject")), duration, author(call, given));
+            order = ports.orders().putSilence(Subject.parse(given.text("subject")), duration, attribution(call, given));
         } catch (OrderRefusedException refused) {
             return ApiResponse.error(400, "subject: " + refused.getMessage());
         }
@@ -167,13 +168,18 @@ final class Endpoints {
     private ApiResponse endSilence(ApiRequest call, Given given) throws InterruptedException {
         var subject = Subject.parse(given.text("subject"));
         String by = given.text("by", call.caller().name());
-        List<StandingOrder> found;
-        try {
-            found = ports.orders().release(StandingOrder.Kind.SILENCE, subject, by, null).ended();
-        } catch (OrderRefusedException _) {
+        var found = ports.fleet()
+                .orders()
+                .of(StandingOrder.Kind.SILENCE)
+                .stream()
+                .filter(order -> order.subject().equals(subject))
+                .filter(order -> by.equals(order.by().name()) || by.equals(order.by().toString()))
+                .toList();
+        if (found.isEmpty()) {
             return ApiResponse.error(404, "there is no silence of '" + subject + "' by " + by,
                     "GET /api/v1/silences lists them. To end the silence of somebody else, add by=NAME");
         }
+        ports.orders().end(found, call.caller().author(), "");
 
         LOG.atInfo()
                 .addKeyValue("by", call.caller().name())
@@ -187,14 +193,15 @@ final class Endpoints {
     private ApiResponse acknowledge(ApiRequest call) throws InterruptedException {
         return switch (RequestInput.ofJson(call.body(), INCIDENT)) {
             case Wrong wrong -> badRequest(wrong);
-            case Given given -> acknowledge(call, given.text("incident"), author(call, given));
+            case Given given -> acknowledge(call, given.text("incident"), attribution(call, given));
         };
     }
 
-    private ApiResponse acknowledge(ApiRequest call, String incident, Author author) throws InterruptedException {
+    private ApiResponse acknowledge(ApiRequest call, String incident, Attribution attribution)
+            throws InterruptedException {
         String title;
         try {
-            title = ports.orders().acknowledge(incident, author);
+            title = ports.orders().acknowledge(incident, attribution);
         } catch (OrderRefusedException unknown) {
             return ApiResponse.error(404, String.valueOf(unknown.getMessage()),
                     "use alert.key of an alert in GET /api/v1/alerts");
@@ -204,16 +211,16 @@ final class Endpoints {
                     "try again");
         }
         LOG.atInfo()
-                .addKeyValue("by", author.name())
+                .addKeyValue("by", attribution.by())
                 .addKeyValue("remote", call.remote())
                 .addKeyValue("incident", incident)
-                .addKeyValue("reason", author.reason())
+                .addKeyValue("reason", attribution.reason())
                 .log("incident acknowledged");
-        return ApiResponse.of(200, new Acknowledged(incident, title, author.name()));
+        return ApiResponse.of(200, new Acknowledged(incident, title, attribution.by()));
     }
 
-    private static Author author(ApiRequest call, Given given) {
-        return new Author(call.caller().name(), given.text("reason"));
+    private static Attribution attribution(ApiRequest call, Given given) {
+        return new Attribution(call.caller().author(), given.text("reason"));
     }
 
     private static ApiResponse badRequest(Wrong wrong) {

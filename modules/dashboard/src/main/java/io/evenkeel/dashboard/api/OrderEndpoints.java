@@ -1,6 +1,6 @@
 package io.evenkeel.dashboard.api;
 
-import io.evenkeel.admin.Author;
+import io.evenkeel.admin.Attribution;
 import io.evenkeel.admin.OrderDraft;
 import io.evenkeel.admin.OrderRefusedException;
 import io.evenkeel.admin.Orders;
@@ -55,17 +55,15 @@ record OrderEndpoints(Orders orders) {
     private ApiResponse hold(ApiRequest call, Given given) throws InterruptedException {
         String time = given.text("for");
         var lasting = time.equals(DurationLimits.FOREVER) ? null : duration("for", time);
-        return ApiResponse.of(201,
-                OrderRow.of(orders.hold(Subject.parse(given.text("subject")), lasting, false, author(call, given))));
+        return ApiResponse.of(201, OrderRow
+                .of(orders.hold(Subject.parse(given.text("subject")), lasting, false, attribution(call, given))));
     }
 
     private ApiResponse release(ApiRequest call, Given given) throws InterruptedException {
         var subject = Subject.parse(given.text("subject"));
-        String by = call.caller().name();
         String id = given.optional("id").filter(text -> !text.isEmpty()).orElse(null);
-        var released = subject.equals(Subject.everything())
-                ? orders.releaseEverything(new Author(by, given.text("reason", "")), id)
-                : orders.release(StandingOrder.Kind.HOLD, subject, by, id);
+        var released =
+                orders.release(StandingOrder.Kind.HOLD, subject, call.caller().author(), given.text("reason", ""), id);
         return ApiResponse.of(200, released.ended().stream().map(OrderRow::of).toList());
     }
 
@@ -79,7 +77,7 @@ record OrderEndpoints(Orders orders) {
         if (conflict.isPresent()) {
             return conflict.get();
         }
-        orders.approveAsSeen(decision, duration("for", given.text("for", "30m")), author(call, given));
+        orders.approveAsSeen(decision, duration("for", given.text("for", "30m")), attribution(call, given));
         return ApiResponse.of(202, Map.of("incident", decision.incident()));
     }
 
@@ -92,7 +90,7 @@ record OrderEndpoints(Orders orders) {
                 .toList();
         return orders.draftSwitch(given.text("service"), given.text("to"), forced,
                 duration("within", given.text("within", "2m")),
-                new Author(call.caller().name(), given.text("reason", "preview")));
+                new Attribution(call.caller().author(), given.text("reason", "preview")));
     }
 
     private ApiResponse startSwitch(ApiRequest call, Given given) throws InterruptedException {
@@ -123,7 +121,7 @@ record OrderEndpoints(Orders orders) {
         }
     }
 
-    private static Author author(ApiRequest call, Given given) {
-        return new Author(call.caller().name(), given.text("reason"));
+    private static Attribution attribution(ApiRequest call, Given given) {
+        return new Attribution(call.caller().author(), given.text("reason"));
     }
 }

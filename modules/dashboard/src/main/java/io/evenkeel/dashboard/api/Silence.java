@@ -1,5 +1,6 @@
 package io.evenkeel.dashboard.api;
 
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Instant;
 import java.util.Comparator;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param until null if its record cannot be decoded
  */
-record Silence(String subject, String by, String reason, Instant setAt, @Nullable Instant until) {
+record Silence(String subject, Author by, String reason, Instant setAt, @Nullable Instant until) {
 
     static final Comparator<Silence> SOONEST_END_FIRST =
             Comparator.comparing(Silence::until, Comparator.nullsLast(Comparator.<Instant>naturalOrder()))

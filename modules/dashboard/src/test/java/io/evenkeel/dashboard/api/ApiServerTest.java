@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
@@ -114,9 +115,9 @@ class ApiServerTest {
         assertThat(set.body().toString()).isEqualTo("""
                 {"subject":"primary/d1","by":"ann","reason":"new disk","setAt":"2026-11-22T10:00:00.250Z",\
                 "until":"2026-11-22T11:30:00.250Z"}""");
-        assertThat(world.silences())
-                .containsExactly(new StandingOrder.Silence(new StandingOrder.Terms("ann", Subject.parse("primary/d1"),
-                        "ann", "new disk", World.NOW, new Expiry.At(World.NOW.plus(Duration.ofMinutes(90))))));
+        assertThat(world.silences()).containsExactly(new StandingOrder.Silence(
+                new StandingOrder.Terms("ann", Subject.parse("primary/d1"), Author.verified("ann"), "new disk",
+                        World.NOW, new Expiry.At(World.NOW.plus(Duration.ofMinutes(90))))));
         assertThat(client.get(SILENCES).body().get(0)).isEqualTo(set.body());
         var ended = client.delete(SILENCES + "?subject=primary/d1");
         assertThat(ended.status()).isEqualTo(200);
@@ -155,8 +156,8 @@ class ApiServerTest {
         assertThat(answer.body().toString())
                 .isEqualTo("{\"incident\":\"primary/d1@1\",\"title\":\"primary/d1: NodeDown\",\"by\":\"ann\"}");
         assertThat(world.log.oneTimeOrders()).singleElement()
-                .satisfies(order -> assertThat(order).isEqualTo(
-                        OneTimeOrder.acknowledgement(order.id(), "primary/d1@1", "ann", "I look", World.NOW)));
+                .satisfies(order -> assertThat(order).isEqualTo(OneTimeOrder.acknowledgement(order.id(), "primary/d1@1",
+                        Author.verified("ann"), "I look", World.NOW)));
     }
 
     @Test

@@ -43,7 +43,7 @@ class OrderEndpointsTest {
         assertThat(client.delete("/api/v1/holds?subject=primary").body()).containsExactly(hold.body());
         assertThat(world.log.view().orders().all()).isEmpty();
         assertThat(world.log.view().recentChanges()).extracting(Change::text)
-                .containsExactly("ann set the hold on primary: upgrade", "the hold on primary has ended");
+                .containsExactlyInAnyOrder("ann set the hold on primary: upgrade", "ann released the hold on primary");
     }
 
     @Test

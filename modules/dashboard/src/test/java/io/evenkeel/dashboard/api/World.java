@@ -10,6 +10,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Topics;
@@ -47,8 +48,8 @@ final class World {
     }
 
     void silenced(String subject, Instant until) {
-        var silence = new StandingOrder.Silence(new StandingOrder.Terms("1", Subject.parse(subject), "bob",
-                "known disk", NOW.minusSeconds(1), new Expiry.At(until)));
+        var silence = new StandingOrder.Silence(new StandingOrder.Terms("1", Subject.parse(subject),
+                Author.verified("bob"), "known disk", NOW.minusSeconds(1), new Expiry.At(until)));
         log.set(silence);
     }
 

@@ -8,6 +8,7 @@ import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.events.avro.ClusterTask;
 import io.evenkeel.events.avro.CommandKind;
 import io.evenkeel.events.avro.FailOver;
@@ -34,8 +35,8 @@ final class ActionCodec {
                 .setReason(request.reason());
         var mandate = request.mandate();
         if (mandate != null) {
-            avro.setMandate(new io.evenkeel.events.avro.Mandate(mandate.by(), AvroValues.micros(mandate.givenAt()),
-                    mandate.waived().stream().map(GateName::label).toList()));
+            avro.setMandate(new io.evenkeel.events.avro.Mandate(mandate.by().name(), mandate.by().verified(),
+                    AvroValues.micros(mandate.givenAt()), mandate.waived().stream().map(GateName::label).toList()));
         }
         return withCommand(avro, request.command()).build();
     }
@@ -123,6 +124,7 @@ final class ActionCodec {
             return null;
         }
         var waived = avro.getWaived().stream().flatMap(gate -> GateName.parse(gate).stream()).toList();
-        return new Mandate(avro.getBy(), AvroValues.instant(avro.getGivenAtMicros()), waived);
+        return new Mandate(new Author(avro.getBy(), avro.getVerified()), AvroValues.instant(avro.getGivenAtMicros()),
+                waived);
     }
 }

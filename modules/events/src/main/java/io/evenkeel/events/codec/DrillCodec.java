@@ -3,6 +3,7 @@ package io.evenkeel.events.codec;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.order.Author;
 
 /** Runs of drills. */
 final class DrillCodec {
@@ -14,7 +15,8 @@ final class DrillCodec {
         return io.evenkeel.events.avro.DrillRun.newBuilder()
                 .setId(run.id())
                 .setDrill(run.drill())
-                .setBy(run.by())
+                .setBy(run.by().name())
+                .setVerified(run.by().verified())
                 .setService(run.service().value())
                 .setScope(target.scope().name())
                 .setCluster(target.cluster().value())
@@ -30,8 +32,8 @@ final class DrillCodec {
     static DrillRun decode(io.evenkeel.events.avro.DrillRun avro) {
         var target = new DrillRun.Target(DrillRun.Scope.valueOf(avro.getScope()), new ClusterId(avro.getCluster()),
                 avro.getNode(), avro.getInstance(), avro.getHost());
-        return new DrillRun(avro.getId(), avro.getDrill(), avro.getBy(), new ServiceId(avro.getService()), target,
-                DrillRun.Status.valueOf(avro.getStatus()), avro.getUndo(),
+        return new DrillRun(avro.getId(), avro.getDrill(), new Author(avro.getBy(), avro.getVerified()),
+                new ServiceId(avro.getService()), target, DrillRun.Status.valueOf(avro.getStatus()), avro.getUndo(),
                 AvroValues.instant(avro.getStartedAtMicros()));
     }
 }

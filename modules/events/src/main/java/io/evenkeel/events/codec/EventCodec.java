@@ -24,6 +24,7 @@ import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.PolicyRecord;
 import io.evenkeel.events.Tick;
@@ -69,7 +70,7 @@ public final class EventCodec {
             case DataComparison comparison -> ComparisonCodec.encode(comparison);
             case ClusterFacts facts -> FactsCodec.encode(facts);
             case PolicyRecord policy -> new io.evenkeel.events.avro.Policy(policy.revision(), policy.part(),
-                    policy.parts(), policy.content(), policy.publishedBy());
+                    policy.parts(), policy.content(), policy.publishedBy().name());
             default -> throw new IllegalArgumentException("not an event: " + event.getClass().getName());
         };
     }
@@ -116,8 +117,9 @@ public final class EventCodec {
             case io.evenkeel.events.avro.QueueReading reading -> ComparisonCodec.decode(reading);
             case io.evenkeel.events.avro.DataComparison comparison -> ComparisonCodec.decode(comparison);
             case io.evenkeel.events.avro.ClusterFacts facts -> FactsCodec.decode(facts);
-            case io.evenkeel.events.avro.Policy policy -> new PolicyRecord(policy.getRevision(), policy.getPart(),
-                    policy.getParts(), policy.getContent(), policy.getPublishedBy());
+            case io.evenkeel.events.avro.Policy policy ->
+                new PolicyRecord(policy.getRevision(), policy.getPart(), policy.getParts(), policy.getContent(),
+                        policy.getPublishedBy().isBlank() ? Author.UNKNOWN : Author.typed(policy.getPublishedBy()));
             default -> throw new UndecodableEventException(Reason.UNKNOWN_TYPE,
                     "not an event of Evenkeel: " + avro.getSchema().getFullName());
         };

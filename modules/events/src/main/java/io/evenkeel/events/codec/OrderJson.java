@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.Instruction.Acknowledge;
 import io.evenkeel.core.order.Instruction.Approve;
@@ -14,6 +14,7 @@ import io.evenkeel.core.order.Instruction.Resume;
 import io.evenkeel.core.order.Instruction.Switch;
 import io.evenkeel.core.order.Instruction.Unblock;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrderRecord;
 import io.evenkeel.events.UndecodableEventException;
@@ -37,6 +38,7 @@ public final class OrderJson {
 
     private static final String LASTS = "lasts";
     private static final String RELEASED = "released";
+    private static final String VERIFIED = "verified";
     private static final String SILENCE = "silence";
 
     private OrderJson() {}
@@ -55,7 +57,7 @@ public final class OrderJson {
         try {
             return Json.bytes(switch (event) {
                 case StandingOrder order -> fields(order);
-                case HoldRelease release -> fields(release);
+                case OrderRelease release -> fields(release);
                 case OneTimeOrder order -> fields(order);
                 default -> throw new IllegalArgumentException("no order: " + event.getClass().getName());
             });
@@ -66,10 +68,12 @@ public final class OrderJson {
 
     private static Map<String, Object> fields(StandingOrder order) {
         var fields = new LinkedHashMap<String, Object>();
-        putId(fields, order.id());
+        if (order.id() != null) {
+            fields.put("id", order.id());
+        }
         fields.put("kind", order.kind().name());
         fields.put("subject", order.subject().toString());
-        fields.put("by", order.by());
+        fields.putAll(fields(order.by()));
         fields.put("reason", order.reason());
         fields.put("sentAt", order.setAt().toString());
         order.lasting().ifPresent(lasting -> fields.put(LASTS, lasting.toString()));
@@ -79,23 +83,20 @@ public final class OrderJson {
         return fields;
     }
 
-    private static Map<String, Object> fields(HoldRelease release) {
-        var fields =
-                new TreeMap<String, Object>(Map.of("by", release.by(), "reason", release.reason(), RELEASED, true));
-        putId(fields, release.id());
+    private static Map<String, Object> fields(OrderRelease release) {
+        var fields = new TreeMap<String, Object>(Map.of(RELEASED, release.key(), "reason", release.reason()));
+        fields.putAll(fields(release.by()));
         return fields;
     }
 
-    private static void putId(Map<String, Object> fields, @Nullable String id) {
-        if (id != null) {
-            fields.put("id", id);
-        }
+    private static Map<String, Object> fields(Author author) {
+        return new TreeMap<>(Map.of("by", author.name(), VERIFIED, author.verified()));
     }
 
     private static Map<String, Object> fields(OneTimeOrder order) {
-        var fields = new TreeMap<String, Object>(Map.of("id", order.id(), "by", order.by(), "reason", order.reason(),
-                "sentAt", order.givenAt().toString(), LASTS,
-                Duration.between(order.givenAt(), order.expiresAt()).toString()));
+        var fields = new TreeMap<String, Object>(Map.of("id", order.id(), "reason", order.reason(), "sentAt",
+                order.givenAt().toString(), LASTS, Duration.between(order.givenAt(), order.expiresAt()).toString()));
+        fields.putAll(fields(order.by()));
         fields.putAll(switch (order.instruction()) {
             case Approve approve -> fields(approve);
             case Acknowledge(var incident) -> Map.of("order", "ACKNOWLEDGE", "incident", incident);
@@ -133,18 +134,22 @@ public final class OrderJson {
     }
 
     private static StandingOrderRecord standing(JsonNode json) {
-        if (json.path(RELEASED).asBoolean()) {
-            return new HoldRelease(id(json), text(json, "by"), text(json, "reason"));
+        if (json.has(RELEASED)) {
+            return new OrderRelease(text(json, RELEASED), author(json), text(json, "reason"));
         }
         var sent = Instant.parse(text(json, "sentAt"));
         var expiry = json.has(LASTS) ? new Expiry.At(sent.plus(duration(json, LASTS))) : Expiry.never();
         var kind = StandingOrder.Kind.valueOf(text(json, "kind"));
-        var terms = new StandingOrder.Terms(id(json), kind.subject(text(json, "subject")), text(json, "by"),
-                text(json, "reason"), sent, expiry);
+        var terms = new StandingOrder.Terms(id(json), kind.subject(text(json, "subject")),
+                text(json, "by").isBlank() ? Author.UNKNOWN : author(json), text(json, "reason"), sent, expiry);
 
         return kind == StandingOrder.Kind.HOLD
                 ? new StandingOrder.Hold(terms, json.path(SILENCE).asBoolean())
                 : kind.with(terms);
+    }
+
+    private static Author author(JsonNode json) {
+        return new Author(text(json, "by"), json.path(VERIFIED).booleanValue());
     }
 
     private static @Nullable String id(JsonNode json) {
@@ -154,7 +159,7 @@ public final class OrderJson {
 
     private static OneTimeOrder oneTime(JsonNode json) {
         var sent = Instant.parse(text(json, "sentAt"));
-        return new OneTimeOrder(text(json, "id"), instruction(json), text(json, "by"), text(json, "reason"), sent,
+        return new OneTimeOrder(text(json, "id"), instruction(json), author(json), text(json, "reason"), sent,
                 sent.plus(duration(json, LASTS)));
     }
 

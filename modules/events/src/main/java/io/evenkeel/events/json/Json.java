@@ -16,6 +16,7 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.io.IOException;
@@ -26,9 +27,10 @@ public final class Json {
 
     private static final ObjectMapper MAPPER = JsonMapper.builder()
             .addModule(new JavaTimeModule())
-            // Gates, subjects and remedies read the same here as on the command line.
+            // Gates, subjects, authors and remedies read the same here as on the command line.
             .addModule(new SimpleModule().addSerializer(GateName.class, ToStringSerializer.instance)
                     .addSerializer(Subject.class, ToStringSerializer.instance)
+                    .addSerializer(Author.class, ToStringSerializer.instance)
                     .addSerializer(Remedy.class, new AsCommand()))
             .addMixIn(Decision.class, DecisionFields.class)
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)

@@ -1,8 +1,8 @@
 package io.evenkeel.events.kafka;
 
 import io.evenkeel.core.drill.DrillRun;
-import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Topics;
 import java.time.Instant;
@@ -53,12 +53,7 @@ public final class KafkaOperatorLog implements OperatorLog, AutoCloseable {
     }
 
     @Override
-    public void release(String key) throws InterruptedException {
-        await(publisher.sendTombstone(topics.standingOrders(), key, 0));
-    }
-
-    @Override
-    public void release(HoldRelease release) throws InterruptedException {
+    public void release(OrderRelease release) throws InterruptedException {
         await(publisher.send(topics.standingOrders(), release));
     }
 

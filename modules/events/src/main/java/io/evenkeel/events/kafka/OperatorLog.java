@@ -1,8 +1,8 @@
 package io.evenkeel.events.kafka;
 
 import io.evenkeel.core.drill.DrillRun;
-import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Instant;
 
@@ -16,16 +16,8 @@ public interface OperatorLog {
      */
     StandingOrder set(StandingOrder order) throws InterruptedException;
 
-    /**
-     * Ends an order with a tombstone.
-     *
-     * @param key of {@link StandingOrder#key}
-     * @throws NotAcknowledgedException when the order is still in force
-     */
-    void release(String key) throws InterruptedException;
-
-    /** @throws NotAcknowledgedException when the hold is still in force */
-    void release(HoldRelease release) throws InterruptedException;
+    /** @throws NotAcknowledgedException when the order is still in force */
+    void release(OrderRelease release) throws InterruptedException;
 
     /** @throws NotAcknowledgedException when it is not in force */
     void give(OneTimeOrder order) throws InterruptedException;

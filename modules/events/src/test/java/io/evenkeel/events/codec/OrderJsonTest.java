@@ -6,14 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.AppendTime;
 import io.evenkeel.events.UndecodableEventException;
 import io.evenkeel.events.serde.EventSerdes;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,15 +32,16 @@ class OrderJsonTest {
 
     static Stream<Object> orders() {
         return Stream.of(
-                new StandingOrder.Hold(new StandingOrder.Terms("3f9a", Subject.parse("primary"), "ann", "a \"disk\"",
-                        T0, new Expiry.At(T0.plusSeconds(60))), false),
-                new StandingOrder.Disarm(
-                        new StandingOrder.Terms("3f9b", Subject.everything(), "ann", "", T0, Expiry.never())),
-                new StandingOrder.Hold(new StandingOrder.Terms("3f9c", Subject.parse("primary"), "ann", "", T0,
-                        new Expiry.At(T0.plusSeconds(60))), true),
-                new StandingOrder.Hold(
-                        new StandingOrder.Terms(null, Subject.everything(), "ann", "", T0, Expiry.never()), false),
-                new HoldRelease(null, "ann", "fixed"), new HoldRelease("3f9d", "ann", "fixed"));
+                new StandingOrder.Hold(new StandingOrder.Terms("3f9a", Subject.parse("primary"), Author.verified("ann"),
+                        "a \"disk\"", T0, new Expiry.At(T0.plusSeconds(60))), false),
+                new StandingOrder.Disarm(new StandingOrder.Terms("3f9b", Subject.everything(), Author.verified("ann"),
+                        "", T0, Expiry.never())),
+                new StandingOrder.Hold(new StandingOrder.Terms("3f9c", Subject.parse("primary"), Author.verified("ann"),
+                        "", T0, new Expiry.At(T0.plusSeconds(60))), true),
+                new StandingOrder.Hold(new StandingOrder.Terms(null, Subject.everything(), Author.verified("ann"), "",
+                        T0, Expiry.never()), false),
+                new OrderRelease("hold/*", Author.typed("ann"), "fixed"),
+                new OrderRelease("disarm/search#3f9d", Author.verified("ann"), "fixed"));
     }
 
     static Stream<Object> oneTimeOrders() {
@@ -49,7 +52,8 @@ class OrderJsonTest {
                         new Instruction.Resume(Subject.everything()), new Instruction.Unblock("inc-1", "search"),
                         new Instruction.Switch("inc-1", "search", "standby", forced, Duration.ofMinutes(2)),
                         new Instruction.Replace("inc-1", "primary/d1", "i-1", forced, Duration.ofHours(4)))
-                .map(instruction -> new OneTimeOrder("order-1", instruction, "ann", "looked", T0, T0.plusSeconds(60)));
+                .map(instruction -> new OneTimeOrder("order-1", instruction, Author.verified("ann"), "looked", T0,
+                        T0.plusSeconds(60)));
     }
 
     @ParameterizedTest
@@ -64,9 +68,10 @@ class OrderJsonTest {
     @Test
     void anOrderOfASlowClockLastsAsLongAsItSays() {
         var slow = T0.minus(Duration.ofMinutes(15));
-        var hold = (StandingOrder) AppendTime
-                .applied(new StandingOrder.Hold(new StandingOrder.Terms("a", Subject.parse("primary"), "ann", "upgrade",
-                        slow, new Expiry.At(slow.plus(Duration.ofMinutes(10)))), false), T0);
+        var hold = (StandingOrder) AppendTime.applied(
+                new StandingOrder.Hold(new StandingOrder.Terms("a", Subject.parse("primary"), Author.verified("ann"),
+                        "upgrade", slow, new Expiry.At(slow.plus(Duration.ofMinutes(10)))), false),
+                T0);
         assertThat(hold.activeAt(T0.plus(Duration.ofMinutes(10)).minusMillis(1))).isTrue();
         assertThat(hold.activeAt(T0.plus(Duration.ofMinutes(10)))).isFalse();
     }
@@ -77,5 +82,14 @@ class OrderJsonTest {
         assertThatThrownBy(() -> OrderJson.read(newer)).isInstanceOf(UndecodableEventException.class)
                 .hasMessageContaining("FREEZE");
         assertThatThrownBy(() -> OrderJson.read("{".getBytes(UTF_8))).isInstanceOf(UndecodableEventException.class);
+    }
+
+    @Test
+    void anOrderOfAnotherProgramIsNotVerifiedUnlessItSaysSo() {
+        byte[] json = """
+                {"kind": "HOLD", "subject": "primary", "by": "ann", "sentAt": "2026-11-22T10:00:00Z"}"""
+                .getBytes(StandardCharsets.UTF_8);
+
+        assertThat(((StandingOrder) OrderJson.read(json)).by()).isEqualTo(Author.typed("ann"));
     }
 }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Topics;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +24,7 @@ class KafkaOperatorLogTest {
     private static final Serializer<Object> TEXT =
             (_, event) -> event == null ? null : event.toString().getBytes(StandardCharsets.UTF_8);
     private static final StandingOrder SILENCE = new StandingOrder.Silence(new StandingOrder.Terms("1",
-            Subject.parse("primary"), "ann", "disk", NOW, new Expiry.At(NOW.plusSeconds(60))));
+            Subject.parse("primary"), Author.verified("ann"), "disk", NOW, new Expiry.At(NOW.plusSeconds(60))));
 
     private final Topics topics = new Topics();
     private final MockProducer<String, Object> kafka = new MockProducer<>(true, null, new StringSerializer(), TEXT);
@@ -31,8 +33,8 @@ class KafkaOperatorLogTest {
     void everyOrderGoesToItsTopic() throws InterruptedException {
         try (var book = new KafkaOperatorLog(topics, new EventPublisher(() -> kafka))) {
             book.set(SILENCE);
-            book.release(SILENCE.key());
-            book.give(OneTimeOrder.acknowledgement("id", "primary@1", "ann", "I look", NOW));
+            book.release(new OrderRelease(SILENCE.key(), Author.typed("ann"), ""));
+            book.give(OneTimeOrder.acknowledgement("id", "primary@1", Author.verified("ann"), "I look", NOW));
         }
         assertThat(kafka.history()).extracting(sent -> sent.topic() + " " + sent.key() + " " + sent.partition())
                 .containsExactly("evenkeel.standing-orders.v1 silence/primary#1 0",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Topics;
@@ -33,8 +34,8 @@ final class TopicReaderFaultIT {
     @Test
     void aRecordBehindAnOpenTransactionIsWaitedFor() throws Exception {
         var topic = new Topics(SharedKafka.topicPrefix()).standingOrders();
-        var hold = new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("shop"), "anna", "maintenance",
-                Instant.EPOCH, Expiry.never()), false);
+        var hold = new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("shop"), Author.verified("anna"),
+                "maintenance", Instant.EPOCH, Expiry.never()), false);
         var read = new CopyOnWriteArrayList<StandingOrder>();
         try (var parts = RealParts.start(folder.resolve("parts"))) {
             parts.createTopics(List.of(topic));

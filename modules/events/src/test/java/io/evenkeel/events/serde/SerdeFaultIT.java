@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.core.health.event.HealthProgress;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.embedded.registry.SchemaRegistry;
 import io.evenkeel.events.PolicyRecord;
 import io.evenkeel.events.Tick;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SerdeFaultIT {
 
     private static final Topics TOPICS = new Topics();
-    private static final PolicyRecord POLICY = new PolicyRecord("r1", 1, 1, "{}", "ann");
+    private static final PolicyRecord POLICY = new PolicyRecord("r1", 1, 1, "{}", Author.typed("ann"));
 
     @TempDir
     Path folder;

@@ -56,6 +56,7 @@ import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
 import io.evenkeel.core.notification.Link;
 import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.FailureReason;
@@ -159,7 +160,7 @@ public final class SampleEvents {
 
     public static List<Object> events() {
         return List.of(nodeProbed(FailureReason.CONNECT_REFUSED),
-                new DrillRun("3f9a", "stop-node", "ann", new ServiceId("search"),
+                new DrillRun("3f9a", "stop-node", Author.verified("ann"), new ServiceId("search"),
                         new DrillRun.Target(DrillRun.Scope.NODE, CLUSTER, "data-1", "i-0abc", "10.0.0.1"),
                         DrillRun.Status.RUNNING, "stop-node", Instant.EPOCH),
                 new NodeProbed(NODE, "i-0abc", SOURCE, Purpose.SCHEDULED, new Outcome.Success(), TIMING),
@@ -216,7 +217,8 @@ public final class SampleEvents {
                         T0.plusSeconds(60), 14, "rev-1", "primary FAILED"),
                 new ActionRequest("req-3", "inc-3",
                         new Command.ClusterTask(Command.ClusterTask.Kind.EXCLUDE_NODE, REPLACE.command(), "node-id"),
-                        T0, T0.plusSeconds(60), 0, "r1", "ordered", new Mandate("ann", T0, List.of(GateName.EVIDENCE))),
+                        T0, T0.plusSeconds(60), 0, "r1", "ordered",
+                        new Mandate(Author.verified("ann"), T0, List.of(GateName.EVIDENCE))),
                 new ActionOutcome(REPLACE, ActionOutcome.Status.ALREADY_DONE, "host-7/4711", 2, T0.plusSeconds(30), T0,
                         "already terminating", "aws undo"),
                 alert(Alert.Severity.WARN), notification(),
@@ -225,8 +227,9 @@ public final class SampleEvents {
                 new Stop("storm/a@1", new StopCause(StopCause.Kind.STORM, "a", "3 of 5"), Stop.Status.IMPOSED, "storm",
                         T0, "rev-1"),
                 facts(), ClusterFacts.none(CLUSTER),
-                new PolicyRecord("rev-1", 2, 3, "health: {failureThreshold: 3}", "run-1"), new HealthProgress(7, T0),
-                new DrillRun("run-1", "kill-primary", "ann", new ServiceId("search"),
+                new PolicyRecord("rev-1", 2, 3, "health: {failureThreshold: 3}", Author.typed("run-1")),
+                new HealthProgress(7, T0),
+                new DrillRun("run-1", "kill-primary", Author.verified("ann"), new ServiceId("search"),
                         new DrillRun.Target(DrillRun.Scope.NODE, CLUSTER, "data-1", "i-0abc", "10.0.0.1"),
                         DrillRun.Status.ABORTED, "stop-node", T0),
                 new DataComparison(new ServiceId("search"), Duration.ofMillis(7),

@@ -3,6 +3,7 @@ package io.evenkeel.server.run;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
@@ -64,7 +65,7 @@ final class FilePolicy implements AutoCloseable {
     void start() {
         boolean safe = newestRevision().flatMap(table::revision).map(inForce -> mayReplace(own, inForce)).orElse(true);
         if (!table.knows(own.revision()) && safe) {
-            new PolicyPublisher(publisher, topics).publish(own, "evenkeel run on " + host).join();
+            new PolicyPublisher(publisher, topics).publish(own, Author.typed("evenkeel-run@" + host)).join();
         }
     }
 

@@ -10,9 +10,9 @@ import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.VantageTransition;
-import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.OrderKeys;
+import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Tick;
 import io.evenkeel.topology.copy.Origin;
@@ -42,7 +42,7 @@ public final class DecisionInputs {
             case TrafficCheck check -> Optional.of(new DecisionInput.TrafficChecked(check));
             case QueueReading reading -> Optional.of(new DecisionInput.QueueRead(reading));
             case Tick _ -> Optional.of(new DecisionInput.Ticked());
-            case HoldRelease release -> Optional.of(new DecisionInput.StandingOrderReleased(release.key()));
+            case OrderRelease release -> Optional.of(new DecisionInput.StandingOrderReleased(release.key()));
             case Tombstone released when OrderKeys.endsByTombstone(released.key()) ->
                 Optional.of(new DecisionInput.StandingOrderReleased(released.key()));
             default -> Optional.empty();

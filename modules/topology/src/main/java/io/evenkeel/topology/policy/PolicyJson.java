@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.PolicyRecord;
 import io.evenkeel.topology.state.StateJson;
@@ -59,7 +60,7 @@ public final class PolicyJson {
     }
 
     /** The records of a policy, in the order in which they must be published. */
-    public static List<PolicyRecord> records(PolicySet policies, String publishedBy) {
+    public static List<PolicyRecord> records(PolicySet policies, Author publishedBy) {
         String text = text(policies);
         int parts = (text.length() + PART - 1) / PART;
         return IntStream.range(0, parts)

@@ -1,5 +1,6 @@
 package io.evenkeel.topology.policy;
 
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
@@ -11,10 +12,9 @@ public record PolicyPublisher(EventPublisher publisher, Topics topics) {
     /**
      * All {@code run} processes follow the policy as soon as they have read it.
      *
-     * @param by the person or process, for information only
      * @return completes when Kafka has all parts
      */
-    public CompletableFuture<Void> publish(PolicySet policies, String by) {
+    public CompletableFuture<Void> publish(PolicySet policies, Author by) {
         return CompletableFuture.allOf(PolicyJson.records(policies, by)
                 .stream()
                 .map(part -> publisher.send(topics.policies(), part).toCompletableFuture())

@@ -45,6 +45,7 @@ import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.Vote;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
@@ -79,7 +80,8 @@ class StoredDecisionStateTest {
                     Progress.start(OperationStep.JOINING, T0, T0.plusSeconds(900)).overdue(), 2,
                     new TreeSet<>(List.of("d2")), "node-id"),
             new Operation.Switch("req-2",
-                    new OperationCause.ByOrder("inc-2", "ordered", new Mandate("ann", T0, List.of(GateName.HOLD))),
+                    new OperationCause.ByOrder("inc-2", "ordered",
+                            new Mandate(Author.verified("ann"), T0, List.of(GateName.HOLD))),
                     MOVE, Progress.start(OperationStep.AWAITING_CLIENTS, T0, T0.plusSeconds(300)), true, false),
             new Operation.Cleanup("req-3", new OperationCause.Observed("inc-2", "blocked"),
                     new Command.ClusterTask(Command.ClusterTask.Kind.UNBLOCK_WRITES, MOVE),
@@ -112,8 +114,8 @@ class StoredDecisionStateTest {
                                         new ServicePhase.Switching(new ClusterId("standby")), T0, 5),
                                 CLUSTER, T0, "inc-1")),
                 Map.entry("standing-order",
-                        new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.everything(), "ann", "bad image",
-                                T0, Expiry.never()), false)),
+                        new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.everything(),
+                                Author.verified("ann"), "bad image", T0, Expiry.never()), false)),
                 Map.entry("fault", new Fault("inc-1", Action.REPLACE_INSTANCE, CLUSTER, "d1", T0, 3,
                         new Fault.Requests(2, 1, 1, T0, new Fault.Delay(1, T0, "Throttling")),
                         new Fault.Judgement(Verdict.WAIT,
@@ -129,8 +131,8 @@ class StoredDecisionStateTest {
                         new Freeze(Freeze.Kind.STORM, "primary", T0, new NodeCount(2, 3), null, true,
                                 new TreeSet<>(List.of("d1", "d2")))),
                 Map.entry("one-time-order",
-                        new OneTimeOrder("o-1", new Instruction.Approve("inc-1", "search", 7L), "ann", "yes", T0,
-                                T0.plusSeconds(60))),
+                        new OneTimeOrder("o-1", new Instruction.Approve("inc-1", "search", 7L), Author.verified("ann"),
+                                "yes", T0, T0.plusSeconds(60))),
                 Map.entry("comparison", reading), Map.entry("complete-comparison", reading),
                 Map.entry("compared-side", reading), Map.entry("away", T0),
                 Map.entry("queue",

@@ -8,6 +8,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.policy.PolicySet;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +31,7 @@ class PolicyJsonTest {
     @Test
     void aPublishedPolicyCanBeReadBack() {
         var policies = policies(Duration.ofSeconds(60));
-        var published = PolicyJson.records(policies, "a test");
+        var published = PolicyJson.records(policies, Author.typed("test"));
         assertThat(published).hasSize(1);
         String content = published.getFirst().content();
         assertThat(PolicyJson.read(policies.revision(), content)).isEqualTo(policies);

@@ -6,6 +6,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.policy.ClusterPolicy;
 import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
@@ -45,13 +46,13 @@ final class LargePolicyFaultIT {
     @Test
     void thousandsOfClustersWithDifferentSettingsArePublishedAndRead() throws Exception {
         var fleet = fleet(3_500);
-        assertThat(PolicyJson.records(fleet, "test")).hasSizeGreaterThan(4);
+        assertThat(PolicyJson.records(fleet, Author.typed("test"))).hasSizeGreaterThan(4);
         try (var parts = RealParts.start(folder.resolve("parts"))) {
             parts.createTopics(List.of(TOPICS.policies()));
             try (var publisher = new EventPublisher(parts.kafka(), "test", parts.serdes().serializer());
                     var table = PolicyTable.start(parts.kafka(), "test-policies", TOPICS, parts.serdes(), fleet(1))) {
-                new PolicyPublisher(publisher, TOPICS).publish(fleet(2), "test").join();
-                new PolicyPublisher(publisher, TOPICS).publish(fleet, "test").join();
+                new PolicyPublisher(publisher, TOPICS).publish(fleet(2), Author.typed("test")).join();
+                new PolicyPublisher(publisher, TOPICS).publish(fleet, Author.typed("test")).join();
                 assertThat(table.awaitCaughtUp(LIMIT)).isTrue();
                 assertThat(table.newest().flatMap(table::find)).hasValue(fleet);
                 assertThat(table.initial().of(new ClusterId("tenant-0999")).cluster().minimumHealthy())

@@ -3,8 +3,8 @@ package io.evenkeel.core.decision.gate;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.action.Command.FailOver;
-import io.evenkeel.core.order.HoldRelease;
 import io.evenkeel.core.order.OrderKeys;
+import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.OrdersInForce;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrderRecord;
@@ -55,7 +55,7 @@ public final class StopSignals {
     public void put(StandingOrderRecord record) {
         switch (record) {
             case StandingOrder order -> standingOrders.put(order.key(), order);
-            case HoldRelease release -> standingOrders.remove(release.key());
+            case OrderRelease release -> standingOrders.remove(release.key());
         }
     }
 
