@@ -71,7 +71,8 @@ services:
       KAFKA_SERVERS: kafka:29092
 
   kafka:
-    image: apache/kafka:4.3.2
+    # Later versions can lose transaction markers at a restart: see docs/operate/kafka.md.
+    image: apache/kafka:4.2.2
     environment:
       KAFKA_NODE_ID: "1"
       KAFKA_PROCESS_ROLES: broker,controller
@@ -90,6 +91,8 @@ services:
       KAFKA_AUTO_CREATE_TOPICS_ENABLE: "false"
       # What a killed process left open holds back readers until the broker looks for it; 10 s by default.
       KAFKA_TRANSACTION_ABORT_TIMED_OUT_TRANSACTION_CLEANUP_INTERVAL_MS: "500"
+      # With the default of 5 MiB, a restarted broker can return old offsets.
+      KAFKA_OFFSETS_LOAD_BUFFER_SIZE: "65536"
     ports: ["127.0.0.1:9092:9092"]
 
   schema-registry:

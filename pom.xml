@@ -56,7 +56,8 @@
     <!-- Otherwise the JDK's HTTP server keeps many answers back for 40 ms. -->
     <test.servers>-Dsun.net.httpserver.nodelay=true</test.servers>
 
-    <kafka.version>4.3.2</kafka.version>
+    <!-- Brokers from 4.3.0 on lose transaction markers (decision 0083). The embedded broker shares these jars. -->
+    <kafka.version>4.2.2</kafka.version>
     <scala.version>2.13.18</scala.version>
     <avro.version>1.12.2</avro.version>
     <awssdk.version>2.59.7</awssdk.version>

@@ -105,7 +105,7 @@ testcontainers() {
   point 'the same tests pass with Kafka as a process' containers CopyFaultIT,AnswersIT -Dkafka=embedded
 }
 
-if [[ $parts != packages ]] && ! podman pull -q docker.io/apache/kafka:4.3.2 >/dev/null 2>&1; then
+if [[ $parts != packages ]] && ! podman pull -q docker.io/apache/kafka:4.2.2 >/dev/null 2>&1; then
   deploy/verify/stand-ins.sh "$work" >"$work/log" 2>&1 || { tail "$work/log"; exit 1; }
   stand_ins=1
 fi

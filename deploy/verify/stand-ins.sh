@@ -52,7 +52,7 @@ image() { # name, instructions
   has "$1" || printf 'FROM localhost/stand-in\n%s\n' "$2" | podman build -q -t "$1" - >/dev/null
 }
 image docker.io/library/maven:3.9-eclipse-temurin-25 'CMD ["bash"]'
-image docker.io/apache/kafka:4.3.2 'CMD ["/etc/kafka/docker/run"]'
+image docker.io/apache/kafka:4.2.2 'CMD ["/etc/kafka/docker/run"]'
 image docker.io/confluentinc/cp-schema-registry:8.1.0 'CMD ["stand-in", "registry"]'
 image docker.elastic.co/elasticsearch/elasticsearch:9.2.0 $'USER 1000\nENTRYPOINT ["elasticsearch"]'
 image docker.io/prom/prometheus:v3.5.0 'ENTRYPOINT ["prometheus", "--storage.tsdb.path=/tmp/prometheus"]'

@@ -50,6 +50,8 @@ public record BrokerSettings(int id, int port, List<Integer> controllerPorts, Li
                 // A restarted broker waits until its killed predecessor has timed out: 13 s with the default of 9 s
                 // (measured).
                 Map.entry("broker.session.timeout.ms", "3000"), Map.entry("broker.heartbeat.interval.ms", "500"),
+                // With the default of 5 MiB, a restarted broker can return old offsets (decision 0083).
+                Map.entry("offsets.load.buffer.size", "65536"),
                 // 128 MiB by default, too much for a small heap.
                 Map.entry("log.cleaner.dedupe.buffer.size", "2097152"));
     }

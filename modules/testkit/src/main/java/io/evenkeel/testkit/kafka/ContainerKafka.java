@@ -11,7 +11,7 @@ import org.testcontainers.kafka.KafkaContainer;
 /** A Kafka broker that Testcontainers starts and removes. */
 final class ContainerKafka {
 
-    private static final String IMAGE = "apache/kafka:4.3.2";
+    private static final String IMAGE = "apache/kafka:4.2.2";
     private static final Path SOCKET = Path.of("/var/run/docker.sock");
 
     private ContainerKafka() {}
