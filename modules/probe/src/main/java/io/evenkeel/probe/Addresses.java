@@ -12,9 +12,10 @@ final class Addresses {
 
     private Addresses() {}
 
-    /** Nodes first, then the configured URLs. */
+    /** Those that get the login: nodes first, then the configured URLs. */
     static List<String> of(ClusterSettings settings, TargetBook book) {
         return Stream.concat(ofNodes(settings, book).stream(), settings.discovery().urls().stream())
+                .filter(url -> !settings.credentials().areWithheldFrom(url))
                 .distinct()
                 .toList();
     }

@@ -125,7 +125,7 @@ final class ClusterPreflight implements AutoCloseable {
                 URI.create(settings.endpoint() == null ? settings.discovery().urls().getFirst() : settings.endpoint());
         String url = model.getScheme() + "://" + name + (model.getPort() < 0 ? "" : ":" + model.getPort())
                 + model.getRawPath();
-        try (var probe = new ClusterProbe(http.resolvingTo(addresses), known)) {
+        try (var probe = new ClusterProbe(http.resolving(url, addresses), known)) {
             return probe.searchThrough(url, settings.canaryIndex(), timeout);
         }
     }
@@ -213,7 +213,7 @@ final class ClusterPreflight implements AutoCloseable {
     private MasterReply askForMaster(String url, Duration timeout) {
         ProbeResponse response;
         try {
-            response = http.get(Elasticsearch.uri(url, Elasticsearch.MASTER), timeout);
+            response = http.get(url, Elasticsearch.MASTER, timeout);
         } catch (IllegalArgumentException | IllegalStateException ours) {
             return new MasterReply(url, Master.UNKNOWN, url + ": " + OneLine.of(ours));
         }

@@ -13,6 +13,7 @@ import io.evenkeel.probe.cluster.ClusterProbe;
 import io.evenkeel.probe.confirm.Confirmations;
 import io.evenkeel.probe.data.DataProbe;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
+import io.evenkeel.probe.discovery.MemberQuery;
 import io.evenkeel.probe.discovery.TargetBook;
 import io.evenkeel.probe.facts.FactPace;
 import io.evenkeel.probe.facts.FactReader;
@@ -28,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 
 /** What an agent does for one cluster: it probes nodes and the cluster, and reads facts. */
 final class ClusterProbes implements AutoCloseable {
+
+    /** Each read makes one node ask all others. */
+    private static final Duration READ_MEMBERS_EVERY = Duration.ofSeconds(30);
+    private static final Duration RETRY_MEMBERS_AFTER = Duration.ofSeconds(5);
 
     private final ClusterSettings settings;
     private final TargetBook book;
@@ -46,6 +51,7 @@ final class ClusterProbes implements AutoCloseable {
     private final FactReader factReader;
     private final FactPace factPace = new FactPace();
     private final ClusterTask facts;
+    private final ClusterTask members;
 
     /**
      * Starts with {@link #start}.
@@ -73,6 +79,10 @@ final class ClusterProbes implements AutoCloseable {
                         settings.discovery().autoScalingGroups(), settings.discovery().instanceAttribute(),
                         settings.pace().timeout()),
                 clusterHttp, known, groups.in(settings.discovery().aws()), System::nanoTime);
+        var query = new MemberQuery(clusterHttp, settings.cluster(), settings.clusterName(), known);
+        // Every agent asks for itself, because it does not believe a topic about who gets the login.
+        this.members = new ClusterTask("members", settings.credentials()::hasSecret,
+                () -> query.updateScope(urls(), settings.pace().timeout()) ? READ_MEMBERS_EVERY : RETRY_MEMBERS_AFTER);
         this.facts = new ClusterTask("facts", responsible, this::readFacts);
     }
 
@@ -89,8 +99,9 @@ final class ClusterProbes implements AutoCloseable {
         return nodeHttp.idleConnections();
     }
 
-    /** Starts to read facts. */
+    /** Starts to read members and facts. */
     void start() {
+        members.start();
         facts.start();
     }
 
@@ -124,6 +135,9 @@ final class ClusterProbes implements AutoCloseable {
     private void changed(String key, @Nullable Target target, Scheduling scheduling) {
         switch (target) {
             case NodeTarget node when node.phase() != Phase.RETIRED && node.isWatched() -> {
+                if (settings.credentials().areWithheldFrom(node.watchedUrl())) {
+                    members.wake();
+                }
                 var interval = settings.pace().interval();
                 confirmations.put(node, interval, () -> confirm(node));
                 scheduling.put(key, interval, late -> probe(node, late));
@@ -138,6 +152,7 @@ final class ClusterProbes implements AutoCloseable {
 
     @Override
     public void close() {
+        members.close();
         facts.close();
         confirmations.close();
         clusterConfirmation.close();

@@ -6,6 +6,7 @@ import io.evenkeel.probe.endpoint.HealthEndpointSettings;
 import io.evenkeel.server.agent.AgentProcess;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AgentSetup;
+import java.net.URI;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,10 +49,11 @@ public final class AgentCommand implements Callable<Integer> {
 
     private @Nullable HealthEndpointSettings healthEndpoint(EvenkeelConfig read) {
         var agent = read.agent();
-        return health.localNode()
-                .or(agent::localNode)
-                .map(node -> health.settings(agent.healthHost(), agent.healthPort(), node,
-                        AgentSetup.accessTo(node, read)))
-                .orElse(null);
+        if (!agent.servesHealth() && health.localNode().isEmpty()) {
+            return null;
+        }
+        var named = health.localNode().or(agent::localNode);
+        var node = named.orElse(URI.create(HealthEndpointSettings.NODE_URL));
+        return health.settings(agent.healthHost(), agent.healthPort(), node, AgentSetup.accessToLocalNode(named, read));
     }
 }

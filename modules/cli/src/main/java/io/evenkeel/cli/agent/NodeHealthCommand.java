@@ -13,6 +13,7 @@ import io.evenkeel.server.process.ShutdownSignal;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ public final class NodeHealthCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var node = health.localNode().orElse(URI.create(HealthEndpointSettings.NODE_URL));
         var settings = health.settings(HealthEndpointSettings.HOST, HealthEndpointSettings.PORT, node,
-                new Credentials(login(), caCertificate));
+                new Credentials(login(), caCertificate).sentTo(List.of(node)));
         try (var signal = new ShutdownSignal(); var metric = metric(); var endpoint = HealthEndpoint.start(settings)) {
             do {
                 if (metric != null) {

@@ -203,7 +203,7 @@ public final class ClusterProbe implements AutoCloseable {
             return new ProbeResponse.Failed(FailureReason.READ_TIMEOUT, "no time left for the request");
         }
         try {
-            return client.get(Elasticsearch.uri(url, path), left);
+            return client.get(url, path, left);
         } catch (IllegalArgumentException e) {
             return new ProbeResponse.Failed(FailureReason.OTHER, OneLine.of(e));
         }
@@ -220,8 +220,11 @@ public final class ClusterProbe implements AutoCloseable {
                     .map(id -> problem + ". If it is the right one: " + CommandLine.of(new Remedy.AcceptCluster(id)))
                     .orElse(problem));
         }
+        // A node with a master has named all members, so a server that gets no login is not one of them.
+        boolean hasMaster =
+                nodes.stream().anyMatch(node -> node.origin() == Origin.OWN && node.masterSeen() == Master.SEEN);
         var own = nodes.stream()
-                .filter(node -> node.origin() == Origin.OWN)
+                .filter(node -> node.origin() == Origin.OWN && !(hasMaster && node.needsLogin()))
                 .map(node -> members.contains(node.url()) ? node.atOwnAddress() : node)
                 .toList();
         if (own.isEmpty()) {

@@ -19,8 +19,12 @@ import java.util.stream.Stream;
 record NodeAnswers(String url, ProbeResponse canary, ProbeResponse health, ProbeResponse state, ClusterIdentity known) {
 
     boolean responded() {
-        return canary instanceof ProbeResponse.Response || health instanceof ProbeResponse.Response
+        return needsLogin() || canary instanceof ProbeResponse.Response || health instanceof ProbeResponse.Response
                 || state instanceof ProbeResponse.Response;
+    }
+
+    boolean needsLogin() {
+        return canary.equals(ProbeResponse.NEEDS_LOGIN);
     }
 
     boolean hasNoAddress() {

@@ -66,7 +66,7 @@ public record DataProbe(ServiceId service, CatchUp catchUp, List<Cluster> cluste
 
     /** A seed may lead to the other cluster, which would then be compared with itself. */
     private static boolean isMember(Cluster cluster, String url) {
-        var response = cluster.http().get(Elasticsearch.uri(url, Elasticsearch.STATE), NODE_TIMEOUT);
+        var response = cluster.http().get(url, Elasticsearch.STATE, NODE_TIMEOUT);
         var state = Json.tree(response instanceof ProbeResponse.Response(_, String body) ? body : "");
         return Elasticsearch.hasMaster(state)
                 && cluster.known().origin(Elasticsearch.clusterUuid(state)) == ClusterIdentity.Origin.OWN;

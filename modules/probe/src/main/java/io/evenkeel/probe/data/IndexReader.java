@@ -118,7 +118,7 @@ public record IndexReader(ProbeHttp http, String url, String timeField) {
 
     /** Returns a missing node if the index does not exist. */
     private JsonNode get(String index, String request) throws IOException {
-        var response = http.get(Elasticsearch.uri(url, "/" + index + "/" + request), TIMEOUT);
+        var response = http.get(url, "/" + index + "/" + request, TIMEOUT);
         if (response instanceof ProbeResponse.Response(int status, String body)) {
             var tree = Json.tree(body);
             if (status == 200 && tree.isObject()) {

@@ -7,13 +7,17 @@ import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.ClusterIdentity.Origin;
 import io.evenkeel.probe.http.Elasticsearch;
+import io.evenkeel.probe.http.LoginScope;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,8 +26,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the members of a cluster from one of its nodes. */
-final class MemberQuery {
+/**
+ * Reads the members of a cluster from one of its nodes, and keeps the {@link LoginScope} of the client up to date. For
+ * one thread at a time.
+ */
+public final class MemberQuery {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberQuery.class);
 
@@ -31,41 +38,78 @@ final class MemberQuery {
             + "&filter_path=cluster_name,cluster_uuid," + Elasticsearch.MASTER_NODE
             + ",nodes.*.name,nodes.*.ephemeral_id,nodes.*.attributes,nodes.*.roles,nodes.*.transport_address";
 
+    /** Nodes to try. With a dead cluster a read must still end. */
+    private static final int TRIES = 5;
+
     private final ProbeHttp http;
     private final ClusterId cluster;
     private final @Nullable String clusterName;
     private final ClusterIdentity known;
+    private @Nullable String lastUrl;
+    private int turn;
 
     /** The members of the cluster with this {@code cluster_uuid}, which is null if the response has none. */
     record Listing(@Nullable String clusterUuid, List<SeenNode> members) {}
 
     /** @param clusterName the expected {@code cluster.name}; null accepts any */
-    MemberQuery(ProbeHttp http, ClusterId cluster, @Nullable String clusterName, ClusterIdentity known) {
+    public MemberQuery(ProbeHttp http, ClusterId cluster, @Nullable String clusterName, ClusterIdentity known) {
         this.http = http;
         this.cluster = cluster;
         this.clusterName = clusterName;
         this.known = known;
     }
 
+    /** Reads only for the scope of the login. Returns whether a node with a master has listed the members. */
+    public boolean updateScope(List<String> urls, Duration timeout) {
+        return read(urls, timeout).isPresent();
+    }
+
+    /** Tries the URL that responded last, then the others in turn. Only those that get the login are believed. */
+    Optional<Listing> read(List<String> urls, Duration timeout) {
+        var all = new ArrayList<>(urls);
+        all.removeIf(http.credentials()::areWithheldFrom);
+        Collections.rotate(all, -turn);
+        if (lastUrl != null && all.remove(lastUrl)) {
+            all.addFirst(lastUrl);
+        }
+        for (String url : all.subList(0, Math.min(TRIES, all.size()))) {
+            var listing = read(url, timeout);
+            if (listing.isPresent()) {
+                lastUrl = url;
+                return listing;
+            }
+        }
+        lastUrl = null;
+        turn = all.isEmpty() ? 0 : (turn + TRIES) % all.size();
+        return Optional.empty();
+    }
+
     /**
      * Empty when the request fails, when another cluster responds, or when the node sees no master: its list may be
      * old.
      */
-    Optional<Listing> read(String url, Duration timeout) {
+    private Optional<Listing> read(String url, Duration timeout) {
         try {
-            if (!(http.get(Elasticsearch.uri(url, STATE),
-                    timeout) instanceof ProbeResponse.Response(int status, String body)) || status != 200) {
+            if (!(http.get(url, STATE, timeout) instanceof ProbeResponse.Response(int status, String body))
+                    || status != 200) {
                 return Optional.empty();
             }
             var state = Json.tree(body);
             String uuid = Elasticsearch.clusterUuid(state);
             boolean foreign = known.origin(uuid) != Origin.OWN
                     || (clusterName != null && !state.path("cluster_name").asText().equals(clusterName));
-            if (foreign || !Elasticsearch.hasMaster(state)) {
+            if (foreign) {
                 return Optional.empty();
             }
-            return Optional.of(new Listing(uuid,
-                    members(state.path("nodes"), reports(url, timeout), URI.create(url).getScheme())));
+            var members = members(state.path("nodes"), reports(url, timeout), URI.create(url).getScheme());
+            // Also without a master: only a login shows that the nodes have lost theirs.
+            var scope = http.credentials().scope();
+            scope.add(urls(members));
+            if (!Elasticsearch.hasMaster(state)) {
+                return Optional.empty();
+            }
+            scope.retain(members.stream().map(SeenNode::id).collect(Collectors.toSet()));
+            return Optional.of(new Listing(uuid, members));
         } catch (IllegalArgumentException e) {
             LOG.atWarn()
                     .setMessage("members can't be read from this URL")
@@ -77,11 +121,17 @@ final class MemberQuery {
         }
     }
 
+    private static Map<String, String> urls(List<SeenNode> members) {
+        return members.stream()
+                .filter(member -> member.url() != null)
+                .collect(Collectors.toMap(SeenNode::id, member -> Objects.requireNonNull(member.url())));
+    }
+
     /** What each node says about itself, by node id. Hanging nodes are missing. */
     private Map<String, JsonNode> reports(String url, Duration timeout) {
-        var request = Elasticsearch.uri(url, "/_nodes/http?timeout=" + Math.max(1, timeout.toMillis() / 2)
-                + "ms&filter_path=nodes.*.name,nodes.*.roles,nodes.*.http.publish_address");
-        return http.get(request, timeout) instanceof ProbeResponse.Response(int status, String body) && status == 200
+        String path = "/_nodes/http?timeout=" + Math.max(1, timeout.toMillis() / 2)
+                + "ms&filter_path=nodes.*.name,nodes.*.roles,nodes.*.http.publish_address";
+        return http.get(url, path, timeout) instanceof ProbeResponse.Response(int status, String body) && status == 200
                 ? Json.tree(body)
                         .path("nodes")
                         .properties()

@@ -83,10 +83,9 @@ final class SeedOrigins {
     }
 
     private Optional<Seed> seed(String url) {
-        return http.get(Elasticsearch.uri(url, PATH), timeout) instanceof ProbeResponse.Response answer
-                && answer.status() == 200
-                        ? Optional.ofNullable(Elasticsearch.clusterUuid(Json.tree(answer.body())))
-                                .map(uuid -> new Seed(url, uuid))
-                        : Optional.empty();
+        return http.get(url, PATH, timeout) instanceof ProbeResponse.Response answer && answer.status() == 200
+                ? Optional.ofNullable(Elasticsearch.clusterUuid(Json.tree(answer.body())))
+                        .map(uuid -> new Seed(url, uuid))
+                : Optional.empty();
     }
 }

@@ -10,7 +10,6 @@ import io.evenkeel.probe.node.NodeProbe;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +30,6 @@ public final class TargetDiscovery {
 
     private static final Logger LOG = LoggerFactory.getLogger(TargetDiscovery.class);
 
-    /** Nodes to try for the list of members. With a dead cluster a round must still end. */
-    private static final int TRIES = 5;
     /** More changes than this are logged as one line. */
     private static final int LOGGED_SINGLY = 20;
 
@@ -60,8 +57,6 @@ public final class TargetDiscovery {
     private final TargetBook book;
     private final TargetWriter writer;
     private final InstantSource clock;
-    private @Nullable String lastUrl;
-    private int turn;
 
     /** @param clock decides only when a RETIRED target is deleted */
     public TargetDiscovery(Subject subject, ProbeHttp http, AutoScalingGroups groups, TargetBook book,
@@ -127,22 +122,13 @@ public final class TargetDiscovery {
     }
 
     private Optional<MemberQuery.Listing> members() throws InterruptedException {
-        var candidates = candidates();
-        for (int i = 0; i < Math.min(TRIES, candidates.size()); i++) {
-            String url = candidates.get(i);
-            var listing = members.read(url, subject.timeout());
-            if (listing.isPresent()) {
-                lastUrl = url;
-                return Optional.of(new MemberQuery.Listing(listing.get().clusterUuid(),
+        var listing = members.read(candidates(), subject.timeout());
+        return listing.isEmpty()
+                ? listing
+                : Optional.of(new MemberQuery.Listing(listing.get().clusterUuid(),
                         addresses.tried(listing.get().members(), book.nodes(subject.cluster()))));
-            }
-        }
-        lastUrl = null;
-        turn += TRIES;
-        return Optional.empty();
     }
 
-    /** The node that responded last, then the others in turn. */
     private List<String> candidates() {
         var urls = new LinkedHashSet<String>();
         book.nodes(subject.cluster())
@@ -152,15 +138,7 @@ public final class TargetDiscovery {
                 .sorted()
                 .forEach(urls::add);
         urls.addAll(subject.settings().urls());
-        var all = new ArrayList<>(urls);
-        if (!all.isEmpty()) {
-            Collections.rotate(all, -Math.floorMod(turn, all.size()));
-        }
-        if (lastUrl != null) {
-            all.remove(lastUrl);
-            all.addFirst(lastUrl);
-        }
-        return all;
+        return List.copyOf(urls);
     }
 
     private Optional<List<GroupInstance>> instances() {

@@ -8,7 +8,6 @@ import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
 import io.evenkeel.probe.http.ClusterIdentity;
-import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.OneLine;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
@@ -147,7 +146,7 @@ public final class FactReader {
 
     private Optional<JsonNode> get(String url, String path, FactGroup group) {
         try {
-            var response = http.get(Elasticsearch.uri(url, path), subject.timeout());
+            var response = http.get(url, path, subject.timeout());
             if (response instanceof ProbeResponse.Response(int status, String body) && status == 200) {
                 return Optional.of(Json.tree(body)).filter(JsonNode::isObject);
             }

@@ -1,6 +1,7 @@
 package io.evenkeel.probe.http;
 
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -10,15 +11,42 @@ import org.jspecify.annotations.Nullable;
  *
  * @param caFile PEM file with the certificates to trust; null trusts those of the JDK
  * @param certificate null if the nodes require none
+ * @param scope where the login and the certificate go. All clients with these credentials share it
  */
-public record Credentials(Login login, @Nullable Path caFile, @Nullable ClientCertificate certificate) {
+public record Credentials(Login login, @Nullable Path caFile, @Nullable ClientCertificate certificate,
+        LoginScope scope) {
 
     /** No API key, the JDK's certificates. */
     public static final Credentials NONE = new Credentials(Login.NONE, null);
 
-    /** Without a client certificate. */
+    /** For no URL yet, see {@link #sentTo}. */
+    public Credentials(Login login, @Nullable Path caFile, @Nullable ClientCertificate certificate) {
+        this(login, caFile, certificate, new LoginScope(List.of()));
+    }
+
+    /** The same without a client certificate. */
     public Credentials(Login login, @Nullable Path caFile) {
         this(login, caFile, null);
+    }
+
+    /**
+     * The same secrets with a new scope.
+     *
+     * @param configured URLs from the configuration or the command line, as texts or URIs. Never from a topic or a
+     *     response
+     */
+    public Credentials sentTo(Collection<?> configured) {
+        return new Credentials(login, caFile, certificate, new LoginScope(configured));
+    }
+
+    /** Whether there is a login or a client certificate. */
+    public boolean hasSecret() {
+        return !login.equals(Login.NONE) || certificate != null;
+    }
+
+    /** Whether requests to this URL must go without the login and the client certificate. */
+    public boolean areWithheldFrom(String url) {
+        return hasSecret() && !scope.contains(url);
     }
 
     /** The files that it needs. */

@@ -41,7 +41,7 @@ public final class Elasticsearch {
      *
      * @throws IllegalArgumentException when the node's URL is not http or https
      */
-    public static URI uri(String url, String path) {
+    static URI uri(String url, String path) {
         if (!url.startsWith("http://") && !url.startsWith("https://")) {
             throw new IllegalArgumentException("a node's URL must start with http:// or https://, was '" + url + "'");
         }

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.channels.CancelledKeyException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -22,18 +23,30 @@ import org.apache.hc.core5.reactor.IOSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * GET with one deadline for name resolution, connect, TLS and the last byte of the body. No redirects, no proxies. A
- * failure of the network or the server is a {@link ProbeResponse.Failed}; an exception is a failure of the agent itself
- * and says nothing about the server. Connections are kept open while the process may open enough {@linkplain OpenFiles
- * files}. For many threads; each call blocks, so call it from virtual threads.
+ * GET with one deadline for name resolution, connect, TLS and the last byte of the body. No redirects, no proxies. The
+ * login and the client certificate go only to their {@link LoginScope}. A failure of the network or the server is a
+ * {@link ProbeResponse.Failed}; an exception is a failure of the agent itself and says nothing about the server.
+ * Connections are kept open while the process may open enough {@linkplain OpenFiles files}. For many threads; each call
+ * blocks, so call it from virtual threads.
  */
 public final class ProbeHttp implements AutoCloseable {
 
     private final Credentials credentials;
-    private final Supplier<SSLContext> tls;
+    private final Tls tls;
     private final Connections connections;
     private final HostResolver names;
     private final boolean alwaysConnects;
+
+    private record Tls(Supplier<SSLContext> identified, Supplier<SSLContext> anonymous) {
+
+        static Tls of(Credentials credentials) {
+            var identified = TlsTrust.context(credentials);
+            return new Tls(identified,
+                    credentials.certificate() == null
+                            ? identified
+                            : TlsTrust.context(new Credentials(Login.NONE, credentials.caFile())));
+        }
+    }
 
     /**
      * Opens no connection yet.
@@ -47,11 +60,11 @@ public final class ProbeHttp implements AutoCloseable {
     }
 
     ProbeHttp(Credentials credentials, int connectionsPerTarget, HostResolver names) {
-        this(credentials, TlsTrust.context(credentials), new Connections(connectionsPerTarget, OpenFiles.OWN::isRoomy),
-                names, false);
+        this(credentials, Tls.of(credentials), new Connections(connectionsPerTarget, OpenFiles.OWN::isRoomy), names,
+                false);
     }
 
-    private ProbeHttp(Credentials credentials, Supplier<SSLContext> tls, Connections connections, HostResolver names,
+    private ProbeHttp(Credentials credentials, Tls tls, Connections connections, HostResolver names,
             boolean alwaysConnects) {
         this.credentials = credentials;
         this.tls = tls;
@@ -67,10 +80,15 @@ public final class ProbeHttp implements AutoCloseable {
         return new ProbeHttp(credentials, tls, connections, names, true);
     }
 
-    /** The same client, but each request opens a connection to one of these IP addresses, whatever its host name. */
-    public ProbeHttp resolvingTo(Collection<String> addresses) {
+    /**
+     * A client for one other URL, whose requests each open a connection to one of these IP addresses.
+     *
+     * @param configured it gets the login
+     */
+    public ProbeHttp resolving(String configured, Collection<String> addresses) {
         var fixed = addresses.stream().map(InetAddress::ofLiteral).toArray(InetAddress[]::new);
-        return new ProbeHttp(credentials, tls, connections, new HostResolver(_ -> fixed), true);
+        return new ProbeHttp(credentials.sentTo(List.of(configured)), tls, connections, new HostResolver(_ -> fixed),
+                true);
     }
 
     /**
@@ -97,6 +115,10 @@ public final class ProbeHttp implements AutoCloseable {
         }
     }
 
+    public Credentials credentials() {
+        return credentials;
+    }
+
     /** Number of idle connections. */
     public int idleConnections() {
         return connections.size();
@@ -106,19 +128,31 @@ public final class ProbeHttp implements AutoCloseable {
      * Sends a request. If an idle connection turns out to be dead, the request is repeated once over a new one.
      *
      * @param timeout for everything, the repetition included
+     * @throws IllegalArgumentException when the URL is not http or https
      * @throws IllegalStateException when the agent itself fails, or the thread is interrupted
      */
+    public ProbeResponse get(String url, String path, Duration timeout) {
+        return get(Elasticsearch.uri(url, path), credentials.areWithheldFrom(url), timeout);
+    }
+
+    /** The same for a server outside the cluster, which gets no login. */
     public ProbeResponse get(URI url, Duration timeout) {
+        return get(url, credentials.hasSecret(), timeout);
+    }
+
+    private ProbeResponse get(URI url, boolean withheld, Duration timeout) {
         var target = Target.of(url);
         if (target.isEmpty()) {
             return new ProbeResponse.Failed(FailureReason.OTHER, OneLine.line("no host in " + url));
         }
         // This may read a password from a slow store, which is no fault of the server.
-        var request = request(url, target.get());
+        var request = request(url, target.get(), withheld ? Login.NONE : credentials.login());
         long deadline = System.nanoTime() + timeout.toNanos();
-        var attempt = new Attempt(target.get(), request, timeout, deadline);
+        var attempt = new Attempt(target.get(), request, withheld, timeout, deadline);
         connections.requireOpen();
-        var idle = alwaysConnects ? Optional.<IOSession>empty() : connections.take(target.get().name());
+        var idle = alwaysConnects || attempt.hidesCertificate()
+                ? Optional.<IOSession>empty()
+                : connections.take(target.get().name());
         var response = attempt.send(idle);
         boolean dead = idle.isPresent() && response instanceof ProbeResponse.Failed failed
                 && failed.reason() != FailureReason.READ_TIMEOUT;
@@ -126,8 +160,11 @@ public final class ProbeHttp implements AutoCloseable {
             connections.dropped(target.get().name());
             response = System.nanoTime() - deadline >= 0 ? response : attempt.send(Optional.empty());
         }
+        if (withheld && response instanceof ProbeResponse.Response(int status, _) && (status == 401 || status == 403)) {
+            return ProbeResponse.NEEDS_LOGIN;
+        }
         return response instanceof ProbeResponse.Failed(var reason, _) && reason == FailureReason.RESET
-                && attempt.wouldWorkWithTls()
+                && attempt.wouldWorkWithTls(url)
                         ? new ProbeResponse.Failed(FailureReason.TLS, "the server expects https, but the URL is http")
                         : response;
     }
@@ -137,14 +174,14 @@ public final class ProbeHttp implements AutoCloseable {
         connections.close();
     }
 
-    private HttpRequest request(URI url, Target target) {
+    private static HttpRequest request(URI url, Target target, Login login) {
         String query = url.getRawQuery();
         String path = url.getRawPath().isEmpty() ? "/" : url.getRawPath();
         var request = new BasicHttpRequest("GET", query == null ? path : path + "?" + query);
         request.setHeader(HttpHeaders.HOST, target.authority());
         request.setHeader(HttpHeaders.USER_AGENT, "evenkeel-probe");
         request.setHeader(HttpHeaders.ACCEPT, "application/json");
-        credentials.login().header().ifPresent(login -> request.setHeader(HttpHeaders.AUTHORIZATION, login));
+        login.header().ifPresent(header -> request.setHeader(HttpHeaders.AUTHORIZATION, header));
         return request;
     }
 
@@ -172,16 +209,23 @@ public final class ProbeHttp implements AutoCloseable {
 
         private final Target target;
         private final HttpRequest request;
+        private final boolean withheld;
         private final Duration timeout;
         private final long deadline;
         /** Of the newest connection that this attempt has opened, if that is encrypted. */
         private volatile @Nullable SSLEngine engine;
 
-        private Attempt(Target target, HttpRequest request, Duration timeout, long deadline) {
+        private Attempt(Target target, HttpRequest request, boolean withheld, Duration timeout, long deadline) {
             this.target = target;
             this.request = request;
+            this.withheld = withheld;
             this.timeout = timeout;
             this.deadline = deadline;
+        }
+
+        /** Such a request needs a connection of its own, because a connection keeps the identity of its handshake. */
+        boolean hidesCertificate() {
+            return withheld && credentials.certificate() != null;
         }
 
         ProbeResponse send(Optional<IOSession> idle) {
@@ -189,12 +233,12 @@ public final class ProbeHttp implements AutoCloseable {
             try {
                 connection = idle.isPresent() ? idle.get() : connect();
                 if (idle.isEmpty() && target.secure()) {
-                    Connector.startTls(connection, tls.get(), new HttpHost(target.host(), target.port()), deadline,
-                            created -> engine = created);
+                    Connector.startTls(connection, (withheld ? tls.anonymous() : tls.identified()).get(),
+                            new HttpHost(target.host(), target.port()), deadline, created -> engine = created);
                 }
                 var exchange = Exchange.start(connection, request);
                 var response = Connector.await(exchange.response(), deadline);
-                if (exchange.isReusable()) {
+                if (exchange.isReusable() && !hidesCertificate()) {
                     connections.keep(target.name(), connection);
                 } else {
                     Connector.close(connection);
@@ -213,14 +257,16 @@ public final class ProbeHttp implements AutoCloseable {
         /**
          * A server that expects TLS closes the connection when it gets plain HTTP. That must not look like its death.
          */
-        boolean wouldWorkWithTls() {
+        boolean wouldWorkWithTls(URI url) {
             if (target.secure()) {
                 return false;
             }
             var secured = new Target(true, target.host(), target.port(), target.authority());
-            return switch (new Attempt(secured, request, timeout, deadline).send(Optional.empty())) {
+            var anonymous = new Attempt(secured, request(url, secured, Login.NONE), true, timeout, deadline);
+            return switch (anonymous.send(Optional.empty())) {
                 case ProbeResponse.Response _ -> true;
-                case ProbeResponse.Failed(var reason, _) -> reason == FailureReason.TLS;
+                case ProbeResponse.Failed failed ->
+                    failed.reason() == FailureReason.TLS || failed.equals(ProbeResponse.NEEDS_LOGIN);
             };
         }
 
@@ -262,7 +308,11 @@ public final class ProbeHttp implements AutoCloseable {
             }
             var reason = Failures.classify(e, connected);
             var opened = engine;
-            if (reason == FailureReason.RESET && opened != null && ClientKeys.wasAsked(opened)) {
+            boolean asked = opened != null && ClientKeys.wasAsked(opened);
+            if (asked && hidesCertificate() && (reason == FailureReason.RESET || reason == FailureReason.TLS)) {
+                return ProbeResponse.NEEDS_LOGIN;
+            }
+            if (asked && reason == FailureReason.RESET) {
                 return new ProbeResponse.Failed(FailureReason.TLS,
                         "the server asked for a client certificate and closed the connection. Check clientCertificate");
             }

@@ -68,7 +68,8 @@ public final class DiskWatch {
     public void refreshIfDue(NodeTarget target, Duration timeout) {
         long now = nanoTime.getAsLong();
         var before = of(target);
-        if (timeout.toMillis() < 1 || before.map(seen -> now - seen.requestedAt() < INTERVAL.toNanos()).orElse(false)) {
+        if (timeout.toMillis() < 1 || http.credentials().areWithheldFrom(target.watchedUrl())
+                || before.map(seen -> now - seen.requestedAt() < INTERVAL.toNanos()).orElse(false)) {
             return;
         }
         var requested = before.map(seen -> new Seen(target.incarnation(), now, seen.respondedAt(), seen.full()))
@@ -76,7 +77,7 @@ public final class DiskWatch {
         nodes.put(target.node(), requested);
         // Without a master the server gives up first, so the connection stays usable.
         long serverMillis = Math.max(1, timeout.toMillis() * 3 / 4);
-        if (http.get(Elasticsearch.uri(target.watchedUrl(), PATH + serverMillis + "ms"),
+        if (http.get(target.watchedUrl(), PATH + serverMillis + "ms",
                 timeout) instanceof ProbeResponse.Response(int status, String body) && status == 200) {
             responded(target, now, Json.tree(body).path("nodes"));
         }

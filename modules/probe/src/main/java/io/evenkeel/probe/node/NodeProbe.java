@@ -9,7 +9,6 @@ import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.OneLine;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
-import java.net.URI;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,7 @@ public final class NodeProbe {
         /** As the node reports it. */
         record Node(String clusterName, String id, String nodeName) implements Identity {}
 
-        /** A node that refuses to say who it is, for example because its licence has expired. It is alive. */
+        /** A node that refuses to say who it is, for example because it got no login. It is alive. */
         record Refused() implements Identity {}
 
         /** No response, or not from a node. */
@@ -75,13 +74,14 @@ public final class NodeProbe {
      * @param timeout for everything, from name resolution to the last byte
      */
     public Identity identify(String url, Duration timeout) {
-        URI request;
+        ProbeResponse answer;
         try {
-            request = Elasticsearch.uri(url, PATH);
+            answer = http.get(url, PATH, timeout);
         } catch (IllegalArgumentException e) {
             return unknown(FailureReason.OTHER, OneLine.of(e));
         }
-        return switch (http.get(request, timeout)) {
+        return switch (answer) {
+            case ProbeResponse.Failed failed when failed.equals(ProbeResponse.NEEDS_LOGIN) -> new Identity.Refused();
             case ProbeResponse.Failed(var reason, var detail) -> unknown(reason, detail);
             case ProbeResponse.Response response -> read(response);
         };

@@ -8,8 +8,8 @@ import io.evenkeel.probe.testing.RawServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -154,9 +154,9 @@ final class ConnectionsTest {
                 .completeOnTimeout(Optional.of("ApiKey k"), timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         try (var node = RawServer.answering(200, "hello");
-                var client = new ProbeHttp(new Credentials(slow, null), 0, new HostResolver())) {
-            assertThat(client.get(URI.create("http://127.0.0.1:" + node.port() + "/"), timeout))
-                    .isEqualTo(new ProbeResponse.Response(200, "hello"));
+                var client =
+                        new ProbeHttp(new Credentials(slow, null).sentTo(List.of(node.url())), 0, new HostResolver())) {
+            assertThat(client.get(node.url(), "/", timeout)).isEqualTo(new ProbeResponse.Response(200, "hello"));
         }
     }
 }

@@ -212,15 +212,39 @@ final class ProbeHttpTlsTest {
             exchange.close();
         });
         server.start();
-        var url = URI.create("https://127.0.0.1:" + server.getAddress().getPort() + "/");
-        try (var with = new ProbeHttp(own, 0);
+        String url = "https://127.0.0.1:" + server.getAddress().getPort();
+        try (var with = new ProbeHttp(own.sentTo(List.of(url)), 1);
                 var without = new ProbeHttp(new Credentials(Login.NONE, here.pem()), 0);
-                var wrong = new ProbeHttp(new Credentials(Login.NONE, here.pem(), elsewhere.presented()), 0)) {
-            assertThat(with.get(url, PATIENT)).isEqualTo(new ProbeResponse.Response(200, ""));
+                var wrong = new ProbeHttp(
+                        new Credentials(Login.NONE, here.pem(), elsewhere.presented()).sentTo(List.of(url)), 0)) {
+            assertThat(with.get(url, "/", PATIENT)).isEqualTo(new ProbeResponse.Response(200, ""));
+            assertThat(with.get(url + "/other", "/", PATIENT))
+                    .as("another URL, while a connection with the certificate is idle")
+                    .isEqualTo(ProbeResponse.NEEDS_LOGIN);
             for (int i = 0; i < 10; i++) {
-                assertTls(without.get(url, PATIENT));
-                assertTls(wrong.get(url, PATIENT));
+                assertTls(without.get(url, "/", PATIENT));
+                assertTls(wrong.get(url, "/", PATIENT));
             }
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void theClientCertificateGoesOnlyToTheScopeOfTheLogin() throws Exception {
+        var own = new Credentials(Login.NONE, here.pem(), here.presented());
+        var served = new AtomicInteger();
+        var server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setHttpsConfigurator(requiringCertificates(own));
+        server.createContext("/", exchange -> {
+            served.incrementAndGet();
+            exchange.close();
+        });
+        server.start();
+        try (var http = new ProbeHttp(own.sentTo(List.of("https://127.0.0.1:1")), 1)) {
+            assertThat(http.get("https://127.0.0.1:" + server.getAddress().getPort(), "/", PATIENT))
+                    .isEqualTo(ProbeResponse.NEEDS_LOGIN);
+            assertThat(served).hasValue(0);
         } finally {
             server.stop(0);
         }

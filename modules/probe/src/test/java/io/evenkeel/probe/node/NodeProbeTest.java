@@ -11,6 +11,7 @@ import io.evenkeel.probe.testing.FullBacklog;
 import io.evenkeel.probe.testing.RawServer;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
@@ -246,7 +247,8 @@ final class NodeProbeTest {
     @Test
     void theApiKeyIsSentAndNotLogged() throws IOException {
         var access = new Credentials(() -> Optional.of("ApiKey c2VjcmV0"), null);
-        try (var server = RawServer.answering(200, HEALTHY); var keyed = new ProbeHttp(access, 1)) {
+        try (var server = RawServer.answering(200, HEALTHY);
+                var keyed = new ProbeHttp(access.sentTo(List.of(server.url())), 1)) {
             new NodeProbe(keyed).probe(server.url(), "n1", null, PATIENT);
             assertThat(server.requests().getFirst()).contains("Authorization: ApiKey c2VjcmV0");
         }

@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
 
 /** Responds to the requests of probes like a node of Elasticsearch 9.2.0, by default a healthy one. */
 public final class FakeElasticsearch implements AutoCloseable {
@@ -26,6 +27,7 @@ public final class FakeElasticsearch implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final List<String> withLogin = new CopyOnWriteArrayList<>();
     private volatile Scripted canary = new Scripted(200, "{\"timed_out\":false,\"_shards\":{\"failed\":0}}");
     private volatile Scripted health = new Scripted(200, "{\"status\":\"green\"}");
     private volatile Scripted master = new Scripted(200, "{\"master_node\":\"x\"}");
@@ -41,6 +43,7 @@ public final class FakeElasticsearch implements AutoCloseable {
     private volatile Scripted allDisks = new Scripted(200, "{}");
     private volatile Scripted indexSettings = new Scripted(200, "{}");
     private volatile boolean canaryHangs;
+    private volatile @Nullable String login;
     private volatile String prefix = "";
 
     public FakeElasticsearch() {
@@ -86,6 +89,17 @@ public final class FakeElasticsearch implements AutoCloseable {
     /** Paths and queries of all requests. */
     public List<String> requests() {
         return List.copyOf(requests);
+    }
+
+    /** Answers 401 to each request without this header {@code Authorization}. */
+    public FakeElasticsearch requiring(String header) {
+        login = header;
+        return this;
+    }
+
+    /** Paths of the requests that came with a login. */
+    public List<String> requestsWithLogin() {
+        return List.copyOf(withLogin);
     }
 
     /** A proxy in front of the node expects this at the beginning of each path. */
@@ -172,6 +186,13 @@ public final class FakeElasticsearch implements AutoCloseable {
             var answer = path.startsWith(prefix)
                     ? answer(path.substring(prefix.length()))
                     : new Scripted(404, "<html>404 Not Found</html>");
+            String sent = exchange.getRequestHeaders().getFirst("Authorization");
+            if (sent != null) {
+                withLogin.add(path);
+            }
+            if (login != null && !login.equals(sent)) {
+                answer = new Scripted(401, "{\"error\":{\"type\":\"security_exception\"},\"status\":401}");
+            }
             byte[] body = answer.body().getBytes(UTF_8);
             exchange.sendResponseHeaders(answer.status(), body.length == 0 ? -1 : body.length);
             exchange.getResponseBody().write(body);

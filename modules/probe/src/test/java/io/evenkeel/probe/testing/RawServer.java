@@ -114,6 +114,15 @@ public final class RawServer implements AutoCloseable {
         });
     }
 
+    /** Redirects every request, in a way that keeps its method and its body. */
+    public static RawServer redirectingTo(String url) {
+        return new RawServer(connection -> {
+            while (connection.readRequest()) {
+                connection.write("HTTP/1.1 307 X\r\nLocation: " + url + "/\r\nContent-Length: 0\r\n\r\n");
+            }
+        });
+    }
+
     /**
      * Closes the connection when it gets plain HTTP, as Elasticsearch does if it expects TLS. Refuses each handshake
      * with an alert, as it does if it wants a certificate of the client.

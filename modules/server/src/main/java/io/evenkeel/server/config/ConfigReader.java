@@ -48,8 +48,6 @@ final class ConfigReader {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration DAY = Duration.ofDays(1);
-    /** Where Elasticsearch listens on the machine it runs on. */
-    private static final URI LOCAL_NODE = URI.create(HealthEndpointSettings.NODE_URL);
 
     /** The default of other Prometheus exporters, such as that of OpenTelemetry. */
     private static final int METRICS_PORT = 9464;
@@ -309,12 +307,9 @@ final class ConfigReader {
 
     private static Agent agent(Section section) {
         var health = section.section("health");
-        boolean enabled = health.flag("enabled", true);
-        var localNode = health.optionalUrl("localNode").orElse(LOCAL_NODE);
-        return new Agent(health.text("host", HealthEndpointSettings.HOST),
-                health.integer("port", HealthEndpointSettings.PORT, 0, 65_535),
-                enabled ? Optional.of(localNode) : Optional.empty(), references(section),
-                metrics(section.section("metrics"), AGENT_METRICS_PORT));
+        return new Agent(health.flag("enabled", true), health.text("host", HealthEndpointSettings.HOST),
+                health.integer("port", HealthEndpointSettings.PORT, 0, 65_535), health.optionalUrl("localNode"),
+                references(section), metrics(section.section("metrics"), AGENT_METRICS_PORT));
     }
 
     private static List<URI> references(Section section) {

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,9 +70,12 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
             List<String> autoScalingGroups, AwsPlace aws, String canaryIndex, ProbePace pace, Login login, Login admin,
             Optional<Path> caCertificate, Optional<ClientCertificate> clientCertificate, Optional<URI> endpoint) {
 
-        /** How to connect with one of its logins. */
+        /** How to connect with one of its logins, which goes to its configured URLs. */
         public Credentials credentials(Login as) {
-            return new Credentials(as, caCertificate.orElse(null), clientCertificate.orElse(null));
+            var configured = Stream.of(seeds.stream(), nodes.stream().map(StaticNode::url), endpoint.stream())
+                    .flatMap(urls -> urls)
+                    .toList();
+            return new Credentials(as, caCertificate.orElse(null), clientCertificate.orElse(null)).sentTo(configured);
         }
 
         /** Where requests about the whole cluster go. */
@@ -123,11 +127,11 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
     /**
      * @param healthHost address that {@code /health} listens on
      * @param healthPort its port; 0 picks a free one
-     * @param localNode the node that {@code /health} reports on; empty if the endpoint is disabled
+     * @param localNode the node that {@code /health} reports on; empty for the default
      * @param references addresses outside all clusters, to find out whether the network of the agent works
      */
-    public record Agent(String healthHost, int healthPort, Optional<URI> localNode, List<URI> references,
-            Metrics metrics) {}
+    public record Agent(boolean servesHealth, String healthHost, int healthPort, Optional<URI> localNode,
+            List<URI> references, Metrics metrics) {}
 
     /**
      * Where a process serves its metrics.

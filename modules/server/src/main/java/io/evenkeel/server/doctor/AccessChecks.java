@@ -96,7 +96,7 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
         String query = "?source_content_type=application/json&source="
                 + URLEncoder.encode(new String(Json.bytes(wanted), UTF_8), UTF_8);
         try (var http = new ProbeHttp(cluster.credentials(login), 1)) {
-            var answer = http.get(Elasticsearch.uri(url, HAS_PRIVILEGES + query), timeout);
+            var answer = http.get(url, HAS_PRIVILEGES + query, timeout);
             if (answer instanceof ProbeResponse.Response(var status, var body) && status == 200) {
                 return granted(who, Json.tree(body));
             }

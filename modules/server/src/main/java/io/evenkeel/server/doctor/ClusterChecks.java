@@ -52,11 +52,11 @@ record ClusterChecks(EvenkeelConfig config) {
                 .findFirst()
                 .orElseThrow();
         try (var http = new ProbeHttp(cluster.credentials(cluster.login()), 1)) {
-            var reached = reached(cluster, seed, http.get(at(seed, "/_cluster/health"), TIMEOUT));
+            var reached = reached(cluster, seed, http.get(seed.toString(), "/_cluster/health", TIMEOUT));
             var findings = new ArrayList<>(List.of(reached));
             if (reached.level() == Finding.Level.OK) {
                 findings.add(canary(cluster, seed,
-                        http.get(at(seed, "/" + cluster.canaryIndex() + "/_search?size=1"), TIMEOUT)));
+                        http.get(seed.toString(), "/" + cluster.canaryIndex() + "/_search?size=1", TIMEOUT)));
                 var access = new AccessChecks(config, cluster, seed.toString(), TIMEOUT);
                 findings.addAll(access.reads(http));
                 findings.addAll(access.privileges());
@@ -66,10 +66,6 @@ record ClusterChecks(EvenkeelConfig config) {
             return List
                     .of(Finding.failed(cluster.id() + ": " + unusable.getMessage(), "correct it in the configuration"));
         }
-    }
-
-    private static URI at(URI seed, String path) {
-        return URI.create(seed.toString().replaceFirst("/+$", "") + path);
     }
 
     private static Finding reached(Cluster cluster, URI seed, ProbeResponse answer) {

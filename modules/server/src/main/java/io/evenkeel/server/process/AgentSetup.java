@@ -11,6 +11,7 @@ import io.evenkeel.server.config.EvenkeelConfig;
 import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the configuration into settings of an agent, and of discovery. */
@@ -51,6 +52,17 @@ public final class AgentSetup {
 
     private static Credentials access(EvenkeelConfig.Cluster cluster) {
         return cluster.credentials(cluster.login());
+    }
+
+    /**
+     * The default address gets no login unless a cluster lists it: on a host without a node, any account can listen
+     * there.
+     *
+     * @param named in the configuration or on the command line
+     */
+    public static Credentials accessToLocalNode(Optional<URI> named, EvenkeelConfig read) {
+        return named.map(node -> accessTo(node, read).sentTo(List.of(node)))
+                .orElseGet(() -> accessTo(URI.create(HealthEndpointSettings.NODE_URL), read));
     }
 
     /** The credentials of the cluster that lists the node, or of the only cluster. */

@@ -92,7 +92,7 @@ public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @
     }
 
     private ProbeResponse get(ProbeHttp http, String path) {
-        return http.get(Elasticsearch.uri(url.toString(), path), TIMEOUT);
+        return http.get(url.toString(), path, TIMEOUT);
     }
 
     private String read(ProbeHttp http, String path) {

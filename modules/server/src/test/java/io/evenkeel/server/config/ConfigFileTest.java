@@ -126,7 +126,8 @@ class ConfigFileTest {
         });
         assertThat(config.agent().healthHost()).isEqualTo("127.0.0.1");
         assertThat(config.agent().healthPort()).isEqualTo(8080);
-        assertThat(config.agent().localNode()).contains(URI.create("http://localhost:9200"));
+        assertThat(config.agent().localNode()).isEmpty();
+        assertThat(config.agent().servesHealth()).isTrue();
         assertThat(config.agent().references()).isEmpty();
         assertThat(config.actions().times()).isEqualTo(ActionTimes.DEFAULT);
         assertThat(config.metrics()).isEqualTo(new EvenkeelConfig.Metrics(true, "127.0.0.1", 9464));
@@ -178,8 +179,8 @@ class ConfigFileTest {
         assertThat(config.actions()).isEqualTo(new EvenkeelConfig.Actions(Path.of("/var/lib/evenkeel"),
                 new ActionTimes(Duration.ofSeconds(23), Duration.ofSeconds(7), Duration.ofSeconds(15))));
         assertThat(config.discoveryInterval()).hasSeconds(11);
-        assertThat(config.agent())
-                .isEqualTo(new EvenkeelConfig.Agent("0.0.0.0", 8081, Optional.of(URI.create("http://localhost:9200")),
+        assertThat(config.agent()).isEqualTo(
+                new EvenkeelConfig.Agent(true, "0.0.0.0", 8081, Optional.of(URI.create("http://localhost:9200")),
                         List.of(URI.create("https://example.com/"), URI.create("tcp://10.0.0.2:53")),
                         new EvenkeelConfig.Metrics(false, "127.0.0.2", 9466)));
         assertThat(config.metrics()).isEqualTo(new EvenkeelConfig.Metrics(false, "0.0.0.0", 9465));
@@ -201,7 +202,7 @@ class ConfigFileTest {
 
     @Test
     void theHealthEndpointCanBeDisabled() {
-        assertThat(parse(SMALLEST + "agent: {health: {enabled: false}}\n").agent().localNode()).isEmpty();
+        assertThat(parse(SMALLEST + "agent: {health: {enabled: false}}\n").agent().servesHealth()).isFalse();
     }
 
     @Test
