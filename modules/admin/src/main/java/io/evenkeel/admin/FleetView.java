@@ -8,6 +8,7 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
@@ -235,15 +236,27 @@ public final class FleetView {
         // DECISION does not store the progress of HEALTH.
         progress().forEach(each -> state.watermarks().advance(each.partition(), each.evaluatedUpTo()));
         var obstacles = new ArrayList<>(obstacles());
+        var health = age().at(askedAt);
         if (new DataAge(asOf, askedAt).isOld()) {
             obstacles.addFirst("no 'evenkeel run' has decided anything since " + asOf);
+        } else if (health.asOf() != null && health.isOld()) {
+            obstacles.addFirst("HEALTH has not checked all clusters since " + health.asOf());
         }
         return new DecisionSnapshot(state, inForce.now(), asOf, obstacles);
     }
 
-    /** Why no action would be carried out now, as the alerts say it. */
+    /** Why no action would be carried out now, as alerts and stalls say it. */
     public List<String> obstacles() {
-        return alerts().stream().filter(AlertName::stopsActions).map(Alert::title).toList();
+        return Stream
+                .concat(alerts().stream().filter(AlertName::stopsActions).map(Alert::title),
+                        stalls().stream().map(ProblemReported::title))
+                .toList();
+    }
+
+    /** The parts that are stalled, as {@code run} has reported them. ALERT may be one of them. */
+    public List<ProblemReported> stalls() {
+        return tail(topics.problems()).retain(
+                problem -> problem.name() == AlertName.PIPELINE_STALLED && problem.status() == Alert.Status.FIRING);
     }
 
     private <V> Optional<V> find(TopicSpec<V> topic, String key) {

@@ -1,8 +1,10 @@
 package io.evenkeel.admin.status;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.evenkeel.admin.DataAge;
 import io.evenkeel.admin.FleetView;
+import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import java.time.Instant;
@@ -18,12 +20,13 @@ import org.jspecify.annotations.Nullable;
  * Everything that an operator needs at a glance.
  *
  * @param policy revision of the policy that DECISION follows
+ * @param stalls for the headline. They are missing from the alerts while ALERT is stalled
  * @param alerts the most urgent first
  * @param lastAction the newest that took effect; null if there is none
  */
-public record FleetStatus(DataAge age, String policy, List<AlertRow> alerts, List<ServiceRow> services,
-        List<QueueRow> queues, List<ActionRow> inProgress, List<OrderRow> orders, List<ClusterRow> clusters,
-        @Nullable ActionRow lastAction) {
+public record FleetStatus(DataAge age, String policy, @JsonIgnore List<String> stalls, List<AlertRow> alerts,
+        List<ServiceRow> services, List<QueueRow> queues, List<ActionRow> inProgress, List<OrderRow> orders,
+        List<ClusterRow> clusters, @Nullable ActionRow lastAction) {
 
     /** @throws io.evenkeel.admin.log.ReadFailedException if any part cannot be read */
     public static FleetStatus read(FleetView fleet) {
@@ -39,9 +42,10 @@ public record FleetStatus(DataAge age, String policy, List<AlertRow> alerts, Lis
         var acknowledgements = fleet.acknowledgements();
         var alerts = fleet.rankedAlerts().stream().map(firing -> AlertRow.of(firing, acknowledgements)).toList();
         var clusters = ClusterRow.list(fleet);
-        return new FleetStatus(age, policy.revision(), alerts, services, QueueRow.list(decision),
-                ActionRow.inProgress(decision.state()), fleet.orders().all().stream().map(OrderRow::of).toList(),
-                clusters, fleet.lastAction().map(ActionRow::ended).orElse(null));
+        return new FleetStatus(age, policy.revision(), fleet.stalls().stream().map(ProblemReported::title).toList(),
+                alerts, services, QueueRow.list(decision), ActionRow.inProgress(decision.state()),
+                fleet.orders().all().stream().map(OrderRow::of).toList(), clusters,
+                fleet.lastAction().map(ActionRow::ended).orElse(null));
     }
 
     @JsonProperty
@@ -63,7 +67,7 @@ public record FleetStatus(DataAge age, String policy, List<AlertRow> alerts, Lis
         var itsServices = filter(services, service -> service.uses(cluster));
         var names = new HashSet<>(List.of(cluster, Subject.everything().toString()));
         itsServices.forEach(service -> names.add(service.name()));
-        return Optional.of(new FleetStatus(age, policy,
+        return Optional.of(new FleetStatus(age, policy, stalls,
                 filter(alerts, alert -> alert.cluster() == null || Objects.equals(alert.cluster(), cluster)),
                 itsServices, filter(queues, queue -> queue.cluster().equals(cluster)),
                 filter(inProgress, action -> action.subjects().contains(cluster)),

@@ -19,6 +19,9 @@ public record Headline(Verdict verdict, String text) {
         if (status.age().isOld()) {
             return unknown(outage(status.age()));
         }
+        if (!status.stalls().isEmpty()) {
+            return unknown(status.stalls().getFirst());
+        }
         var problems = problems(status);
         if (!problems.isEmpty()) {
             return new Headline(Verdict.NEEDS_ATTENTION, String.join(" ", problems));

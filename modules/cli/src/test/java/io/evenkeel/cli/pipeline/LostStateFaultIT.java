@@ -224,7 +224,7 @@ final class LostStateFaultIT {
             stuck.initTransactions();
             stuck.beginTransaction();
             stuck.send(new ProducerRecord<>(topics.probeResults().name(), "primary", "text")).get();
-            until(fleet -> fleet.alerts().toString().contains("keeps a transaction open"));
+            until(fleet -> fleet.obstacles().toString().contains("keeps a transaction open"));
             stuck.abortTransaction();
         }
         until(fleet -> fleet.alerts().toString().contains("wrong cleanup.policy"));

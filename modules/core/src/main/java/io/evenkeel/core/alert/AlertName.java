@@ -76,6 +76,8 @@ public enum AlertName {
     BRAKE_TRIPPED("BrakeTripped"),
     /** HEALTH does not check some of the clusters. */
     HEALTH_STALLED("HealthStalled"),
+    /** A part of {@code run} makes no progress, although Kafka answers. */
+    PIPELINE_STALLED("PipelineStalled"),
     /** Evenkeel can judge no cluster. */
     BLIND("Blind"),
     /** No process carries out what Evenkeel decides. */
@@ -97,7 +99,8 @@ public enum AlertName {
     /** A drill was killed, or could not undo its fault. */
     DRILL_INTERRUPTED("DrillInterrupted");
 
-    private static final Set<AlertName> BLINDNESS = EnumSet.of(HEALTH_STALLED, BLIND, ACTIONS_STALLED, PAGERS_FAILED);
+    private static final Set<AlertName> BLINDNESS =
+            EnumSet.of(HEALTH_STALLED, PIPELINE_STALLED, BLIND, ACTIONS_STALLED, PAGERS_FAILED);
 
     private final String label;
 

@@ -5,9 +5,18 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.util.List;
+import java.util.Locale;
 
 /** The problems that a {@code run} process reports about itself. */
 public final class RunProblems {
+
+    public static final String ALERT = "alert";
+    public static final String TICKS = "ticks";
+    public static final String TRANSACTIONS = "transactions";
+
+    /** Of a stall that {@code run} pages itself. ALERT must not page for it again when it is back. */
+    private static final Severity PAGED_DIRECTLY = Severity.WARN;
+    private static final String FIND_HANGING = "kafka-transactions.sh find-hanging";
 
     private RunProblems() {}
 
@@ -51,16 +60,50 @@ public final class RunProblems {
                 List.of("Correct it with kafka-configs.sh: " + String.join(", ", topics)), new Remedy.ListTopics());
     }
 
-    /** @param partitions that a transaction has blocked for a while; empty if there are none */
+    /** @param state of Kafka Streams, or why its last thread failed */
+    public static ProblemReported stalled(String part, String host, List<String> partitions, String state) {
+        return stall(part, part.equals(ALERT) ? PAGED_DIRECTLY : Severity.PAGE,
+                upper(part) + " on " + host + " makes no progress, although Kafka answers",
+                "Evenkeel restarts it. If that does not help, look for a hanging transaction: " + FIND_HANGING,
+                "Kafka Streams: " + state, "Not processed: " + String.join(", ", partitions));
+    }
+
+    public static ProblemReported noTicks(String host, List<String> partitions) {
+        return stall(TICKS, PAGED_DIRECTLY, "Evenkeel on " + host + " cannot write ticks, so its time stands still",
+                "Its log says why Kafka does not accept them", "No ticks on: " + String.join(", ", partitions));
+    }
+
+    /** @param partitions that a transaction has blocked for a while */
     public static ProblemReported openTransactions(List<String> partitions) {
-        if (partitions.isEmpty()) {
-            return ProblemReported.resolved(AlertName.HEALTH_STALLED, "transactions", "The transaction has ended");
-        }
-        return ProblemReported.firing(AlertName.HEALTH_STALLED, "transactions", Severity.PAGE,
-                "Evenkeel cannot read its input: a publisher keeps a transaction open",
-                List.of("Stop that publisher. kafka-transactions.sh describe-producers finds it",
-                        "Blocked: " + String.join(", ", partitions)),
+        return stall(TRANSACTIONS, PAGED_DIRECTLY,
+                "Evenkeel cannot read its topics: a publisher or a broker keeps a transaction open",
+                "A restart of Evenkeel does not help. Stop the publisher that kafka-transactions.sh describe-producers names",
+                "If there is none: " + FIND_HANGING + ", then kafka-transactions.sh abort",
+                "Blocked: " + String.join(", ", partitions));
+    }
+
+    /** The process ends, because a restart of the part cannot help. */
+    public static ProblemReported ended(String part, String host, String reason) {
+        return stall(part, PAGED_DIRECTLY, upper(part) + " has failed, so 'evenkeel run' on " + host + " ends",
+                "Check that it starts again", "Reason: " + reason);
+    }
+
+    public static ProblemReported moving(String part) {
+        return ProblemReported.resolved(AlertName.PIPELINE_STALLED, part, "The stall has ended: " + part);
+    }
+
+    /** Whether the stall may keep ALERT or CHANNELS from sending its page. */
+    public static boolean isPagedDirectly(ProblemReported stall) {
+        return stall.severity() == PAGED_DIRECTLY;
+    }
+
+    private static ProblemReported stall(String part, Severity severity, String title, String... lines) {
+        return ProblemReported.firing(AlertName.PIPELINE_STALLED, part, severity, title, List.of(lines),
                 new Remedy.Diagnose());
+    }
+
+    private static String upper(String part) {
+        return part.toUpperCase(Locale.ROOT);
     }
 
     /** @param evidence why Evenkeel thinks so */

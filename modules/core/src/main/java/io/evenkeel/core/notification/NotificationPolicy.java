@@ -4,6 +4,7 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.AlertPolicy;
 import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.notification.Notification.Kind;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -80,6 +82,29 @@ public record NotificationPolicy(List<Route> routes, Route defaultRoute, Optiona
                 .flatMap(route -> route.channels().stream())
                 .distinct()
                 .toList();
+    }
+
+    /**
+     * A page, or its end, that a process sends without ALERT. No state counts its sequence, so that is the minute. Two
+     * processes then send the same notification, and a later stall is a new one.
+     *
+     * @param incident the same in every process, so that any of them can resolve it
+     */
+    public Notification directPage(String incident, ProblemReported problem, String channel, Instant now) {
+        int firing = problem.status() == Alert.Status.FIRING ? 1 : 0;
+        int sequence = Math.toIntExact(now.getEpochSecond() / 60 * 2 + 1 - firing);
+        var labels = new TreeMap<>(Map.of(Labels.NAME, problem.name().label()));
+        var alert = new Alert(incident, sequence, problem.status(), Alert.Severity.PAGE, "*/" + problem.key(), labels,
+                Alert.fittingTitle(problem.title()), problem.lines(), problem.command(), now, now);
+        var values = new TreeMap<>(Map.of(LinkTemplate.INCIDENT, incident));
+        Labels.ALL.forEach(label -> values.put(label, alert.label(label)));
+        return new Notification(incident, sequence, alert.fires() ? Kind.FIRING : Kind.RESOLVED, Alert.Severity.PAGE,
+                List.of(channel), labels, alert.title(), List.of(alert), firing, 1 - firing, null, links(values), now,
+                now);
+    }
+
+    List<Link> links(SortedMap<String, String> values) {
+        return links.stream().map(template -> template.of(values)).flatMap(Optional::stream).toList();
     }
 
     /** What the alert rules need. */

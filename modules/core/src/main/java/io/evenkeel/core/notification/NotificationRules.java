@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -329,6 +328,6 @@ public final class NotificationRules {
                 .ifPresent(alert -> Labels.ALL.forEach(label -> values.put(label, alert.label(label))));
         values.putAll(alerts.group().labels());
         values.put(LinkTemplate.INCIDENT, alerts.group().name());
-        return policy.links().stream().map(template -> template.of(values)).flatMap(Optional::stream).toList();
+        return policy.links(values);
     }
 }

@@ -246,6 +246,8 @@ public final class SampleAlerts {
             case WRITES_BLOCKED -> sample.blocked();
             case CLEANUP_OVERDUE -> sample.progress(INCIDENT, "search", Action.FAIL_OVER, OperationStep.UNBLOCKING,
                     OperationProgress.Status.OVERDUE, "Elasticsearch refuses: primary answers 401");
+            case PIPELINE_STALLED -> sample.report(RunProblems.stalled("decision", "host-1",
+                    List.of("evenkeel.decision-inputs.v1-0"), "is REBALANCING"));
             case HEALTH_STALLED -> sample.stalled();
             case WRITES_DELAYED ->
                 sample.report(PRODUCTS.report(name, "the cluster does not answer: Connection refused"));

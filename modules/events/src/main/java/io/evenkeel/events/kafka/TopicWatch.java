@@ -62,13 +62,24 @@ public final class TopicWatch implements AutoCloseable {
                 .toList();
     }
 
-    /** Where the oldest open transaction of each partition begins. Readers cannot pass it. */
-    public Map<TopicPartition, Long> openTransactions(Collection<TopicSpec<?>> topics) throws InterruptedException {
-        // In this order, so that a record that is written in between does not look like a transaction.
-        var ends = offsets(topics, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
-        var stable = offsets(topics, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
-        stable.entrySet().removeIf(partition -> partition.getValue() >= ends.getOrDefault(partition.getKey(), 0L));
-        return stable;
+    public Map<TopicPartition, Long> ends(Collection<TopicSpec<?>> topics) throws InterruptedException {
+        return offsets(topics, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    /** Where the oldest open transaction of each partition begins, otherwise its end. Readers cannot pass it. */
+    public Map<TopicPartition, Long> stableEnds(Collection<TopicSpec<?>> topics) throws InterruptedException {
+        return offsets(topics, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
+    }
+
+    public Map<TopicPartition, Long> committed(String group) throws InterruptedException {
+        var offsets = new HashMap<TopicPartition, Long>();
+        KafkaFailures.await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
+                .forEach((partition, committed) -> {
+                    if (committed != null) {
+                        offsets.put(partition, committed.offset());
+                    }
+                });
+        return offsets;
     }
 
     /**

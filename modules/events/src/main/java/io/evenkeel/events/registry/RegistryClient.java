@@ -82,6 +82,15 @@ public final class RegistryClient implements AutoCloseable {
         }
     }
 
+    /** Returns if a registry answers at all. */
+    public void ping() {
+        try {
+            http.get("schemas/types");
+        } catch (RegistryAnswerException _) {
+            // Not every registry has this resource.
+        }
+    }
+
     public Schema schemaById(int id) {
         Schema known = byId.get(id);
         if (known != null) {

@@ -62,7 +62,8 @@ public final class Rights {
         var events = Stream.of(topics.alerts(), topics.standingOrders(), topics.notifications(), topics.decisions(),
                 topics.healthProgress(), topics.targets(), topics.nodeStates(), topics.clusterStates(),
                 topics.nodeTransitions(), topics.clusterTransitions(), topics.failoverTransitions(),
-                topics.actionOutcomes(), topics.policies(), topics.decisionInputs(), topics.drills());
+                topics.actionOutcomes(), topics.policies(), topics.decisionInputs(), topics.drills(),
+                topics.problems());
         var changelogs = Stream.of("decision-decision-state-changelog", "alert-notification-state-changelog");
         return Stream.concat(events.map(TopicSpec::name), changelogs.map(topics.prefix()::concat)).toList();
     }

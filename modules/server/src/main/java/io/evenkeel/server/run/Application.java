@@ -10,6 +10,14 @@ import org.apache.kafka.streams.TopologyDescription;
 /** One of the Kafka Streams applications of {@code run}. */
 record Application(String name, Topology topology, TopicSpec<?> changelog) {
 
+    /** The inputs that get a record every second. On the others, an old offset does not show a stall. */
+    List<TopicSpec<?>> steadyInputs(Topics topics) {
+        var steady = Stream.concat(topics.ticks().stream(), Stream.of(topics.healthProgress()))
+                .map(TopicSpec::name)
+                .toList();
+        return inputs(topics).stream().filter(topic -> steady.contains(topic.name())).toList();
+    }
+
     List<TopicSpec<?>> inputs(Topics topics) {
         var names = topology.describe()
                 .subtopologies()

@@ -28,6 +28,7 @@ import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.RestartingWorker;
 import io.evenkeel.events.kafka.TopicBootstrap;
+import io.evenkeel.events.kafka.TopicWatch;
 import io.evenkeel.events.rights.Rights;
 import io.evenkeel.events.rights.Role;
 import io.evenkeel.events.serde.EventSerdes;
@@ -60,8 +61,6 @@ import io.evenkeel.topology.run.TickWriter;
 import io.evenkeel.writer.lag.QueueWatch;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -74,7 +73,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.streams.Topology;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -159,13 +157,12 @@ public final class Pipeline implements AutoCloseable {
         var policies =
                 started(PolicyTable.start(kafka, "evenkeel-policies-" + instance, topics, serdes, config.policies()));
         var own = policies(publisher, policies);
-        var watchdog = started(new Watchdog(config, publisher, host()));
+        var watchdog = started(new Watchdog(config, publisher, Host.name()));
         this.watchdog = watchdog;
         var applications = applications(policies, own);
         watchdog.restore(policies.initial(), applications);
-        var ticks = started(new TickWriter(publisher, topics.ticks(), "run-" + instance, policies::newest));
-        ticks.start();
-        applications.forEach(application -> stream(application.name(), application.topology()));
+        runWatched(applications, publisher,
+                new TickWriter(publisher, topics.ticks(), "run-" + instance, policies::newest));
         return new Rules(access, publisher, policies, own, watchdog);
     }
 
@@ -174,7 +171,7 @@ public final class Pipeline implements AutoCloseable {
         rules.own().watch();
         rules.watchdog().start();
         rules.access().report(grants -> {
-            var _ = rules.publisher().send(topics.problems(), RunProblems.rights(host(), grants));
+            var _ = rules.publisher().send(topics.problems(), RunProblems.rights(Host.name(), grants));
         });
         readiness.started();
         LOG.atInfo()
@@ -191,7 +188,7 @@ public final class Pipeline implements AutoCloseable {
                         Changelogs.health(topics)),
                 new Application(DecisionTopology.NAME, new DecisionTopology(topics, serdes, own.source()).get(),
                         Changelogs.decision(topics)),
-                new Application("alert", new AlertTopology(topics, serdes, config.alerts().policy()).get(),
+                new Application(RunProblems.ALERT, new AlertTopology(topics, serdes, config.alerts().policy()).get(),
                         Changelogs.alert(topics)));
     }
 
@@ -216,7 +213,7 @@ public final class Pipeline implements AutoCloseable {
 
     private FilePolicy policies(EventPublisher publisher, PolicyTable table) throws InterruptedException {
         awaitRead(topics.policies(), () -> table.awaitCaughtUp(KAFKA_WITHIN));
-        var own = started(new FilePolicy(config.policies(), file, host(), table, publisher, topics));
+        var own = started(new FilePolicy(config.policies(), file, Host.name(), table, publisher, topics));
         publish(() -> {
             // Before the policy, so that no process ever sees it armed without this order.
             if (table.newest().isEmpty() && config.policies().decision().armed()) {
@@ -228,14 +225,6 @@ public final class Pipeline implements AutoCloseable {
         });
         awaitRead(topics.policies(), () -> table.awaitCaughtUp(KAFKA_WITHIN));
         return own;
-    }
-
-    private static String host() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException _) {
-            return "unknown-host";
-        }
     }
 
     /** Tries again until Kafka takes it. */
@@ -277,13 +266,35 @@ public final class Pipeline implements AutoCloseable {
                 groups.stream().map(name -> topics.prefix() + name).toList(), readiness)).start();
     }
 
-    private void stream(String name, Topology topology) {
-        var settings = new StreamsSettings(config.kafka().topicPrefix() + name,
+    /** Starts the ticks and the applications. The watch starts last, so that it stops first. */
+    private void runWatched(List<Application> applications, EventPublisher publisher, TickWriter ticks) {
+        var watch = started(new TopicWatch(kafka, "evenkeel-stalls"));
+        var stalls = new StallWatch(started(AdminSessions.open(config)).fleet()::stalls,
+                problem -> publisher.send(topics.problems(), problem), DirectPager.of(config.alerts(), topics.prefix()),
+                readiness, this::exit);
+        started(ticks).start();
+        stalls.add(new RunningTicks(ticks, List.copyOf(topics.ticks()), watch), StallWatch.PART_LIMIT);
+        stalls.add(OpenTransactions.on(topics, watch), StallWatch.TRANSACTION_LIMIT);
+        for (var application : applications) {
+            var running = started(new RunningApplication(application.name(), application.steadyInputs(topics),
+                    () -> runner(application, stalls), watch, serdes.registry()));
+            readiness.check(application.name(), running::problem);
+            stalls.add(running, StallWatch.PART_LIMIT);
+        }
+        started(stalls).start();
+    }
+
+    private StreamsRunner runner(Application application, StallWatch stalls) {
+        var settings = new StreamsSettings(topics.prefix() + application.name(),
                 config.kafka().stateFolder().resolve(instance).toString(), config.kafka().replicationFactor(),
                 config.kafka().clientSettings(), topics.deadLetters(), meters);
-        var runner = started(new StreamsRunner(topology, settings, this::fail));
-        readiness.check(name, runner::problem);
-        (config.metrics().enabled() ? runner.measuredBy(registry) : runner).start();
+        var runner = new StreamsRunner(application.topology(), settings, error -> {
+            var watching = watchdog;
+            if (watching == null || !watching.findsOutdated()) {
+                stalls.end(application.name(), error.toString());
+            }
+        });
+        return config.metrics().enabled() ? runner.measuredBy(registry) : runner;
     }
 
     /** Called before anything else, so that a missing Region is reported at once. */
@@ -360,12 +371,8 @@ public final class Pipeline implements AutoCloseable {
         return serdes.registry().wasRebuilt() || (watching != null && watching.isOutdated());
     }
 
-    private void fail(Throwable error) {
-        var watching = watchdog;
-        if (watching != null && watching.findsOutdated()) {
-            return;
-        }
-        LOG.atError().addKeyValue("error", error.toString()).log("pipeline failed");
+    private void exit() {
+        LOG.error("pipeline failed");
         exitCode.set(1);
         signal.raise();
     }

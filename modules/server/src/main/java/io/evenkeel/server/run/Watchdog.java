@@ -13,14 +13,12 @@ import io.evenkeel.server.process.AdminSessions;
 import io.evenkeel.topology.run.Changelogs;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,8 +37,6 @@ final class Watchdog implements AutoCloseable {
     private static final Duration FIRST_COMPARISON = Duration.ofSeconds(20);
     /** A comparison reads all state. A loss usually restarts the pipeline, which compares at once. */
     private static final Duration RARELY = Duration.ofMinutes(10);
-    /** Checks in a row, so 20 s. Kafka ends the transaction of a killed {@code run} within 14 s. */
-    private static final int STUCK_AFTER = 4;
 
     private final EvenkeelConfig config;
     private final Topics topics;
@@ -51,10 +47,9 @@ final class Watchdog implements AutoCloseable {
     private final ScheduledExecutorService clock =
             Executors.newScheduledThreadPool(3, Thread.ofPlatform().daemon().name("watchdog-", 0).factory());
     private final Map<String, ProblemReported> reported = new ConcurrentHashMap<>();
-    private Map<Map.Entry<TopicPartition, Long>, Integer> open = Map.of();
     private volatile boolean outdated;
 
-    private interface Check {
+    interface Check {
         void run() throws InterruptedException;
     }
 
@@ -98,7 +93,6 @@ final class Watchdog implements AutoCloseable {
     void start() {
         every(Duration.ZERO, SECOND, () -> reportBrakeFile(BrakeFile.in(config.actions().home()).isPresent()));
         every(OFTEN, OFTEN, this::checkTopics);
-        every(OFTEN, OFTEN, this::checkTransactions);
         every(Duration.ZERO, MINUTE,
                 () -> report(RunProblems.wrongTopics(watch.losingRecords(Changelogs.withTopics(topics)))));
         compareAfter(FIRST_COMPARISON, MINUTE);
@@ -121,22 +115,6 @@ final class Watchdog implements AutoCloseable {
             LOG.atWarn().addKeyValue("topics", replaced).log("topics were deleted or recreated");
             outdated = true;
         }
-    }
-
-    /** Of the topics that other processes write. */
-    private void checkTransactions() throws InterruptedException {
-        var next = new HashMap<Map.Entry<TopicPartition, Long>, Integer>();
-        watch.openTransactions(List.of(topics.probeResults(), topics.targets(), topics.clusterFacts(),
-                topics.dataComparisons(), topics.oneTimeOrders()))
-                .forEach((partition, offset) -> next.put(Map.entry(partition, offset),
-                        open.getOrDefault(Map.entry(partition, offset), 0) + 1));
-        open = next;
-        report(RunProblems.openTransactions(next.entrySet()
-                .stream()
-                .filter(seen -> seen.getValue() > STUCK_AFTER)
-                .map(seen -> seen.getKey().getKey().toString())
-                .sorted()
-                .toList()));
     }
 
     private void compareAfter(Duration delay, Duration next) {
@@ -177,7 +155,7 @@ final class Watchdog implements AutoCloseable {
     }
 
     /** An outage of Kafka and a missing right are reported elsewhere. */
-    private static boolean attempt(Check check) {
+    static boolean attempt(Check check) {
         try {
             check.run();
             return true;

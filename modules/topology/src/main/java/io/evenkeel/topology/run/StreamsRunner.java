@@ -4,14 +4,20 @@ import io.evenkeel.events.kafka.KafkaFailures;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.kafka.KafkaStreamsMetrics;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.streams.CloseOptions;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.KafkaStreams.State;
+import org.apache.kafka.streams.ThreadMetadata;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +33,12 @@ public final class StreamsRunner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsRunner.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration CLOSE_WITHIN = Duration.ofSeconds(10);
+    private static final Duration INTERRUPTED_WITHIN = Duration.ofSeconds(20);
 
     private final String name;
     private final KafkaStreams streams;
-    private @Nullable KafkaStreamsMetrics bound;
+    private final Restoration restoration = new Restoration();
+    private volatile @Nullable KafkaStreamsMetrics bound;
     private final AtomicBoolean failed = new AtomicBoolean();
     private final CountDownLatch closing = new CountDownLatch(1);
     /** Why the last thread failed; null since the application runs again. */
@@ -43,6 +51,7 @@ public final class StreamsRunner implements AutoCloseable {
         name = settings.applicationId();
         streams = new KafkaStreams(topology, settings.properties(), new StreamsClients(this::awaitPause));
         streams.setUncaughtExceptionHandler(error -> respond(error, onFailure));
+        streams.setGlobalStateRestoreListener(restoration);
         streams.setStateListener((now, _) -> {
             if (now == State.RUNNING) {
                 outage = null;
@@ -80,6 +89,27 @@ public final class StreamsRunner implements AutoCloseable {
         return isRunning() ? Optional.empty() : Optional.of("is " + state());
     }
 
+    public String group() {
+        return name;
+    }
+
+    /** The input partitions of this process. While it does not run, any of them may be its own. */
+    public Predicate<TopicPartition> ownership() {
+        if (problem().isPresent()) {
+            return _ -> true;
+        }
+        return streams.metadataForLocalThreads()
+                .stream()
+                .flatMap(thread -> thread.activeTasks().stream())
+                .flatMap(task -> task.topicPartitions().stream())
+                .collect(Collectors.toSet())::contains;
+    }
+
+    /** The offsets in the changelog partitions that are being restored. */
+    public Map<String, Long> restoring() {
+        return restoration.offsets();
+    }
+
     private StreamThreadExceptionResponse respond(Throwable error, Consumer<Throwable> onFailure) {
         if (ThreadFailures.mayReplace(error)) {
             outage = KafkaFailures.text(error);
@@ -90,7 +120,7 @@ public final class StreamsRunner implements AutoCloseable {
             var _ = awaitPause();
             return StreamThreadExceptionResponse.REPLACE_THREAD;
         }
-        if (failed.compareAndSet(false, true)) {
+        if (closing.getCount() > 0 && failed.compareAndSet(false, true)) {
             LOG.atError().addKeyValue("application", name).setCause(error).log("streams application stops");
             onFailure.accept(error);
         }
@@ -111,15 +141,42 @@ public final class StreamsRunner implements AutoCloseable {
         }
     }
 
-    /** Leaves the consumer group, so that another process takes over at once and not after the session timeout. */
+    /**
+     * Closes a stalled application. A thread that does not end is logged with its stack, and interrupted.
+     *
+     * @return false if it still runs. It then keeps its partitions, until the process ends
+     */
+    public boolean abort() {
+        var names = streams.metadataForLocalThreads().stream().map(ThreadMetadata::threadName).toList();
+        if (stop(CLOSE_WITHIN)) {
+            return true;
+        }
+        Thread.getAllStackTraces().forEach((thread, stack) -> {
+            if (names.contains(thread.getName())) {
+                LOG.atError()
+                        .addKeyValue("thread", thread.getName())
+                        .addKeyValue("stack", List.of(stack))
+                        .log("stream thread hangs, and is interrupted");
+                thread.interrupt();
+            }
+        });
+        return stop(INTERRUPTED_WITHIN);
+    }
+
     @Override
     public void close() {
+        var _ = stop(CLOSE_WITHIN);
+    }
+
+    /** Leaves the consumer group, so that another process takes over at once and not after the session timeout. */
+    private boolean stop(Duration within) {
         closing.countDown();
         var metrics = bound;
+        bound = null;
         if (metrics != null) {
             metrics.close();
         }
-        streams.close(CloseOptions.timeout(CLOSE_WITHIN)
+        return streams.close(CloseOptions.timeout(within)
                 .withGroupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
     }
 }

@@ -5,12 +5,17 @@ import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.kafka.EventPublisher;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,8 +34,10 @@ public final class TickWriter implements AutoCloseable {
     private final String writer;
     private final Supplier<Optional<Tick.PolicyPointer>> policy;
     private final AtomicLong sequence = new AtomicLong();
+    private final Map<TopicPartition, Long> written = new ConcurrentHashMap<>();
     private final ScheduledExecutorService clock =
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("ticks").factory());
+    private @Nullable Future<?> schedule;
 
     /** @param policy the newest policy; each tick refers to it */
     public TickWriter(EventPublisher publisher, List<TopicSpec<Tick>> topics, String writer,
@@ -41,8 +48,17 @@ public final class TickWriter implements AutoCloseable {
         this.policy = policy;
     }
 
-    public void start() {
-        var _ = clock.scheduleAtFixedRate(this::tick, 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);
+    /** A second call interrupts a write that hangs, and starts again. */
+    public synchronized void start() {
+        if (schedule != null) {
+            schedule.cancel(true);
+        }
+        schedule = clock.scheduleAtFixedRate(this::tick, 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Of the last tick that Kafka has acknowledged; -1 before the first. */
+    public long newestOffset(TopicPartition partition) {
+        return written.getOrDefault(partition, -1L);
     }
 
     private void tick() {
@@ -57,7 +73,9 @@ public final class TickWriter implements AutoCloseable {
     /** An exception would end the schedule. The publisher logs errors that come later. */
     private void send(TopicSpec<Tick> topic, int partition, Tick tick) {
         try {
-            publisher.send(topic, writer, partition, tick);
+            publisher.send(topic, writer, partition, tick)
+                    .thenAccept(record -> written.put(new TopicPartition(record.topic(), record.partition()),
+                            record.offset()));
         } catch (RuntimeException failed) {
             LOG.atWarn()
                     .addKeyValue("topic", topic)

@@ -1,0 +1,82 @@
+package io.evenkeel.server.run;
+
+import io.evenkeel.channels.Channel;
+import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.notification.NotificationPolicy;
+import io.evenkeel.server.config.Alerts;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends pages to all channels from this process, without ALERT and without Kafka. */
+final class DirectPager {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DirectPager.class);
+
+    private record Addressed(String channel, String incident) {}
+
+    private final Map<String, Supplier<Channel>> channels;
+    private final NotificationPolicy policy;
+    private final String topicPrefix;
+    private final Map<Addressed, Notification> pending = new ConcurrentHashMap<>();
+
+    DirectPager(Map<String, Supplier<Channel>> channels, NotificationPolicy policy, String topicPrefix) {
+        this.channels = Map.copyOf(channels);
+        this.policy = policy;
+        this.topicPrefix = topicPrefix;
+    }
+
+    static DirectPager of(Alerts alerts, String topicPrefix) {
+        var channels = new TreeMap<String, Supplier<Channel>>();
+        alerts.channels().forEach((name, channel) -> {
+            if (!channel.config().takesHeartbeatsOnly()) {
+                channels.put(name, () -> ChannelAdapters.open(channel.config()));
+            }
+        });
+        return new DirectPager(channels, alerts.policy(), topicPrefix);
+    }
+
+    /** Queues the page or its end. It replaces what is still pending about the same problem. */
+    void add(ProblemReported problem, Instant now) {
+        channels.keySet().forEach(channel -> {
+            var notification = policy.directPage(topicPrefix + problem.key(), problem, channel, now);
+            pending.put(new Addressed(channel, notification.incident()), notification);
+        });
+    }
+
+    /** Tries all that is pending once, side by side, so that a channel that hangs delays no other. */
+    void flush() {
+        try (var calls = Executors.newVirtualThreadPerTaskExecutor()) {
+            pending.forEach((to, notification) -> calls.execute(() -> {
+                if (send(to.channel(), notification)) {
+                    pending.remove(to, notification);
+                }
+            }));
+        }
+    }
+
+    /** @return false if it must be sent again */
+    private boolean send(String name, Notification notification) {
+        Channel.Receipt receipt;
+        try (var channel = Objects.requireNonNull(channels.get(name)).get()) {
+            receipt = channel.send(notification);
+        } catch (RuntimeException failed) {
+            // The message may contain a secret.
+            receipt = new Channel.Receipt.RetryLater("threw " + failed.getClass().getSimpleName(), Optional.empty());
+        }
+        LOG.atWarn()
+                .addKeyValue("channel", name)
+                .addKeyValue("notification", notification.id())
+                .addKeyValue("receipt", receipt)
+                .log("notification sent directly");
+        return !(receipt instanceof Channel.Receipt.RetryLater);
+    }
+}

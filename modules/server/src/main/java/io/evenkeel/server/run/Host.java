@@ -1,0 +1,18 @@
+package io.evenkeel.server.run;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+
+/** This machine, as alerts name it. */
+final class Host {
+
+    private Host() {}
+
+    static String name() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException _) {
+            return "unknown-host";
+        }
+    }
+}

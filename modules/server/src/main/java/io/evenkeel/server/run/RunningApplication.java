@@ -1,0 +1,86 @@
+package io.evenkeel.server.run;
+
+import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.kafka.TopicWatch;
+import io.evenkeel.events.registry.RegistryClient;
+import io.evenkeel.topology.run.StreamsRunner;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** HEALTH, DECISION or ALERT in this process. Its progress is what its consumer group has committed. */
+final class RunningApplication implements WatchedPart, AutoCloseable {
+
+    private final String name;
+    private final List<TopicSpec<?>> inputs;
+    private final Supplier<StreamsRunner> runners;
+    private final TopicWatch watch;
+    private final RegistryClient registry;
+    private volatile StreamsRunner runner;
+    private boolean closed;
+
+    /** @param inputs that get a record every second */
+    RunningApplication(String name, List<TopicSpec<?>> inputs, Supplier<StreamsRunner> runners, TopicWatch watch,
+            RegistryClient registry) {
+        this.name = name;
+        this.inputs = List.copyOf(inputs);
+        this.runners = runners;
+        this.watch = watch;
+        this.registry = registry;
+        runner = runners.get();
+        runner.start();
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    Optional<String> problem() {
+        return runner.problem();
+    }
+
+    @Override
+    public StallDetector.Sample sample() throws InterruptedException {
+        registry.ping();
+        var ends = watch.stableEnds(inputs);
+        var committed = watch.committed(runner.group());
+        var owns = runner.ownership();
+        var positions = new HashMap<String, StallDetector.Position>();
+        ends.forEach((partition, end) -> {
+            long offset = committed.getOrDefault(partition, 0L);
+            // The marker of the last transaction may stay unread.
+            positions.put(partition.toString(),
+                    new StallDetector.Position(offset, end > offset + 1, owns.test(partition)));
+        });
+        return new StallDetector.Sample(positions, runner.restoring());
+    }
+
+    @Override
+    public ProblemReported stalled(List<String> partitions) {
+        return RunProblems.stalled(name, Host.name(), partitions, problem().orElse("is RUNNING"));
+    }
+
+    @Override
+    public boolean restart() {
+        if (!runner.abort()) {
+            return false;
+        }
+        synchronized (this) {
+            if (!closed) {
+                runner = runners.get();
+                runner.start();
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        runner.close();
+    }
+}

@@ -1,0 +1,40 @@
+package io.evenkeel.server.run;
+
+import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.kafka.TopicWatch;
+import io.evenkeel.topology.run.TickWriter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The ticks of this process. Without ticks no part has input, so none of them would count as stalled. */
+record RunningTicks(TickWriter writer, List<TopicSpec<?>> topics, TopicWatch watch) implements WatchedPart {
+
+    @Override
+    public String name() {
+        return RunProblems.TICKS;
+    }
+
+    @Override
+    public StallDetector.Sample sample() throws InterruptedException {
+        var positions = new HashMap<String, StallDetector.Position>();
+        watch.stableEnds(topics)
+                .keySet()
+                .forEach(partition -> positions.put(partition.toString(),
+                        new StallDetector.Position(writer.newestOffset(partition), true, true)));
+        return new StallDetector.Sample(positions, Map.of());
+    }
+
+    @Override
+    public ProblemReported stalled(List<String> partitions) {
+        return RunProblems.noTicks(Host.name(), partitions);
+    }
+
+    @Override
+    public boolean restart() {
+        writer.start();
+        return true;
+    }
+}
