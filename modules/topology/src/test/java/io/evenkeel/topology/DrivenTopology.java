@@ -4,17 +4,20 @@ import io.evenkeel.events.Keys;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.topology.metrics.TopologyMeters;
+import io.evenkeel.topology.position.InputLogs;
 import io.evenkeel.topology.run.StreamsSettings;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.TopologyDescription;
 import org.apache.kafka.streams.TopologyTestDriver;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.test.TestRecord;
@@ -25,14 +28,43 @@ final class DrivenTopology implements AutoCloseable {
 
     private final TestRegistry registry;
     private final EventSerdes serdes;
+    private final Topology built;
     private final TopologyTestDriver driver;
 
     DrivenTopology(Path state, Function<EventSerdes, Topology> topology) throws Exception {
+        this(state, topology, InputLogs.WITHOUT_BROKER);
+    }
+
+    DrivenTopology(Path state, Function<EventSerdes, Topology> topology, InputLogs logs) throws Exception {
         registry = new TestRegistry();
         serdes = registry.serdes();
         var settings = new StreamsSettings("test", state.toString(), 1, Map.of("bootstrap.servers", "unused:1"),
                 Samples.TOPICS.deadLetters(), TopologyMeters.unread());
-        driver = new TopologyTestDriver(topology.apply(serdes), settings.properties());
+        var properties = settings.properties();
+        properties.put(InputLogs.SETTING, logs);
+        built = topology.apply(serdes);
+        driver = new TopologyTestDriver(built, properties);
+    }
+
+    List<TopicSpec<?>> inputs() {
+        var names = built.describe()
+                .subtopologies()
+                .stream()
+                .flatMap(part -> part.nodes().stream())
+                .flatMap(node -> node instanceof TopologyDescription.Source source
+                        ? source.topicSet().stream()
+                        : Stream.<String>empty())
+                .toList();
+        return Samples.TOPICS.all().stream().filter(topic -> names.contains(topic.name())).toList();
+    }
+
+    /** Copies all stores. The rules have loaded their state before, so they would repeat every output. */
+    void restoreFrom(DrivenTopology other) {
+        for (String name : driver.getAllStateStores().keySet()) {
+            try (var rows = other.store(name).all()) {
+                rows.forEachRemaining(row -> store(name).put(row.key, row.value));
+            }
+        }
     }
 
     /** The driver has no append time, so a copied record keeps this time. */

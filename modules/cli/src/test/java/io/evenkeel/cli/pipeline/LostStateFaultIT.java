@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.admin.FleetView;
+import io.evenkeel.admin.log.KafkaEventLog;
 import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
@@ -15,6 +19,8 @@ import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ProbeResult;
@@ -36,8 +42,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -46,6 +54,7 @@ import org.apache.avro.Schema;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
@@ -75,11 +84,14 @@ final class LostStateFaultIT {
     private ChildProcess run;
     private String config;
     private String healthCheck;
+    private Hook hook;
     private Proof primary = Proof.SERVED;
+    private Proof standby = Proof.SERVED;
 
     @BeforeEach
     void healthyClusters() throws Exception {
         bench = new PipelineBench(folder.resolve("bench"), topics, List.of());
+        hook = new Hook();
         try (var route53 = bench.route53()) {
             healthCheck = PipelineBench.healthCheck(route53, "search");
         }
@@ -95,7 +107,7 @@ final class LostStateFaultIT {
                         services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
                         decision: {armed: true, standbyProof: 0s, failOverAfter: 0s, facts: {use: off}}
                         """
-                        .formatted(healthCheck));
+                        .formatted(healthCheck) + hook.configuration(folder, "0s"));
         CLUSTERS.forEach(
                 id -> send(topics.targets(), new HealthInput.ClusterExpected(new ClusterId(id), List.of(VANTAGE))));
         CLUSTERS.forEach(id -> send(topics.targets(), new NodeTarget(node(id), "i-" + id, "http://127.0.0.1:1",
@@ -113,6 +125,7 @@ final class LostStateFaultIT {
                 .filter(line -> line.contains("io.evenkeel") || line.contains("lost"))
                 .forEach(System.out::println);
         bench.close();
+        hook.close();
     }
 
     @Test
@@ -160,6 +173,9 @@ final class LostStateFaultIT {
                 .anyMatch(StandingOrder.Hold.class::isInstance));
         lose(List.of(topics.standingOrders()));
         assertThat(call(0, "orders", "--config", config)).contains("has lost records", "upgrade");
+        until(fleet -> fleet.alerts()
+                .toString()
+                .contains("Kafka has lost records of " + topics.standingOrders().name()));
         call(0, "release", "*", "--by", "ann", "--reason", "done", "--config", config);
         PipelineBench.arm(config);
 
@@ -198,10 +214,90 @@ final class LostStateFaultIT {
         run = bench.evenkeel("again", List.of("run", "--config", config));
         until(fleet -> fleet.decision().asOf().isAfter(restart));
 
-        assertThat(Files.readAllLines(run.log())).filteredOn(line -> line.contains("consumer group was lost"))
-                .hasSize(3);
+        assertThat(run.log()).content().doesNotContain("log has lost records");
         until(fleet -> fleet.service(new ServiceId("search")).filter(LostStateFaultIT::isOnStandby).isPresent());
         assertThat(moves()).isOne();
+    }
+
+    @Test
+    @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+")
+    void nothingIsRepeatedAfterTheOffsetsOfEveryGroupWentBack() throws Exception {
+        failOver();
+        until(_ -> sentAboutFailure("primary", "FIRING") > 0);
+        primary = Proof.SERVED;
+        until(_ -> sentAboutFailure("primary", "RESOLVED") > 0);
+        run.stop(Duration.ofSeconds(30));
+        var before = historyOfPrimary();
+
+        assertThat(rewindEveryGroup()).contains("health", "decision", "alert", "actions", "channel-hook");
+        run = PipelineBench.awaitRunning(bench.evenkeel("again", List.of("run", "--config", config)));
+        // Each part handles the new failure only after all that it has read again.
+        standby = Proof.GONE;
+        until(_ -> sentAboutFailure("standby", "FIRING") > 0);
+        await().atMost(LIMIT).until(() -> Files.readString(run.log()).contains("request skipped"));
+
+        assertThat(historyOfPrimary()).isEqualTo(before);
+        assertThat(hook.taken()).extracting(sent -> sent.path("incident").asText() + "#" + sent.path("sequence"))
+                .doesNotHaveDuplicates();
+        assertThat(moves()).isOne();
+        assertThat(run.log()).content().doesNotContain("log has lost records");
+    }
+
+    /** How many notifications the receiver got with a ClusterFailed of this cluster and status. */
+    private long sentAboutFailure(String cluster, String status) {
+        return hook.taken()
+                .stream()
+                .flatMap(sent -> sent.path("alerts").valueStream())
+                .filter(alert -> alert.at("/labels/name").asText().equals("ClusterFailed")
+                        && alert.at("/labels/cluster").asText().equals(cluster)
+                        && alert.path("status").asText().equals(status))
+                .count();
+    }
+
+    /** What each part has published about the failure of the primary. */
+    private List<Object> historyOfPrimary() {
+        Predicate<Object> isAboutIt = event -> switch (event) {
+            case ClusterTransition transition -> transition.cluster().value().equals("primary");
+            case Alert alert -> alert.label("name").equals("ClusterFailed") && alert.label("cluster").equals("primary");
+            case Notification sent -> sent.alerts()
+                    .stream()
+                    .anyMatch(alert -> alert.status() == Alert.Status.FIRING
+                            && alert.label("name").equals("ClusterFailed") && alert.label("cluster").equals("primary"));
+            case ActionRequest _,
+                    ActionOutcome _ -> true;
+            default -> false;
+        };
+        var events = new ArrayList<Object>();
+        try (var log = new KafkaEventLog(bench.kafka(), "test", bench.serdes().deserializer(), LIMIT)) {
+            for (var topic : List.of(topics.clusterTransitions(), topics.decisionInputs(), topics.actionRequests(),
+                    topics.actionOutcomes(), topics.alerts(), topics.notifications())) {
+                log.readNew(topic, new HashMap<>(), Long.MAX_VALUE,
+                        record -> record.event().filter(isAboutIt).ifPresent(events::add));
+            }
+        }
+        return events;
+    }
+
+    /** Asks Kafka for the groups, so that a new one is covered too. Returns their names without the prefix. */
+    private List<String> rewindEveryGroup() throws Exception {
+        var rewound = new ArrayList<String>();
+        try (var admin = Admin.create(bench.kafka().admin("test"))) {
+            for (var group : admin.listGroups().all().get()) {
+                String id = group.groupId();
+                if (id.startsWith(topics.prefix())) {
+                    var offsets =
+                            new HashMap<>(admin.listConsumerGroupOffsets(id).partitionsToOffsetAndMetadata().get());
+                    offsets.replaceAll((_, _) -> new OffsetAndMetadata(0));
+                    if (!offsets.isEmpty()) {
+                        await().atMost(LIMIT)
+                                .ignoreExceptionsInstanceOf(ExecutionException.class)
+                                .until(() -> admin.alterConsumerGroupOffsets(id, offsets).all().get() == null);
+                        rewound.add(id.substring(topics.prefix().length()));
+                    }
+                }
+            }
+        }
+        return rewound;
     }
 
     @Test
@@ -295,7 +391,7 @@ final class LostStateFaultIT {
                     .ignoreExceptionsInstanceOf(ReadFailedException.class)
                     .until(() -> {
                         CLUSTERS.forEach(id -> agent.send(topics.probeResults(),
-                                result(id, id.equals("primary") ? primary : Proof.SERVED)));
+                                result(id, id.equals("primary") ? primary : standby)));
                         CLUSTERS.forEach(id -> agent.send(topics.probeResults(),
                                 new ProbeResult.NodeProbed(node(id), "i-" + id, source(), ProbeResult.Purpose.SCHEDULED,
                                         new ProbeResult.Outcome.Success(), TIMING)));

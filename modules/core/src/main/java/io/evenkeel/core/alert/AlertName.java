@@ -96,6 +96,8 @@ public enum AlertName {
     ORDERS_LOST("OrdersLost"),
     /** A topic has a clean-up policy that loses records. */
     TOPIC_WRONG("TopicWrong"),
+    /** A topic was recreated or truncated, so that a stored position is void. */
+    RECORDS_LOST("RecordsLost"),
     /** A drill was killed, or could not undo its fault. */
     DRILL_INTERRUPTED("DrillInterrupted");
 

@@ -26,6 +26,8 @@ final class ObserverAlerts {
     private static final Duration BLIND_AFTER = Duration.ofMinutes(2);
     /** A process usually takes a request within a second. */
     private static final Duration CLAIM_WITHIN = Duration.ofSeconds(15);
+    private static final Duration LOSS_FIRES_FOR = Duration.ofHours(1);
+
     private static final String REQUEST = "request/";
     private static final String CHANNEL = "channel/";
 
@@ -115,6 +117,7 @@ final class ObserverAlerts {
     void onTick() {
         checkHealth();
         checkVerdicts();
+        expireLosses();
         check("blind", AlertName.BLIND, isBlind(),
                 AlertTexts.blind(state.clusters().values(), state.vantages().values()));
         check("actions", AlertName.ACTIONS_STALLED,
@@ -129,6 +132,17 @@ final class ObserverAlerts {
         check("pagers", AlertName.PAGERS_FAILED,
                 !pagers.isEmpty() && pagers.stream().allMatch(channel -> state.begun().contains(CHANNEL + channel)),
                 AlertTexts.noPager(pagers));
+    }
+
+    private void expireLosses() {
+        state.open()
+                .values()
+                .stream()
+                .map(OpenAlert::alert)
+                .filter(alert -> alert.label(Labels.NAME).equals(AlertName.RECORDS_LOST.label())
+                        && !step.now().isBefore(alert.since().plus(LOSS_FIRES_FOR)))
+                .toList()
+                .forEach(alert -> step.resolve(alert.subject(), "The loss was an hour ago"));
     }
 
     /** A cluster without any state has no transitions, so no other alert would ever name it. */

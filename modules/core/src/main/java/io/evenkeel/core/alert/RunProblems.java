@@ -60,6 +60,15 @@ public final class RunProblems {
                 List.of("Correct it with kafka-configs.sh: " + String.join(", ", topics)), new Remedy.ListTopics());
     }
 
+    /** No process resolves it, because nothing brings the records back. ALERT does, after an hour. */
+    public static ProblemReported recordsLost(String topic) {
+        return ProblemReported.firing(AlertName.RECORDS_LOST, topic, Severity.WARN,
+                "Kafka has lost records of " + topic,
+                List.of("The topic was recreated, truncated or restored from a copy",
+                        "Evenkeel continues with the first new record. Check that your holds still exist"),
+                new Remedy.Diagnose());
+    }
+
     /** @param state of Kafka Streams, or why its last thread failed */
     public static ProblemReported stalled(String part, String host, List<String> partitions, String state) {
         return stall(part, part.equals(ALERT) ? PAGED_DIRECTLY : Severity.PAGE,

@@ -233,6 +233,7 @@ public final class SampleAlerts {
                                         DrillRun.Status.RUNNING, "stop-node", T0)))
                         .pass(Duration.ofMinutes(1));
             case ORDERS_LOST -> sample.report(RunProblems.ordersLost("the topics are new"));
+            case RECORDS_LOST -> sample.report(RunProblems.recordsLost("evenkeel.standing-orders.v1"));
             case TOPIC_WRONG -> sample.report(RunProblems.wrongTopics(List.of("evenkeel.standing-orders.v1")));
             case RIGHTS_MISSING -> sample.report(RunProblems.rights("host-1",
                     "kafka-acls.sh --add --allow-principal User:run --operation Write --transactional-id evenkeel."

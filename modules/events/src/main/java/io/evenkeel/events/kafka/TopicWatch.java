@@ -2,7 +2,6 @@ package io.evenkeel.events.kafka;
 
 import io.evenkeel.events.TopicSpec;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,14 +12,13 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Asks Kafka about what happens to topics and groups behind the back of their clients. Each method may throw a
+ * Asks Kafka about what happens to topics behind the back of their clients. Each method may throw a
  * {@link KafkaException}.
  */
 public final class TopicWatch implements AutoCloseable {
@@ -80,30 +78,6 @@ public final class TopicWatch implements AutoCloseable {
                     }
                 });
         return offsets;
-    }
-
-    /**
-     * If an application has state but its group has no offsets, makes the group continue at this time. From the
-     * beginning, it would repeat old decisions and alerts.
-     *
-     * @return whether the group was lost
-     */
-    public boolean resume(String group, TopicSpec<?> changelog, Collection<TopicSpec<?>> inputs, Instant from)
-            throws InterruptedException {
-        boolean hasState = offsets(List.of(changelog), OffsetSpec.latest(), IsolationLevel.READ_COMMITTED).values()
-                .stream()
-                .anyMatch(end -> end > 0);
-        if (!hasState || !KafkaFailures.await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
-                .isEmpty()) {
-            return false;
-        }
-        var ends = offsets(inputs, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
-        var next = new HashMap<TopicPartition, OffsetAndMetadata>();
-        offsets(inputs, OffsetSpec.forTimestamp(from.toEpochMilli()), IsolationLevel.READ_COMMITTED)
-                .forEach((partition, offset) -> next.put(partition,
-                        new OffsetAndMetadata(offset < 0 ? ends.getOrDefault(partition, 0L) : offset)));
-        KafkaFailures.await(admin.alterConsumerGroupOffsets(group, next).all());
-        return true;
     }
 
     private Map<TopicPartition, Long> offsets(Collection<TopicSpec<?>> topics, OffsetSpec which,

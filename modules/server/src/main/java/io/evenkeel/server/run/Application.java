@@ -8,7 +8,7 @@ import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.TopologyDescription;
 
 /** One of the Kafka Streams applications of {@code run}. */
-record Application(String name, Topology topology, TopicSpec<?> changelog) {
+record Application(String name, Topology topology) {
 
     /** The inputs that get a record every second. On the others, an old offset does not show a stall. */
     List<TopicSpec<?>> steadyInputs(Topics topics) {
@@ -18,7 +18,7 @@ record Application(String name, Topology topology, TopicSpec<?> changelog) {
         return inputs(topics).stream().filter(topic -> steady.contains(topic.name())).toList();
     }
 
-    List<TopicSpec<?>> inputs(Topics topics) {
+    private List<TopicSpec<?>> inputs(Topics topics) {
         var names = topology.describe()
                 .subtopologies()
                 .stream()

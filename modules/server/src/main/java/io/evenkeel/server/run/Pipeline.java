@@ -159,9 +159,8 @@ public final class Pipeline implements AutoCloseable {
         var own = policies(publisher, policies);
         var watchdog = started(new Watchdog(config, publisher, Host.name()));
         this.watchdog = watchdog;
-        var applications = applications(policies, own);
-        watchdog.restore(policies.initial(), applications);
-        runWatched(applications, publisher,
+        watchdog.restore(policies.initial());
+        runWatched(applications(policies, own), publisher,
                 new TickWriter(publisher, topics.ticks(), "run-" + instance, policies::newest));
         return new Rules(access, publisher, policies, own, watchdog);
     }
@@ -184,12 +183,9 @@ public final class Pipeline implements AutoCloseable {
 
     private List<Application> applications(PolicyTable policies, FilePolicy own) {
         return List.of(
-                new Application("health", new HealthTopology(topics, serdes, policies, meters).get(),
-                        Changelogs.health(topics)),
-                new Application(DecisionTopology.NAME, new DecisionTopology(topics, serdes, own.source()).get(),
-                        Changelogs.decision(topics)),
-                new Application(RunProblems.ALERT, new AlertTopology(topics, serdes, config.alerts().policy()).get(),
-                        Changelogs.alert(topics)));
+                new Application("health", new HealthTopology(topics, serdes, policies, meters).get()),
+                new Application(DecisionTopology.NAME, new DecisionTopology(topics, serdes, own.source()).get()),
+                new Application(RunProblems.ALERT, new AlertTopology(topics, serdes, config.alerts().policy()).get()));
     }
 
     /** Before anything else, so that a process that waits for Kafka can be monitored. */

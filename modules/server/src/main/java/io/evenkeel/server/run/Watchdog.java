@@ -12,14 +12,12 @@ import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AdminSessions;
 import io.evenkeel.topology.run.Changelogs;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,30 +61,14 @@ final class Watchdog implements AutoCloseable {
     }
 
     /** Call this before the rules run. */
-    void restore(PolicySet policies, List<Application> applications) {
+    void restore(PolicySet policies) {
         attempt(this::checkTopics);
         try (var session = AdminSessions.open(config);
                 var changelog = new EventPublisher(kafka, "evenkeel-recovery", (_, bytes) -> (byte[]) bytes)) {
             var recovery = session.recovery(publisher);
-            attempt(() -> resumeGroups(applications, session.fleet().age().asOf()));
             attempt(recovery::checkOrders);
             attempt(() -> recovery.restoreDecision(policies, changelog));
             attempt(recovery::repeatTargets);
-        }
-    }
-
-    /** @param stoppedAt when HEALTH last made progress; null if it never has */
-    private void resumeGroups(List<Application> applications, @Nullable Instant stoppedAt) throws InterruptedException {
-        if (stoppedAt == null) {
-            return;
-        }
-        for (var group : applications) {
-            if (watch.resume(topics.prefix() + group.name(), group.changelog(), group.inputs(topics), stoppedAt)) {
-                LOG.atWarn()
-                        .addKeyValue("group", group.name())
-                        .addKeyValue("from", stoppedAt)
-                        .log("consumer group was lost, it continues where the pipeline stopped");
-            }
         }
     }
 

@@ -33,7 +33,7 @@ import org.apache.kafka.streams.state.StoreBuilder;
 /** Runs {@link AlertRules}. The state is in memory; changes go to the store as well, to survive a restart. */
 final class AlertProcessor extends ContextualProcessor<String, Object, String, Object> {
 
-    private static final String STORE = "alert-state";
+    static final String STORE = "alert-state";
 
     private final Rules rules;
     private final PromptCommits commits;

@@ -7,9 +7,10 @@ import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.topology.Sinks;
 import io.evenkeel.topology.commit.PromptCommits;
 import io.evenkeel.topology.decode.DecodeProcessor;
+import io.evenkeel.topology.position.PositionedSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.streams.Topology;
 
 /**
@@ -34,15 +35,17 @@ public record AlertTopology(Topics topics, EventSerdes serdes, NotificationPolic
     @Override
     public Topology get() {
         var topology = new Topology();
-        topology.addSource(READ, new ByteArrayDeserializer(), new ByteArrayDeserializer(),
-                topics.decisionInputs().name(), topics.decisions().name(), topics.serviceStates().name(),
-                topics.alertDeliveries().name(), topics.problems().name(), topics.drills().name());
+        var source =
+                new PositionedSource(READ, List.of(topics.decisionInputs(), topics.decisions(), topics.serviceStates(),
+                        topics.alertDeliveries(), topics.problems(), topics.drills()), AlertProcessor.STORE);
+        source.addTo(topology, topics, serdes, DECODE);
         topology.addProcessor(DECODE, new DecodeProcessor.Wiring(topics, serdes, ALERT, Optional.empty()).supplier(),
-                READ);
+                source.output());
         var commits = new PromptCommits();
         var forAlerts = policy.forAlerts();
         topology.addProcessor(ALERT, new AlertProcessor.Supplier(
                 (state, input, now) -> AlertRules.apply(state, forAlerts, input, now), commits), DECODE);
+        source.connect(topology);
         Sinks.events(topology, ALERTS, topics.alerts(), serdes, ALERT);
         topology.addProcessor(NOTIFICATION, new NotificationProcessor.Supplier(policy, commits), ALERT);
         Sinks.events(topology, NOTIFICATIONS, topics.notifications(), serdes, NOTIFICATION);

@@ -1,10 +1,13 @@
 package io.evenkeel.topology.copy;
 
 import io.evenkeel.events.Topics;
+import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.topology.commit.PromptCommits;
+import io.evenkeel.topology.position.PositionedSource;
+import io.evenkeel.topology.state.StateStores;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.streams.Topology;
 
@@ -15,21 +18,26 @@ import org.apache.kafka.streams.Topology;
  */
 public final class CopyTopology {
 
+    private static final String STORE = "copy-positions";
     private static final String READ = "read-what-matters";
     private static final String COPY = "copy";
     private static final String INPUTS = "write-decision-inputs";
 
     private CopyTopology() {}
 
-    public static void addTo(Topology topology, Topics topics) {
+    public static void addTo(Topology topology, Topics topics, EventSerdes serdes) {
         // One source, so that one task copies transitions and progress of a HEALTH partition in the order of append
         // times.
-        topology.addSource(READ, new ByteArrayDeserializer(), new ByteArrayDeserializer(),
-                topics.nodeTransitions().name(), topics.clusterTransitions().name(), topics.vantageTransitions().name(),
-                topics.healthProgress().name(), topics.actionOutcomes().name(), topics.standingOrders().name(),
-                topics.oneTimeOrders().name(), topics.dataComparisons().name(), topics.clusterFacts().name());
+        var source = new PositionedSource(READ,
+                List.of(topics.nodeTransitions(), topics.clusterTransitions(), topics.vantageTransitions(),
+                        topics.healthProgress(), topics.actionOutcomes(), topics.standingOrders(),
+                        topics.oneTimeOrders(), topics.dataComparisons(), topics.clusterFacts()),
+                STORE);
+        source.addTo(topology, topics, serdes, COPY);
+        StateStores.inMemory(STORE).forEach(topology::addStateStore);
+        source.connect(topology);
         var commits = new PromptCommits();
-        topology.addProcessor(COPY, () -> new CopyProcessor(commits, topics.healthProgress()), READ);
+        topology.addProcessor(COPY, () -> new CopyProcessor(commits, topics.healthProgress()), source.output());
         topology.addSink(INPUTS, topics.decisionInputs().name(), new ByteArraySerializer(), new ByteArraySerializer(),
                 (String _, byte[] _, byte[] _, int _) -> Optional.of(Set.of(0)), COPY);
     }

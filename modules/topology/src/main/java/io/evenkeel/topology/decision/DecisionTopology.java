@@ -7,9 +7,10 @@ import io.evenkeel.topology.commit.PromptCommits;
 import io.evenkeel.topology.copy.CopyTopology;
 import io.evenkeel.topology.decode.DecodeProcessor;
 import io.evenkeel.topology.policy.PolicySource;
+import io.evenkeel.topology.position.PositionedSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.streams.Topology;
 
 /**
@@ -33,17 +34,18 @@ public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource p
     @Override
     public Topology get() {
         var topology = new Topology();
-        topology.addSource(READ_INPUTS, new ByteArrayDeserializer(), new ByteArrayDeserializer(),
-                topics.decisionInputs().name());
+        var source = new PositionedSource(READ_INPUTS, List.of(topics.decisionInputs()), STORE);
+        source.addTo(topology, topics, serdes, DECODE);
         topology.addProcessor(DECODE, new DecodeProcessor.Wiring(topics, serdes, DECIDE, Optional.empty()).supplier(),
-                READ_INPUTS);
+                source.output());
         topology.addProcessor(DECIDE, new DecisionProcessor.Supplier(policies, new PromptCommits()), DECODE);
+        source.connect(topology);
         Sinks.events(topology, DECISIONS, topics.decisions(), serdes, DECIDE);
         Sinks.events(topology, REQUESTS, topics.actionRequests(), serdes, DECIDE);
         Sinks.events(topology, FAILOVER_TRANSITIONS, topics.failoverTransitions(), serdes, DECIDE);
         Sinks.events(topology, SERVICE_STATES, topics.serviceStates(), serdes, DECIDE);
 
-        CopyTopology.addTo(topology, topics);
+        CopyTopology.addTo(topology, topics, serdes);
         return topology;
     }
 }

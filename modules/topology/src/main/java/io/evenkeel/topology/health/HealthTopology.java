@@ -8,9 +8,10 @@ import io.evenkeel.topology.commit.PromptCommits;
 import io.evenkeel.topology.decode.DecodeProcessor;
 import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.topology.policy.PolicySource;
+import io.evenkeel.topology.position.PositionedSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.streams.Topology;
 
 /**
@@ -46,12 +47,15 @@ public record HealthTopology(Topics topics, EventSerdes serdes, PolicySource pol
     @Override
     public Topology get() {
         var topology = new Topology();
-        topology.addSource(READ, new ByteArrayDeserializer(), new ByteArrayDeserializer(), topics.probeResults().name(),
-                topics.targets().name());
+        var source =
+                new PositionedSource(READ, List.of(topics.probeResults(), topics.targets()), HealthProcessor.STORE);
+        source.addTo(topology, topics, serdes, DECODE);
         var results = Optional.of(new DecodeProcessor.Results(REROUTE, meters, partitioning));
-        topology.addProcessor(DECODE, new DecodeProcessor.Wiring(topics, serdes, JUDGE, results).supplier(), READ);
+        topology.addProcessor(DECODE, new DecodeProcessor.Wiring(topics, serdes, JUDGE, results).supplier(),
+                source.output());
         topology.addProcessor(JUDGE, new HealthProcessor.Supplier(policies, meters.health(), new PromptCommits()),
                 DECODE);
+        source.connect(topology);
         Sinks.events(topology, NODE_TRANSITIONS, topics.nodeTransitions(), serdes, JUDGE);
         Sinks.events(topology, NODE_STATES, topics.nodeStates(), serdes, JUDGE);
         Sinks.events(topology, CLUSTER_TRANSITIONS, topics.clusterTransitions(), serdes, JUDGE);

@@ -15,7 +15,7 @@ public final class Changelogs {
     private Changelogs() {}
 
     public static List<TopicSpec<?>> of(Topics topics) {
-        return List.of(health(topics), decision(topics), alert(topics), notifications(topics));
+        return List.of(health(topics), copy(topics), decision(topics), alert(topics), notifications(topics));
     }
 
     /** Every topic of an installation. */
@@ -25,6 +25,10 @@ public final class Changelogs {
 
     public static TopicSpec<byte[]> health(Topics topics) {
         return changelog(topics, "health-cluster-health", Topics.SPREAD);
+    }
+
+    public static TopicSpec<byte[]> copy(Topics topics) {
+        return changelog(topics, "decision-copy-positions", Topics.SPREAD);
     }
 
     public static TopicSpec<byte[]> alert(Topics topics) {

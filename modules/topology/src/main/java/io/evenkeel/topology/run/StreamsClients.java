@@ -32,9 +32,11 @@ final class StreamsClients implements KafkaClientSupplier {
     private static final Duration CLOSE_WITHIN = Duration.ofSeconds(5);
 
     private final BooleanSupplier pause;
+    private final KafkaInputLogs logs;
 
     /** @param pause waits for 1 s, and returns whether to try again */
-    StreamsClients(BooleanSupplier pause) {
+    StreamsClients(BooleanSupplier pause, KafkaInputLogs logs) {
+        this.logs = logs;
         this.pause = pause;
     }
 
@@ -57,22 +59,22 @@ final class StreamsClients implements KafkaClientSupplier {
 
     @Override
     public Admin getAdmin(Map<String, Object> settings) {
-        return made(() -> Admin.create(settings));
+        return made(() -> logs.newAdmin(settings));
     }
 
     @Override
     public Consumer<byte[], byte[]> getConsumer(Map<String, Object> settings) {
-        return made(() -> new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+        return made(() -> logs.newConsumer(settings));
     }
 
     @Override
     public Consumer<byte[], byte[]> getRestoreConsumer(Map<String, Object> settings) {
-        return getConsumer(settings);
+        return made(() -> new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
     }
 
     @Override
     public Consumer<byte[], byte[]> getGlobalConsumer(Map<String, Object> settings) {
-        return getConsumer(settings);
+        return getRestoreConsumer(settings);
     }
 
     private <T> T made(Supplier<T> client) {

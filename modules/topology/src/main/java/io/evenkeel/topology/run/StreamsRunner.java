@@ -1,6 +1,7 @@
 package io.evenkeel.topology.run;
 
 import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.topology.position.InputLogs;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.kafka.KafkaStreamsMetrics;
 import java.time.Duration;
@@ -49,7 +50,10 @@ public final class StreamsRunner implements AutoCloseable {
      */
     public StreamsRunner(Topology topology, StreamsSettings settings, Consumer<Throwable> onFailure) {
         name = settings.applicationId();
-        streams = new KafkaStreams(topology, settings.properties(), new StreamsClients(this::awaitPause));
+        var logs = new KafkaInputLogs();
+        var properties = settings.properties();
+        properties.put(InputLogs.SETTING, logs);
+        streams = new KafkaStreams(topology, properties, new StreamsClients(this::awaitPause, logs));
         streams.setUncaughtExceptionHandler(error -> respond(error, onFailure));
         streams.setGlobalStateRestoreListener(restoration);
         streams.setStateListener((now, _) -> {

@@ -10,9 +10,10 @@ public final class StateStores {
 
     private StateStores() {}
 
-    /** One store in memory, with a changelog. */
+    /** One store in memory, with a changelog. Every record changes a position, so a cache writes it once a commit. */
     public static Set<StoreBuilder<?>> inMemory(String name) {
-        return Set.of(
-                Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore(name), Serdes.String(), Serdes.ByteArray()));
+        return Set
+                .of(Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore(name), Serdes.String(), Serdes.ByteArray())
+                        .withCachingEnabled());
     }
 }

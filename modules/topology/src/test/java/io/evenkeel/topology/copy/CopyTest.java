@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
+import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.topology.commit.PromptCommits;
 import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.topology.run.StreamsSettings;
@@ -33,12 +34,13 @@ final class CopyTest {
 
     @TempDir
     private Path state;
+    private final EventSerdes serdes = new EventSerdes(Map.of("schema.registry.url", "http://127.0.0.1:1"));
     private TopologyTestDriver driver;
 
     @BeforeEach
     void start() {
         var topology = new Topology();
-        CopyTopology.addTo(topology, TOPICS);
+        CopyTopology.addTo(topology, TOPICS, serdes);
         driver = new TopologyTestDriver(topology, new StreamsSettings("test", state.toString(), 1,
                 Map.of("bootstrap.servers", "unused:1"), TOPICS.deadLetters(), TopologyMeters.unread()).properties());
     }
@@ -46,6 +48,7 @@ final class CopyTest {
     @AfterEach
     void stop() {
         driver.close();
+        serdes.close();
     }
 
     private void write(String topic, byte @Nullable [] value, Instant at) {

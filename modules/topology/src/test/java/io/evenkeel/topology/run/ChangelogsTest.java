@@ -21,6 +21,7 @@ final class ChangelogsTest {
             var stores = STORE.matcher(new String(topologies.readAllBytes(), UTF_8))
                     .results()
                     .map(store -> store.group(1))
+                    .distinct()
                     .toList();
             assertThat(Changelogs.of(new Topics(""))
                     .stream()
