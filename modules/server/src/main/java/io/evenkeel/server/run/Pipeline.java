@@ -182,8 +182,7 @@ public final class Pipeline implements AutoCloseable {
     }
 
     private List<Application> applications(PolicyTable policies, FilePolicy own) {
-        return List.of(
-                new Application("health", new HealthTopology(topics, serdes, policies, meters).get()),
+        return List.of(new Application("health", new HealthTopology(topics, serdes, policies, meters).get()),
                 new Application(DecisionTopology.NAME, new DecisionTopology(topics, serdes, own.source()).get()),
                 new Application(RunProblems.ALERT, new AlertTopology(topics, serdes, config.alerts().policy()).get()));
     }
