@@ -125,7 +125,7 @@ final class StallWatchFaultIT {
                 fault.get().run();
             }
         }, "read-inputs");
-        var application = new Application(RunProblems.ALERT, topology, Changelogs.alert(topics));
+        var application = new Application(RunProblems.ALERT, topology);
         var settings = new StreamsSettings(topics.prefix() + "alert", folder.resolve("state").toString(), 1,
                 kafka.common(), topics.deadLetters(), TopologyMeters.unread());
         watch.add(opened(new RunningApplication(application.name(), application.steadyInputs(topics), () -> {
