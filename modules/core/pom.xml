@@ -15,6 +15,9 @@
     <test.compiler/>
     <test.jar.skip>false</test.jar.skip>
   </properties>
+  <dependencies>
+    <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
+  </dependencies>
   <build>
     <plugins>
       <plugin>
@@ -28,7 +31,7 @@
               <rules>
                 <bannedDependencies>
                   <excludes><exclude>*:*:*:*:compile</exclude><exclude>*:*:*:*:runtime</exclude></excludes>
-                  <includes><include>org.jspecify:jspecify</include></includes>
+                  <includes><include>org.jspecify:jspecify</include><include>com.google.re2j:re2j</include></includes>
                 </bannedDependencies>
               </rules>
             </configuration>

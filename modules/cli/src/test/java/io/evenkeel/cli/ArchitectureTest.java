@@ -84,7 +84,7 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage("io.evenkeel.core..", "java.lang..", "java.time..", "java.util..", "java.nio",
-                    "java.nio.charset", "org.jspecify..");
+                    "java.nio.charset", "org.jspecify..", "com.google.re2j..");
 
     @ArchTest
     static final ArchRule AWS_STAYS_IN_ITS_ADAPTERS = noClasses().that()

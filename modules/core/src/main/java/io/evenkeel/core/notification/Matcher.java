@@ -1,20 +1,27 @@
 package io.evenkeel.core.notification;
 
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
 import io.evenkeel.core.alert.Alert;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 
 /**
  * One condition on a label, as Alertmanager writes it: {@code severity=page}, {@code cluster!=lab},
  * {@code cluster=~prod-.*}, {@code zone!~eu-.*}. A missing label has the empty value. A regular expression must match
- * the whole value.
+ * the whole value. It has the syntax of RE2, as in Alertmanager, so a match takes linear time.
  */
 public record Matcher(String label, Operator operator, String value, Pattern pattern) {
 
+    /** Characters of one condition, and of a list of them. */
+    private static final int LONGEST = 1_000;
+    /** Instructions of a compiled pattern. A match costs up to that much for each character. */
+    private static final int LARGEST_PROGRAM = 2_000;
+
     private static final Pattern SYNTAX = Pattern.compile("\\s*([A-Za-z_]\\w*)\\s*(!=|=~|!~|=)\\s*(.*?)\\s*");
+    private static final Pattern COUNT = Pattern.compile("(\\d{1,4}),?}");
+    private static final int MOST_REPETITIONS = 100;
 
     public enum Operator {
         EQUAL("="), NOT_EQUAL("!="), LIKE("=~"), NOT_LIKE("!~");
@@ -45,15 +52,44 @@ public record Matcher(String label, Operator operator, String value, Pattern pat
      * @throws IllegalArgumentException that says what is wrong
      */
     public static Matcher parse(String text) {
-        var parts = SYNTAX.matcher(text);
+        var parts = SYNTAX.matcher(bounded(text));
         if (!parts.matches()) {
             throw new IllegalArgumentException("must be LABEL=VALUE, LABEL!=VALUE, LABEL=~REGEX or LABEL!~REGEX");
         }
         var operator = Operator.of(parts.group(2));
         String value = parts.group(3).replaceAll("^\"(.*)\"$", "$1");
+        return new Matcher(parts.group(1), operator, value,
+                operator.isRegex() ? compiled(value) : Pattern.compile(Pattern.quote(value)));
+    }
+
+    private static String bounded(String text) {
+        if (text.length() > LONGEST) {
+            throw new IllegalArgumentException(
+                    "has " + text.length() + " characters, at most " + LONGEST + " are allowed");
+        }
+        return text;
+    }
+
+    private static Pattern compiled(String regex) {
+        // With (?i), RE2J 1.8 never ends on some letters, such as U+1C80.
+        if (regex.contains("\\x") || regex.chars().anyMatch(letter -> letter > '~')) {
+            throw new IllegalArgumentException("must have only ASCII characters, and no \\x");
+        }
+        // RE2J writes each repetition out, so nested counts would fill the heap before the size can be checked.
+        long repetitions = 1;
+        for (var count = COUNT.matcher(regex); count.find();) {
+            repetitions *= Math.max(1, Integer.parseInt(count.group(1)));
+            if (repetitions > MOST_REPETITIONS) {
+                throw new IllegalArgumentException(
+                        "has counts in braces whose product is over " + MOST_REPETITIONS + ". Use + or * instead");
+            }
+        }
         try {
-            return new Matcher(parts.group(1), operator, value,
-                    Pattern.compile(operator.isRegex() ? value : Pattern.quote(value)));
+            var pattern = Pattern.compile(regex);
+            if (pattern.programSize() > LARGEST_PROGRAM) {
+                throw new IllegalArgumentException("is too large with its counts in braces. Use + or * instead");
+            }
+            return pattern;
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException("is not a valid regular expression: " + e.getDescription(), e);
         }
@@ -66,7 +102,7 @@ public record Matcher(String label, Operator operator, String value, Pattern pat
      */
     public static List<Matcher> list(String text) {
         // The comma in a{1,2} belongs to a regular expression.
-        return Arrays.stream(text.split(",(?!\\d*})", -1)).map(part -> {
+        return Arrays.stream(bounded(text).split(",(?!\\d*})", -1)).map(part -> {
             try {
                 return parse(part);
             } catch (IllegalArgumentException e) {

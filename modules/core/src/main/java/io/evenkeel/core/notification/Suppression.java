@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +31,7 @@ public final class Suppression {
 
     private final List<StandingOrder> silences;
     private final List<ActiveInhibition> inhibitions;
+    private final Map<String, Predicate<Alert>> conditions = new HashMap<>();
 
     /** @param sources the firing source alerts, by the label values that they share with their targets */
     private record ActiveInhibition(Inhibition inhibition, Map<String, Alert> sources) {}
@@ -94,10 +96,20 @@ public final class Suppression {
                 && (hold.covers(alert.subject()) || hold.covers(alert.label(Labels.CLUSTER)));
     }
 
-    private static boolean matches(StandingOrder.Silence silence, Alert alert) {
-        return silence.subject() instanceof Subject.Matching(var conditions)
-                ? Matcher.list(conditions).stream().allMatch(matcher -> matcher.matches(alert))
+    private boolean matches(StandingOrder.Silence silence, Alert alert) {
+        return silence.subject() instanceof Subject.Matching(var text)
+                ? conditions.computeIfAbsent(text, Suppression::compiled).test(alert)
                 : silence.silences(alert.subject());
+    }
+
+    /** Another program may have written conditions that are not valid. They silence nothing. */
+    private static Predicate<Alert> compiled(String conditions) {
+        try {
+            var matchers = Matcher.list(conditions);
+            return alert -> matchers.stream().allMatch(matcher -> matcher.matches(alert));
+        } catch (IllegalArgumentException _) {
+            return _ -> false;
+        }
     }
 
     private Optional<Alert> source(Alert alert) {

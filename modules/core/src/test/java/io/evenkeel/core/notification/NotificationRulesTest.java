@@ -21,6 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class NotificationRulesTest {
 
@@ -214,6 +218,21 @@ class NotificationRulesTest {
         world.fires(AlertName.NODE_DOWN, "standby/d1", Severity.WARN);
         world.pass(Duration.ofSeconds(20));
         assertThat(world.lines()).containsExactly("10 FIRING primary/d2 NodeUnknown", "10 FIRING standby/d1 NodeDown");
+    }
+
+    @ParameterizedTest
+    @MethodSource("hostileConditions")
+    @Timeout(value = 30, threadMode = ThreadMode.SEPARATE_THREAD)
+    void noSilenceStopsTheAlertsThatItDoesNotMatch(String conditions) {
+        world.silence(conditions, Duration.ofHours(1));
+        world.fires(AlertName.CLUSTER_FAILED, "primary", Severity.PAGE);
+        assertThat(world.lines()).containsExactly("0 FIRING primary ClusterFailed");
+    }
+
+    static List<String> hostileConditions() {
+        return List.of("name=~" + ".*".repeat(100) + "!", "name=~(.*){50}!", "name=~((a{1000}){1000}){1000}",
+                "name=~" + "(".repeat(50_000) + ")".repeat(50_000), "name=~(?i)\\x{1c80}", "name=~(?i)[a-\u1d00]",
+                "name=" + " ".repeat(500_000) + "!", "name=~(", "=");
     }
 
     @Test

@@ -30,13 +30,13 @@ class SilencesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|',
-            value = {"primry | There are: primary, standby, *", "primary2 | there is no cluster",
-                    "search | there is no cluster", "primary/data-2 | There are: data-1",
-                    "primary/vantage/va | there is no node", "color=red | no alert has a label color",
-                    "cluster=~( | is not a valid regular expression",
-                    "cluster!=primry | must be one of primary, standby", "name=NodeDwn | must be one of NodeDown",
-                    "severity!=paeg | must be one of page", "cluster=a,b | 'b' must be LABEL=VALUE"})
+    @CsvSource(delimiter = '|', value = {"primry | There are: primary, standby, *", "primary2 | there is no cluster",
+            "search | there is no cluster", "primary/data-2 | There are: data-1",
+            "primary/vantage/va | there is no node", "color=red | no alert has a label color",
+            "cluster=~( | is not a valid regular expression", "cluster=~(?!a).* | is not a valid regular expression",
+            "node=~(a{50}){3} | product is over 100", "node=~\\x{1c80} | only ASCII",
+            "cluster!=primry | must be one of primary, standby", "name=NodeDwn | must be one of NodeDown",
+            "severity!=paeg | must be one of page", "cluster=a,b | 'b' must be LABEL=VALUE"})
     void aMisspeltNameIsRejectedWithTheKnownNames(String subject, String said) {
         assertThatThrownBy(() -> Silences.check(Subject.parse(subject), CLUSTERS, () -> NODES))
                 .isInstanceOf(IllegalArgumentException.class)

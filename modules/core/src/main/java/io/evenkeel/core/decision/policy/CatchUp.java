@@ -1,8 +1,8 @@
 package io.evenkeel.core.decision.policy;
 
+import com.google.re2j.Pattern;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * How to find out whether both clusters of a service have the same data.
@@ -32,6 +32,6 @@ public record CatchUp(List<String> indices, String timeField, Duration maxLag) {
 
     /** Whether an entry names this index, or is a pattern that matches it. */
     public boolean covers(String index) {
-        return indices.stream().anyMatch(entry -> index.matches(Pattern.quote(entry).replace("*", "\\E.*\\Q")));
+        return indices.stream().anyMatch(entry -> Pattern.matches(Pattern.quote(entry).replace("\\*", ".*"), index));
     }
 }
