@@ -4,6 +4,7 @@ import io.evenkeel.core.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Converts times to microseconds, and enums by name. */
@@ -36,7 +37,7 @@ final class AvroValues {
     }
 
     static long micros(Duration duration) {
-        return duration.toNanos() / 1_000;
+        return TimeUnit.MICROSECONDS.convert(duration);
     }
 
     static Duration duration(long micros) {

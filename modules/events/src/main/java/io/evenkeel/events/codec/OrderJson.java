@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,9 @@ public final class OrderJson {
     private static final String RELEASED = "released";
     private static final String VERIFIED = "verified";
     private static final String SILENCE = "silence";
+
+    /** Rules add it to a time, which must not overflow. */
+    private static final Duration LONGEST = ChronoUnit.CENTURIES.getDuration();
 
     private OrderJson() {}
 
@@ -188,7 +192,11 @@ public final class OrderJson {
     }
 
     private static Duration duration(JsonNode json, String field) {
-        return Duration.parse(text(json, field));
+        var duration = Duration.parse(text(json, field));
+        if (duration.compareTo(LONGEST) > 0 || duration.compareTo(LONGEST.negated()) < 0) {
+            throw new IllegalArgumentException(field + " must be at most 100 years, was " + duration);
+        }
+        return duration;
     }
 
     private static String text(JsonNode json, String field) {

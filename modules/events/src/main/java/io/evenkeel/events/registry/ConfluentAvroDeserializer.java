@@ -4,6 +4,8 @@ import io.evenkeel.events.UndecodableEventException;
 import io.evenkeel.events.UndecodableEventException.Reason;
 import io.evenkeel.events.codec.EventTypes;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.avro.AvroRuntimeException;
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * {@link RegistryUnavailableException} when the registry does not answer.
  */
 public final class ConfluentAvroDeserializer implements Deserializer<Object> {
+
+    /** In a schema with all its parts written out. Ours have a few hundred at most. */
+    private static final int MOST_TYPES = 1_000;
 
     private record Configured(RegistryClient registry, boolean owned, boolean specific) {}
 
@@ -83,9 +88,31 @@ public final class ConfluentAvroDeserializer implements Deserializer<Object> {
         if (!EventTypes.include(writer)) {
             throw new UndecodableEventException(Reason.UNKNOWN_TYPE, "no event of Evenkeel: " + writer.getFullName());
         }
+        checkSize(writer);
         var reader = new SpecificDatumReader<>(new SpecificData(ConfluentAvroDeserializer.class.getClassLoader()));
         reader.setSchema(writer);
         return reader;
+    }
+
+    /** A publisher may register a schema that contains itself, and Avro would follow it to the end of the stack. */
+    private static void checkSize(Schema writer) {
+        var open = new ArrayDeque<>(List.of(writer));
+        for (int types = 1; !open.isEmpty(); types++) {
+            if (types > MOST_TYPES) {
+                throw new UndecodableEventException(Reason.UNKNOWN_TYPE,
+                        "the schema " + writer.getFullName() + " contains itself, or over " + MOST_TYPES + " types");
+            }
+            var type = open.pop();
+            switch (type.getType()) {
+                case RECORD -> type.getFields().forEach(field -> open.push(field.schema()));
+                case UNION -> open.addAll(type.getTypes());
+                case ARRAY -> open.push(type.getElementType());
+                case MAP -> open.push(type.getValueType());
+                default -> {
+                    // It contains no other type.
+                }
+            }
+        }
     }
 
     @Override

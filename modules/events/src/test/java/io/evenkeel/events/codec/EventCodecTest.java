@@ -81,6 +81,11 @@ class EventCodecTest {
     }
 
     @Test
+    void theLongestDurationThatIsReadCanBeWrittenAgain() {
+        assertThat(AvroValues.micros(AvroValues.duration(Long.MAX_VALUE))).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
     void everyStateHasItsSymbol() {
         assertThat(names(io.evenkeel.events.avro.NodeState.values())).isEqualTo(names(NodeState.values()));
         assertThat(names(io.evenkeel.events.avro.ClusterState.values())).isEqualTo(names(ClusterState.values()));

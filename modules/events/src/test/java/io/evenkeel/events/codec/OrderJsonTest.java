@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Orders need no schema registry. */
 class OrderJsonTest {
@@ -74,6 +75,13 @@ class OrderJsonTest {
                 T0);
         assertThat(hold.activeAt(T0.plus(Duration.ofMinutes(10)).minusMillis(1))).isTrue();
         assertThat(hold.activeAt(T0.plus(Duration.ofMinutes(10)))).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PT9223372036854775807S", "PT-9223372036854775807S", "P300000000000D"})
+    void anOrderThatWouldOverflowTheTimeIsUndecodable(String lasts) {
+        var order = "{\"kind\":\"HOLD\",\"sentAt\":\"2026-11-22T10:00:00Z\",\"lasts\":\"" + lasts + "\"}";
+        assertThatThrownBy(() -> OrderJson.read(order.getBytes(UTF_8))).isInstanceOf(UndecodableEventException.class);
     }
 
     @Test

@@ -3,9 +3,12 @@ package io.evenkeel.events.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.evenkeel.events.UndecodableEventException;
 import io.evenkeel.events.UndecodableEventException.Reason;
 import io.evenkeel.events.avro.Tick;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -93,6 +96,35 @@ class ConfluentAvroTest {
         assertThatThrownBy(() -> deserializer(Map.of()).deserialize("t", HexFormat.of().parseHex(hex)))
                 .isInstanceOfSatisfying(UndecodableEventException.class,
                         poison -> assertThat(poison.reason()).isEqualTo(reason));
+    }
+
+    /** A few bytes claim a length of 2 GiB, or a publisher has registered a schema that makes them costly. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            writer | "string"                                    | e0ffffff0f
+            other  | "bytes"                                     | e0ffffff0f
+            other  | {"type": "fixed", "name": "F", "size": 2000000000} | 00
+            other  | {"type": "array", "items": "string"}        | e0ffffff0f
+            other  | {"type": "array", "items": "null"}          | e0ffffff0fe0ffffff0fe0ffffff0fe0ffffff0f
+            other  | {"type": "array", "items": {"type": "record", "name": "E", "fields": []}} | e0ffffff0fe0ffffff0f
+            other  | "Tick"                                      | 00
+            other  | ["null", "Tick"]                            | NESTED
+            """)
+    void aSmallRecordCannotTakeMuchMemoryOrTime(String field, String type, String body) {
+        int id = server.add("t-value", new Schema.Parser().parse("""
+                {"type": "record", "name": "Tick", "namespace": "io.evenkeel.events.avro",
+                 "fields": [{"name": "%s", "type": %s}, %s{"name": "sequence", "type": "long"}]}""".formatted(field,
+                type, field.equals("writer") ? "" : "{\"name\": \"writer\", \"type\": \"string\"}, ")));
+        var value = HexFormat.of().parseHex("00%08x".formatted(id) + body.replace("NESTED", "02".repeat(500_000)));
+        var deserializer = deserializer(Map.of("specific.avro.reader", "true"));
+        var thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long bytes = thread.getCurrentThreadAllocatedBytes();
+        long nanos = thread.getCurrentThreadCpuTime();
+
+        assertThatThrownBy(() -> deserializer.deserialize("t", value)).isInstanceOf(UndecodableEventException.class);
+
+        assertThat(thread.getCurrentThreadAllocatedBytes() - bytes).isLessThan(100_000_000);
+        assertThat(Duration.ofNanos(thread.getCurrentThreadCpuTime() - nanos)).isLessThan(Duration.ofSeconds(3));
     }
 
     @Test

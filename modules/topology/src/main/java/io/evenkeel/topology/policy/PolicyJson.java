@@ -76,7 +76,7 @@ public final class PolicyJson {
      * @throws SerializationException if this version can't read it, or a value is out of range
      */
     public static PolicySet read(String revision, String content) {
-        return StateJson.read(Content.class, content.getBytes(UTF_8)).policies().withRevision(revision);
+        return StateJson.readComplete(Content.class, content.getBytes(UTF_8)).policies().withRevision(revision);
     }
 
     private static String text(PolicySet policies) {

@@ -1,10 +1,15 @@
 package io.evenkeel.topology.state;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.evenkeel.core.action.Command;
@@ -21,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.SerializationException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * State as JSON: a person can read it in a changelog, and fields that this version does not know are ignored. Only for
@@ -33,11 +39,24 @@ public final class StateJson {
             List.of(Command.class, Operation.class, OperationCause.class, ServicePhase.class, Subject.class,
                     Remedy.Order.class, StandingOrder.class, Expiry.class, Instruction.class);
     private static final ObjectMapper JSON = mapper();
+    private static final ObjectMapper STRICT = mapper().setAnnotationIntrospector(new NullsOnlyWhereDeclared());
 
     private StateJson() {}
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "type")
     private interface NamedByClass {}
+
+    private static final class NullsOnlyWhereDeclared extends JacksonAnnotationIntrospector {
+        @Override
+        public JsonSetter.Value findSetterInfo(Annotated member) {
+            boolean nullable =
+                    !(member instanceof AnnotatedParameter component && component.getDeclaringClass().isRecord())
+                            || component.getDeclaringClass().getRecordComponents()[component.getIndex()]
+                                    .getAnnotatedType()
+                                    .isAnnotationPresent(Nullable.class);
+            return nullable ? JsonSetter.Value.empty() : JsonSetter.Value.forValueNulls(Nulls.FAIL, Nulls.FAIL);
+        }
+    }
 
     private static ObjectMapper mapper() {
         var mapper = JsonMapper.builder()
@@ -65,9 +84,24 @@ public final class StateJson {
         }
     }
 
+    /**
+     * As {@link #read}, for what another program may have written: only a nullable component may be null or missing.
+     */
+    public static <T> T readComplete(Class<T> type, byte[] bytes) {
+        return read(STRICT, type, bytes);
+    }
+
     public static <T> T read(Class<T> type, byte[] bytes) {
+        return read(JSON, type, bytes);
+    }
+
+    private static <T> T read(ObjectMapper mapper, Class<T> type, byte[] bytes) {
         try {
-            return JSON.readValue(bytes, type);
+            T value = mapper.readValue(bytes, type);
+            if (value == null) {
+                throw new IOException("it is null");
+            }
+            return value;
         } catch (IOException unreadable) {
             throw new SerializationException(
                     "state of " + type.getName() + " can't be read; was it written by another version?", unreadable);

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.errors.SerializationException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PolicyJsonTest {
 
@@ -57,5 +59,15 @@ class PolicyJsonTest {
     @Test
     void aRecordThatIsNotAPolicyIsRefused() {
         assertThatThrownBy(() -> PolicyJson.read("r", "health: {}")).isInstanceOf(SerializationException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"others", "clusters", "decision", "node", "safety"})
+    void aPolicyThatLacksAPartIsRefused(String field) {
+        String content = PolicyJson.records(policies(Duration.ofMinutes(1)), Author.typed("test"))
+                .getFirst()
+                .content()
+                .replace('"' + field + '"', "\"typo\"");
+        assertThatThrownBy(() -> PolicyJson.read("revision", content)).isInstanceOf(SerializationException.class);
     }
 }

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.UndecodableEventException;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicReader;
 import io.evenkeel.writer.IndexCopy;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +28,8 @@ public final class CheckpointLog implements AutoCloseable {
 
     private static final Duration READ_WITHIN = Duration.ofSeconds(30);
     private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
     /** The oldest known checkpoint of a generation, and when Kafka appended it. */
     public record Start(Checkpoint checkpoint, Instant at) {}
@@ -60,11 +61,17 @@ public final class CheckpointLog implements AutoCloseable {
                 .start();
     }
 
-    private static Checkpoint parse(byte[] json) {
+    /** @throws UndecodableEventException if the value of a record is no checkpoint */
+    public static Checkpoint parse(byte[] json) {
         try {
-            return JSON.readValue(json, Checkpoint.class);
+            var checkpoint = JSON.readValue(json, Checkpoint.class);
+            if (checkpoint == null) {
+                throw new IOException("it is null");
+            }
+            return checkpoint;
         } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+            throw new UndecodableEventException(UndecodableEventException.Reason.BAD_BODY,
+                    "no checkpoint: " + unreadable.getMessage(), unreadable);
         }
     }
 
