@@ -34,6 +34,7 @@ need kcat kcat
 # OpenSearch 2 does not run on JDK 25. Only the full tests start it.
 [ -z "${EVENKEEL_FULL_TESTS:-}" ] || [[ $(update-alternatives --list java 2>/dev/null) == *-17-* ]] || missing+=(openjdk-17-jre-headless)
 [ -x /usr/sbin/haproxy ] || need haproxy haproxy
+[ -x /usr/sbin/nginx ] || need nginx nginx-light
 [ -x /usr/sbin/nft ] || need nft nftables
 need chromium chromium
 need aws awscli

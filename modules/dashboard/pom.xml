@@ -17,6 +17,7 @@
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-http</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-admin</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency>
       <!-- PageFiles names this version too. -->
@@ -27,5 +28,6 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-admin</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -148,6 +148,14 @@ final class Connections implements Connection.Listener {
             }
         }
 
+        /** Ends early if the connection is closed. */
+        void pause(Duration time) throws IOException, InterruptedException {
+            startWaiting();
+            setQueued(Thread.currentThread());
+            Thread.sleep(time);
+            setQueued(null);
+        }
+
         private void setQueued(@Nullable Thread thread) throws ClosedChannelException {
             synchronized (Connections.this) {
                 if (!open.containsKey(socket)) {

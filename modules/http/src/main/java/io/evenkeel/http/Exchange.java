@@ -37,7 +37,11 @@ record Exchange(Port port, Connections.Caller caller, org.eclipse.jetty.server.R
 
     void run(Function<Request, Response> handler, Callback done) {
         try {
-            write(respond(handler));
+            var response = respond(handler);
+            if (response.delay().isPositive()) {
+                caller.pause(response.delay());
+            }
+            write(response);
             caller.startWaiting();
             done.succeeded();
         } catch (IOException | InterruptedException | RuntimeException broken) {

@@ -4,11 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
 /** The response to a {@link Request}. The server leaves the body out for HEAD, and forbids caches to store it. */
-public record Response(int status, Map<String, String> headers, Body body) {
+public record Response(int status, Map<String, String> headers, Body body, Duration delay) {
 
     public sealed interface Body {}
 
@@ -30,7 +31,8 @@ public record Response(int status, Map<String, String> headers, Body body) {
     }
 
     public static Response of(int status, String contentType, byte[] content) {
-        return new Response(status, Map.of("Content-Type", contentType), new Bytes(ByteBuffer.wrap(content)));
+        return new Response(status, Map.of("Content-Type", contentType), new Bytes(ByteBuffer.wrap(content)),
+                Duration.ZERO);
     }
 
     public static Response of(int status, String contentType, String text) {
@@ -42,12 +44,17 @@ public record Response(int status, Map<String, String> headers, Body body) {
     }
 
     public static Response stream(String contentType, Stream stream) {
-        return new Response(200, Map.of("Content-Type", contentType), stream);
+        return new Response(200, Map.of("Content-Type", contentType), stream, Duration.ZERO);
     }
 
     public Response with(Map<String, String> moreHeaders) {
         var all = new HashMap<>(headers);
         all.putAll(moreHeaders);
-        return new Response(status, all, body);
+        return new Response(status, all, body, delay);
+    }
+
+    /** Meanwhile the request takes no turn and no platform thread, and its connection can be closed to make room. */
+    public Response after(Duration time) {
+        return new Response(status, headers, body, time);
     }
 }

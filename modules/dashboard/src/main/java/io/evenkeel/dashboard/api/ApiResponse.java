@@ -1,6 +1,7 @@
 package io.evenkeel.dashboard.api;
 
 import io.evenkeel.http.Response;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -10,12 +11,12 @@ import java.util.Map;
  * @param body becomes JSON, unless it is {@link Text} or a {@link Response.Stream} of events
  * @param headers in addition to those that all responses have
  */
-record ApiResponse(int status, Object body, Map<String, String> headers) {
+record ApiResponse(int status, Object body, Map<String, String> headers, Duration delay) {
 
     record Text(String contentType, String content) {}
 
     static ApiResponse of(int status, Object body) {
-        return new ApiResponse(status, body, Map.of());
+        return new ApiResponse(status, body, Map.of(), Duration.ZERO);
     }
 
     static ApiResponse error(int status, String error) {
@@ -31,6 +32,10 @@ record ApiResponse(int status, Object body, Map<String, String> headers) {
     }
 
     ApiResponse with(String header, String value) {
-        return new ApiResponse(status, body, Map.of(header, value));
+        return new ApiResponse(status, body, Map.of(header, value), delay);
+    }
+
+    ApiResponse after(Duration time) {
+        return new ApiResponse(status, body, headers, time);
     }
 }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.InstantSource;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
@@ -37,9 +38,16 @@ public final class ApiServer implements AutoCloseable {
      * @throws IllegalStateException if the certificates or the key are unusable
      */
     public static ApiServer start(ApiSettings settings, Tokens tokens, ApiPorts ports) {
+        return start(settings, tokens, ports, RefusedLogins.DELAY);
+    }
+
+    static ApiServer start(ApiSettings settings, Tokens tokens, ApiPorts ports, Duration refusalDelay) {
         var tls = settings.tls().map(ApiServer::tlsContext).orElse(null);
         var feed = LiveFeed.start(() -> FleetEndpoints.split(Overview.read(ports.fleet())), ports.fleet()::now);
-        var requests = new RequestHandler(tokens, new Sessions(tokens, ports.fleet()::now), new Endpoints(ports, feed));
+        InstantSource clock = ports.fleet()::now;
+        var logins = new Logins(tokens, new Sessions(tokens, clock),
+                settings.proxy().map(proxy -> new TrustedProxy(proxy, clock)));
+        var requests = new RequestHandler(logins, new RefusedLogins(clock, refusalDelay), new Endpoints(ports, feed));
         try {
             var server = WebServer.start(Port.API, settings.host(), settings.port(), tls,
                     request -> encode(requests.handle(request)));
@@ -67,7 +75,7 @@ public final class ApiServer implements AutoCloseable {
             case ApiResponse.Text(var type, var text) -> Response.of(response.status(), type, text);
             case Object value -> Response.of(response.status(), "application/json", json(value));
         };
-        return encoded.with(BrowserRules.HEADERS).with(response.headers());
+        return encoded.with(BrowserRules.HEADERS).with(response.headers()).after(response.delay());
     }
 
     private static byte[] json(Object value) {

@@ -30,14 +30,23 @@ final class BrowserRules {
                         "set api.tls, or let your proxy send the header Host: localhost"));
     }
 
+    /** A proxy signs a browser in with a cookie too. But its evidence cannot reach this port by DNS rebinding. */
+    static Optional<ApiResponse> check(Request request, Caller.Login login) {
+        return switch (login) {
+            case TOKEN -> Optional.empty();
+            case SESSION -> checkOrigin(request).or(() -> checkHost(request));
+            case PROXY -> checkOrigin(request);
+        };
+    }
+
     /**
      * Refuses forged requests. Another origin can set a header only after a CORS preflight, which always fails here.
      */
-    static Optional<ApiResponse> checkOrigin(Request request) {
+    private static Optional<ApiResponse> checkOrigin(Request request) {
         boolean own = OWN_SITE.contains(request.header("Sec-Fetch-Site"))
                 && (request.method().equals("GET") || !request.header(PAGE_HEADER).isEmpty());
         return own
-                ? checkHost(request)
+                ? Optional.empty()
                 : Optional.of(ApiResponse.error(403, "only the page of Evenkeel may use a session",
                         "send the header Authorization: Bearer TOKEN"));
     }

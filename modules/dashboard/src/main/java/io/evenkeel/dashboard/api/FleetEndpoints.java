@@ -25,7 +25,7 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
     record Failover(boolean possible, List<GateAnswer> gates, List<String> problems, List<String> notChecked) {}
 
     /** @param version of the API; a page that was loaded for another one reloads itself */
-    record Hello(String version, String name, String access) {}
+    record Hello(String version, String name, String access, String login) {}
 
     List<Route> routes() {
         return List.of(Route.get("status", Keys.of(), (_, _) -> ApiResponse.of(200, Overview.read(ports.fleet()))),
@@ -50,8 +50,9 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
         if (feed.isFull()) {
             return ApiResponse.error(503, "too many event streams are open", "start another 'evenkeel serve'");
         }
-        var hello = new Hello(PageFiles.API_VERSION, call.caller().name(), call.caller().access().label());
-        Response.Stream events = out -> feed.stream(out, hello, call.stillValid());
+        var hello = new Hello(PageFiles.API_VERSION, call.caller().name(), call.caller().access().label(),
+                call.caller().login().label());
+        Response.Stream events = out -> feed.stream(out, hello, call.caller().stillValid());
         // Without this header, nginx holds the events back.
         return ApiResponse.of(200, events).with("X-Accel-Buffering", "no");
     }

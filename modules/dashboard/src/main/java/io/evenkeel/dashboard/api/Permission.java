@@ -2,7 +2,7 @@ package io.evenkeel.dashboard.api;
 
 import java.util.Locale;
 
-/** What a token allows. Each level includes those before it. */
+/** What a login allows. Each level includes those before it. */
 public enum Permission {
     /** See everything. */
     READ,
@@ -16,7 +16,7 @@ public enum Permission {
     }
 
     /** As in the configuration. */
-    String label() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

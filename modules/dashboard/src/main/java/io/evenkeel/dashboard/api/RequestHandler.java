@@ -15,22 +15,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks token, path, method, permission and body of a request, in this order, and passes it to its endpoint. Only
- * {@code /ready} and the {@link PageFiles} need neither a token nor a session.
+ * Checks login, path, method, permission and body of a request, in this order, and passes it to its endpoint. Only
+ * {@code /ready} and the {@link PageFiles} need no login.
  */
 final class RequestHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(RequestHandler.class);
-    private static final Pattern BEARER = Pattern.compile("(?i:Bearer) +([!-~]+) *");
     private static final Pattern JSON = Pattern.compile("application/json *(; *charset *= *\"?utf-8\"? *)?");
 
-    private final Tokens tokens;
-    private final Sessions sessions;
+    private final Logins logins;
+    private final RefusedLogins refusals;
     private final Endpoints endpoints;
 
-    RequestHandler(Tokens tokens, Sessions sessions, Endpoints endpoints) {
-        this.tokens = tokens;
-        this.sessions = sessions;
+    RequestHandler(Logins logins, RefusedLogins refusals, Endpoints endpoints) {
+        this.logins = logins;
+        this.refusals = refusals;
         this.endpoints = endpoints;
     }
 
@@ -38,6 +37,8 @@ final class RequestHandler {
         try {
             var open = handlePublic(request);
             return open.isPresent() ? open.get() : handleProtected(request);
+        } catch (LoginRefusedException refused) {
+            return unauthorized().after(refusals.add(request.remote(), refused));
         } catch (NotAcknowledgedException refused) {
             LOG.atWarn()
                     .addKeyValue("remote", request.remote())
@@ -63,7 +64,7 @@ final class RequestHandler {
         }
     }
 
-    private Optional<ApiResponse> handlePublic(Request request) {
+    private Optional<ApiResponse> handlePublic(Request request) throws LoginRefusedException {
         String path = request.path();
         if (path.equals("/ready")) {
             return Optional.of(endpoints.ready());
@@ -73,21 +74,31 @@ final class RequestHandler {
         }
         return switch (path) {
             case "/openapi.json" -> Optional.of(PageFiles.openApi());
+            // Relative, because a proxy may have removed a prefix.
             case "/",
                     "/ui" ->
                 request.header("Accept").contains("text/html")
-                        ? Optional.of(ApiResponse.of(302, Map.of()).with("Location", "/ui/"))
+                        ? Optional.of(ApiResponse.of(302, Map.of()).with("Location", "ui/"))
                         : Optional.empty();
-            default -> PageFiles.find(path).map(file -> BrowserRules.checkHost(request).orElse(file));
+            default -> pageFile(request);
         };
     }
 
-    private ApiResponse handleProtected(Request request) throws InterruptedException {
-        var caller = authenticate(request);
+    private Optional<ApiResponse> pageFile(Request request) throws LoginRefusedException {
+        var file = PageFiles.find(request.path());
+        var refusal = file.flatMap(_ -> BrowserRules.checkHost(request));
+        return refusal.isEmpty()
+                || logins.caller(request).filter(caller -> caller.login() == Caller.Login.PROXY).isPresent()
+                        ? file
+                        : refusal;
+    }
+
+    private ApiResponse handleProtected(Request request) throws LoginRefusedException, InterruptedException {
+        var caller = logins.caller(request);
         if (caller.isEmpty()) {
             return unauthorized();
         }
-        var refusal = bearer(request).isPresent() ? Optional.<ApiResponse>empty() : BrowserRules.checkOrigin(request);
+        var refusal = BrowserRules.check(request, caller.get().login());
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -96,19 +107,18 @@ final class RequestHandler {
                 : handle(request, caller.get());
     }
 
-    private Optional<Token> authenticate(Request request) {
-        return bearer(request).map(tokens::owner).orElseGet(() -> sessions.owner(request.header("Cookie")));
-    }
-
     /** Only a token opens a session. Otherwise a stolen cookie could renew itself for ever. */
-    private ApiResponse handleSession(Request request, Token caller) {
-        var who = ApiResponse.of(200, Map.of("name", caller.name(), "access", caller.access().label()));
+    private ApiResponse handleSession(Request request, Caller caller) {
+        var who = ApiResponse.of(200,
+                Map.of("name", caller.name(), "access", caller.access().label(), "login", caller.login().label()));
         return switch (request.method()) {
             case "GET" -> who;
-            case "POST" -> bearer(request)
-                    .map(token -> who.with("Set-Cookie", sessions.open(token, BrowserRules.usesTls(request))))
+            case "POST" -> Logins.bearer(request)
+                    .filter(_ -> caller.login() == Caller.Login.TOKEN)
+                    .map(token -> who.with("Set-Cookie",
+                            logins.sessions().open(caller.name(), token, BrowserRules.usesTls(request))))
                     .orElseGet(RequestHandler::unauthorized);
-            case "DELETE" -> who.with("Set-Cookie", Sessions.end());
+            case "DELETE" -> who.with("Set-Cookie", logins.sessions().end(request.header("Cookie")));
             default -> methodNotAllowed("DELETE, GET, POST");
         };
     }
@@ -122,7 +132,7 @@ final class RequestHandler {
                 .with("WWW-Authenticate", "Bearer");
     }
 
-    private ApiResponse handle(Request request, Token caller) throws InterruptedException {
+    private ApiResponse handle(Request request, Caller caller) throws InterruptedException {
         String method = request.method();
         var methods = endpoints.of(request.path());
         if (methods.isEmpty()) {
@@ -139,7 +149,7 @@ final class RequestHandler {
         return handle(request, caller, endpoint);
     }
 
-    private ApiResponse handle(Request request, Token caller, Endpoint endpoint) throws InterruptedException {
+    private ApiResponse handle(Request request, Caller caller, Endpoint endpoint) throws InterruptedException {
         String text = "";
         if (endpoint.takesBody()) {
             String type = request.header("Content-Type");
@@ -153,18 +163,6 @@ final class RequestHandler {
                 return ApiResponse.error(400, "the body is not valid UTF-8");
             }
         }
-        return endpoint.handler()
-                .handle(new ApiRequest(caller, request.query(), text, request.remote(),
-                        () -> authenticate(request).isPresent()));
-    }
-
-    /** Empty if there is not exactly one well-formed token. */
-    private static Optional<String> bearer(Request request) {
-        var headers = request.headers("Authorization");
-        if (headers.size() != 1) {
-            return Optional.empty();
-        }
-        var bearer = BEARER.matcher(headers.getFirst());
-        return bearer.matches() ? Optional.of(bearer.group(1)) : Optional.empty();
+        return endpoint.handler().handle(new ApiRequest(caller, request.query(), text, request.remote()));
     }
 }

@@ -1,66 +1,83 @@
 package io.evenkeel.dashboard.api;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The cookie of a browser: an expiry time, signed with the token. The server stores nothing, so a session works on
- * every {@code serve} process and after a restart. It ends when its token is replaced.
+ * The sessions of browsers. Only this process knows them, so no other process and no restart can bring back one that
+ * has ended. A session also ends when its token is replaced. Thread-safe.
  */
-record Sessions(Tokens tokens, InstantSource clock) {
+final class Sessions {
 
     /** One shift on call. */
     static final Duration LIFETIME = Duration.ofHours(12);
+    /** A further session ends the oldest one of the same token, and never that of another. */
+    static final int MAX_PER_TOKEN = 100;
 
     private static final String NAME = "evenkeel-session";
-    private static final Pattern COOKIE = Pattern.compile("(?:^|; *)" + NAME + "=(\\d{1,12})\\.([0-9a-f]{64})(?:;|$)");
-    private static final String ALGORITHM = "HmacSHA256";
+    private static final Pattern COOKIE = Pattern.compile("(?:^|; ?)" + NAME + "=([0-9a-f]{64})(?:;|$)");
 
-    /** Returns the value of {@code Set-Cookie}. */
-    String open(String token, boolean secure) {
-        long expiry = clock.instant().plus(LIFETIME).getEpochSecond();
-        String signature = HexFormat.of().formatHex(sign(TokenText.digest(token), expiry));
-        return cookie(expiry + "." + signature, LIFETIME) + (secure ? "; Secure" : "");
+    private final Tokens tokens;
+    private final InstantSource clock;
+    private final SecureRandom random = new SecureRandom();
+    private final SequencedMap<String, Session> open = new LinkedHashMap<>();
+
+    /** @param token its text when the session began */
+    private record Session(String owner, String token, Instant expiry) {}
+
+    Sessions(Tokens tokens, InstantSource clock) {
+        this.tokens = tokens;
+        this.clock = clock;
     }
 
     /** Returns the value of {@code Set-Cookie}. */
-    static String end() {
+    synchronized String open(String owner, String token, boolean secure) {
+        var own = open.entrySet()
+                .stream()
+                .filter(each -> each.getValue().owner().equals(owner))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (own.size() >= MAX_PER_TOKEN) {
+            open.remove(own.getFirst());
+        }
+        byte[] bytes = new byte[32];
+        random.nextBytes(bytes);
+        String id = HexFormat.of().formatHex(bytes);
+        open.put(id, new Session(owner, token, clock.instant().plus(LIFETIME)));
+        return cookie(id, LIFETIME) + (secure ? "; Secure" : "");
+    }
+
+    /** Returns the value of {@code Set-Cookie}. */
+    synchronized String end(String cookies) {
+        id(cookies).ifPresent(open::remove);
         return cookie("", Duration.ZERO);
     }
 
     /** @param cookies the value of the header {@code Cookie} */
     Optional<Token> owner(String cookies) {
-        var cookie = COOKIE.matcher(cookies);
-        if (!cookie.find()) {
-            return Optional.empty();
-        }
-        long expiry = Long.parseLong(cookie.group(1));
-        byte[] signature = HexFormat.of().parseHex(cookie.group(2));
-        return expiry > clock.instant().getEpochSecond()
-                ? tokens.find(digest -> MessageDigest.isEqual(signature, sign(digest, expiry)))
-                : Optional.empty();
+        return id(cookies).flatMap(this::find)
+                .filter(session -> clock.instant().isBefore(session.expiry()))
+                .flatMap(session -> tokens.owner(session.token()));
     }
 
+    private synchronized Optional<Session> find(String id) {
+        return Optional.ofNullable(open.get(id));
+    }
+
+    static Optional<String> id(String cookies) {
+        return COOKIE.matcher(cookies).results().findFirst().map(cookie -> cookie.group(1));
+    }
+
+    /** Without a path, the browser uses that of the API as it sees it, which includes the prefix of a proxy. */
     private static String cookie(String value, Duration lifetime) {
-        return NAME + "=" + value + "; Max-Age=" + lifetime.toSeconds() + "; Path=/api/v1; HttpOnly; SameSite=Strict";
-    }
-
-    private static byte[] sign(byte[] key, long expiry) {
-        try {
-            var mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(key, ALGORITHM));
-            return mac.doFinal((NAME + expiry).getBytes(UTF_8));
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every JDK has " + ALGORITHM, missing);
-        }
+        return NAME + "=" + value + "; Max-Age=" + lifetime.toSeconds() + "; HttpOnly; SameSite=Strict";
     }
 }

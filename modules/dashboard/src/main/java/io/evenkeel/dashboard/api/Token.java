@@ -1,6 +1,5 @@
 package io.evenkeel.dashboard.api;
 
-import io.evenkeel.core.order.Author;
 import java.util.function.Supplier;
 
 /**
@@ -10,9 +9,4 @@ import java.util.function.Supplier;
  * @param source where its text comes from, such as {@code file /etc/evenkeel/ann.token}
  * @param text reads it, or throws an {@link IllegalStateException} whose message does not contain it
  */
-public record Token(String name, String source, Permission access, Supplier<String> text) {
-
-    Author author() {
-        return Author.verified(name);
-    }
-}
+public record Token(String name, String source, Permission access, Supplier<String> text) {}

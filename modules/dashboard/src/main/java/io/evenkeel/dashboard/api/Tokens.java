@@ -7,7 +7,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,14 +50,9 @@ public final class Tokens {
     /** Compares all tokens in constant time. */
     Optional<Token> owner(String presented) {
         byte[] digest = TokenText.digest(presented);
-        return find(known -> MessageDigest.isEqual(digest, known));
-    }
-
-    /** The only token whose SHA-256 passes the test. */
-    Optional<Token> find(Predicate<byte[]> test) {
         var owners = new ArrayList<Token>();
         for (var text : texts) {
-            if (text.digest().filter(test).isPresent()) {
+            if (text.digest().filter(known -> MessageDigest.isEqual(digest, known)).isPresent()) {
                 owners.add(text.token());
             }
         }

@@ -4,15 +4,18 @@ const POLL_MS = 1_500;
 /** Calls the API. An error has a message for people, and the HTTP status if there was an answer. */
 export async function call(method, path, parameters = {}, headers = {}) {
   const post = method === 'POST';
-  const response = await fetch(`/api/v1/${path}${post ? '' : `?${new URLSearchParams(parameters)}`}`, {
+  const response = await fetch(`../api/v1/${path}${post ? '' : `?${new URLSearchParams(parameters)}`}`, {
     method,
     headers: { 'Content-Type': 'application/json', 'X-Evenkeel-Page': '1', ...headers },
     body: post ? JSON.stringify(parameters) : undefined,
+    // A proxy redirects to its sign-in page when its session has ended.
+    redirect: 'manual',
     signal: AbortSignal.timeout(TIMEOUT_MS),
   }).catch(() => {
     throw new Error(`The server does not answer.${method === 'GET' ? '' : ' It may still have received this.'}`);
   });
   if (response.ok) return response.json();
+  if (response.type === 'opaqueredirect') throw Object.assign(new Error('Reload the page to sign in.'), { status: 401 });
   const { error = `HTTP ${response.status}`, hint } = await response.json().catch(() => ({}));
   throw Object.assign(new Error(hint ? `${error}: ${hint}` : error), { status: response.status });
 }

@@ -10,11 +10,14 @@ export function connect() {
   disconnect();
   // A browser opens six connections to a server. Streams of hidden tabs would leave none for a hold.
   if (document.hidden) return;
-  source = new EventSource('/api/v1/events');
+  source = new EventSource('../api/v1/events');
   source.onerror = recover;
   expectEvent();
   on('hello', ({ version, ...user }) => {
     if (version !== (loadedVersion ??= version)) location.reload();
+    // The server ends the stream of a proxy's login each minute, so that the proxy checks the login again.
+    const since = Date.now();
+    source.onerror = () => (Date.now() - since > SILENT_MS ? connect() : recover());
     update({ user });
   });
   on('snapshot', (parts) => update({ parts }));

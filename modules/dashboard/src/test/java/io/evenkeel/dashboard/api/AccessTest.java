@@ -13,6 +13,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,7 +39,7 @@ class AccessTest {
             .map(level -> new Token(level.label(), "a test", level, () -> token(level)))
             .toList());
     private final ApiServer server =
-            ApiServer.start(new ApiSettings("127.0.0.1", 0, Optional.empty()), tokens, world.ports());
+            ApiServer.start(new ApiSettings("127.0.0.1", 0, Optional.empty()), tokens, world.ports(), Duration.ZERO);
     private final HttpClient http = HttpClient.newHttpClient();
 
     @AfterEach
@@ -136,9 +137,14 @@ class AccessTest {
     void aSessionExpiresAndCannotBeExtended() throws Exception {
         String cookie = signIn(Permission.READ);
 
-        assertThat(new Sessions(tokens, () -> World.NOW).owner("a=b; " + cookie)).isPresent();
-        assertThat(new Sessions(tokens, () -> World.NOW.plus(Sessions.LIFETIME)).owner(cookie)).isEmpty();
-        assertThat(status(ALERTS, "Cookie", cookie.replace("=1", "=2"))).isEqualTo(401);
+        var now = new AtomicReference<>(World.NOW);
+        var sessions = new Sessions(tokens, now::get);
+        String other = sessions.open("read", token(Permission.READ), false).split(";", 2)[0];
+
+        assertThat(sessions.owner("a=b; " + other)).isPresent();
+        assertThat(sessions.owner(cookie)).as("of another process").isEmpty();
+        now.set(World.NOW.plus(Sessions.LIFETIME));
+        assertThat(sessions.owner(other)).isEmpty();
         assertThat(status(SIGN_IN, "Cookie", cookie, PAGE, "1")).isEqualTo(401);
         assertThat(status(SIGN_IN, "Cookie", cookie, PAGE, "1", "Authorization", "Bearer wrong")).isEqualTo(401);
     }
@@ -155,6 +161,33 @@ class AccessTest {
     }
 
     @Test
+    void signingOutEndsTheSessionAndItsStreamButNoOtherSession() throws Exception {
+        String cookie = signIn(Permission.ACT);
+        String other = signIn(Permission.ACT);
+        var events = send("GET /api/v1/events", "Cookie", cookie).body();
+
+        assertThat(status("DELETE /api/v1/session", "Cookie", cookie, PAGE, "1")).isEqualTo(200);
+
+        assertThat(status(HOLD, "Cookie", cookie, PAGE, "1")).isEqualTo(401);
+        assertThat(events.limit(100).toList()).startsWith("event: hello").hasSizeLessThan(100);
+        assertThat(status(ALERTS, "Cookie", other)).isEqualTo(200);
+    }
+
+    @Test
+    void manySessionsOfOneTokenEndNoneOfAnother() {
+        var sessions = new Sessions(tokens, () -> World.NOW);
+        String act = sessions.open("act", token(Permission.ACT), false);
+        String oldest = sessions.open("read", token(Permission.READ), false);
+
+        for (int i = 0; i < Sessions.MAX_PER_TOKEN; i++) {
+            sessions.open("read", token(Permission.READ), false);
+        }
+
+        assertThat(sessions.owner(act)).isPresent();
+        assertThat(sessions.owner(oldest)).isEmpty();
+    }
+
+    @Test
     void anotherSiteCannotUseTheSession() throws Exception {
         String cookie = signIn(Permission.ACT);
 
@@ -163,6 +196,13 @@ class AccessTest {
         assertThat(status(ALERTS, "Cookie", cookie, "Sec-Fetch-Site", "cross-site")).isEqualTo(403);
         assertThat(status("OPTIONS /api/v1/holds", "Origin", "https://evil.example")).isEqualTo(401);
         assertThat(world.log.view().orders().all()).isEmpty();
+    }
+
+    @Test
+    void byDefaultNoProxyIsTrusted() throws Exception {
+        assertThat(
+                status(ALERTS, "X-Forwarded-User", "ann", "X-Forwarded-Groups", "act", "X-Evenkeel-Proxy-Secret", ""))
+                .isEqualTo(401);
     }
 
     @Test
@@ -183,7 +223,7 @@ class AccessTest {
 
     @Test
     void onlyTheFilesOfThePageNeedNoToken() throws Exception {
-        assertThat(send("GET /", "Accept", "text/html").headers().firstValue("Location")).contains("/ui/");
+        assertThat(send("GET /", "Accept", "text/html").headers().firstValue("Location")).contains("ui/");
         assertThat(send("GET /ui/").headers().firstValue("Content-Security-Policy").orElseThrow())
                 .contains("default-src 'none'", "frame-ancestors 'none'")
                 .doesNotContain("unsafe");

@@ -42,7 +42,7 @@ class ApiServerTest {
     void start() {
         var tokens = new Tokens(List.of(new Token("ann", "a test", Permission.OPERATE, () -> Client.TOKEN),
                 new Token("eye", "a test", Permission.READ, () -> "the-token-of-an-eye")));
-        server = ApiServer.start(ANYWHERE, tokens, world.ports());
+        server = ApiServer.start(ANYWHERE, tokens, world.ports(), Duration.ZERO);
         client = new Client(server.port());
     }
 

@@ -121,7 +121,7 @@ public final class EnvironmentProxy extends ProxySelector {
         };
     }
 
-    /** A connection for the AWS SDK, which does not know this proxy by itself. */
+    /** A connection for code, such as the AWS SDK, that does not know this proxy by itself. */
     public HttpURLConnection open(URI target, Duration connectTimeout, Duration readTimeout) {
         try {
             var connection = (HttpURLConnection) target.toURL().openConnection(select(target).getFirst());

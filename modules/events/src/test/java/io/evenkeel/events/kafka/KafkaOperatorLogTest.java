@@ -39,7 +39,7 @@ class KafkaOperatorLogTest {
         assertThat(kafka.history()).extracting(sent -> sent.topic() + " " + sent.key() + " " + sent.partition())
                 .containsExactly("evenkeel.standing-orders.v1 silence/primary#1 0",
                         "evenkeel.standing-orders.v1 silence/primary#1 0", "evenkeel.one-time-orders.v1 id 0");
-        assertThat(kafka.history().get(1).value()).isNull();
+        assertThat(kafka.history().get(1).value()).isInstanceOf(OrderRelease.class);
     }
 
     @Test

@@ -94,7 +94,7 @@ public final class ApiProcess {
     }
 
     private static Tokens tokens(Api api, Path file) {
-        if (api.tokens().isEmpty()) {
+        if (api.tokens().isEmpty() && api.settings().proxy().isEmpty()) {
             throw new ConfigException(List.of(file + ": api.tokens: must list at least one"
                     + " {name: NAME, token: {file: PATH}} before anything is served"));
         }

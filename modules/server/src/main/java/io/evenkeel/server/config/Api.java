@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * Settings of {@code evenkeel serve}.
  *
- * @param tokens with different names; at least one is needed to serve
+ * @param tokens with different names; without a proxy, at least one is needed to serve
  */
 public record Api(ApiSettings settings, List<Token> tokens) {
 

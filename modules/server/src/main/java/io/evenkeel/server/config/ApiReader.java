@@ -2,8 +2,11 @@ package io.evenkeel.server.config;
 
 import io.evenkeel.dashboard.api.ApiSettings;
 import io.evenkeel.dashboard.api.Permission;
+import io.evenkeel.dashboard.api.ProxySettings;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +20,8 @@ final class ApiReader {
     /** Next to the ports of metrics. */
     private static final int PORT = 9467;
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|::1|0:0:0:0:0:0:0:1");
+    private static final Pattern LOAD_BALANCER =
+            Pattern.compile("arn:[a-z-]+:elasticloadbalancing:([a-z0-9-]+):\\d{12}:loadbalancer/app/.+");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._@-]{1,64}");
 
     private final SecretReader secrets = new SecretReader();
@@ -31,7 +36,44 @@ final class ApiReader {
             section.complain("host", "must be loopback (" + HOST + ", localhost, ::1) without tls:"
                     + " tokens would be sent unencrypted");
         }
-        return new Api(new ApiSettings(host, port, tls), tokens);
+        var proxy =
+                section.has("proxy") ? Optional.of(proxy(section.section("proxy"))) : Optional.<ProxySettings>empty();
+        return new Api(new ApiSettings(host, port, tls, proxy), tokens);
+    }
+
+    private ProxySettings proxy(Section section) {
+        var groups = new HashMap<String, Permission>();
+        var levels = section.section("groups");
+        for (var level : Permission.values()) {
+            levels.texts(level.label()).forEach(group -> groups.put(group, level));
+        }
+        if (groups.isEmpty()) {
+            section.complain("groups", "must name a group for read, operate or act, such as {act: [sre]}");
+        }
+        if (section.has("secret") == section.has("jwt")) {
+            section.complain("secret", "or jwt must be set, and not both: any caller can send a header with a name");
+        }
+        var evidence = secrets.optional(section, "secret").<ProxySettings
+                .Evidence>map(secret -> new ProxySettings.SharedSecret(secret.source(), secret::value));
+        return new ProxySettings(evidence.orElseGet(() -> jwt(section.section("jwt"))), groups);
+    }
+
+    private static ProxySettings.Jwt jwt(Section section) {
+        String balancer = section.textOrNull("loadBalancer");
+        var arn = LOAD_BALANCER.matcher(String.valueOf(balancer));
+        if (balancer != null && !arn.matches()) {
+            section.complain("loadBalancer", "must be the ARN of an Application Load Balancer, was '" + balancer + "'");
+        }
+        var keys = arn.matches() && !section.has("keys")
+                ? URI.create("https://public-keys.auth.elb." + arn.group(1) + ".amazonaws.com")
+                : section.url("keys");
+        if (section.has("keys") && !"https".equals(keys.getScheme())
+                && !LOOPBACK.matcher(String.valueOf(keys.getHost())).matches()) {
+            section.complain("keys", "must be an https:// address: a forged key could sign in as any person");
+        }
+        return new ProxySettings.Jwt(section.text("header", balancer == null ? "Authorization" : "x-amzn-oidc-data"),
+                keys, balancer, section.text("issuer"), section.text("audience"), section.text("nameClaim", "email"),
+                section.text("groupsClaim", "groups"));
     }
 
     private static ApiSettings.Tls tls(Section section) {

@@ -17,6 +17,8 @@ import io.evenkeel.core.health.policy.Flapping;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.health.policy.NodePolicy;
 import io.evenkeel.dashboard.api.ApiSettings;
+import io.evenkeel.dashboard.api.Permission;
+import io.evenkeel.dashboard.api.ProxySettings;
 import io.evenkeel.server.config.EvenkeelConfig.Dns;
 import java.net.URI;
 import java.nio.file.Path;
@@ -189,6 +191,23 @@ class ConfigFileTest {
         assertThat(config.api().tokens())
                 .extracting(token -> token.name() + " " + token.access() + " " + token.secret().source())
                 .containsExactly("ann OPERATE file /etc/ann.token", "eye READ the environment, by token");
+    }
+
+    @Test
+    void aProxyNeedsGroupsAndEitherASecretOrKeysOverTls() {
+        String jwt = "api: {proxy: {groups: {read: [sre, dev], act: [sre]}, jwt: {issuer: i, audience: a, %s}}}\n";
+        String arn = "arn:aws:elasticloadbalancing:eu-west-1:123456789012:loadbalancer/app/ops/1";
+
+        assertThat(parse(SMALLEST + jwt.formatted("loadBalancer: '" + arn + "'")).api().settings().proxy())
+                .contains(new ProxySettings(new ProxySettings.Jwt("x-amzn-oidc-data",
+                        URI.create("https://public-keys.auth.elb.eu-west-1.amazonaws.com"), arn, "i", "a", "email",
+                        "groups"), Map.of("sre", Permission.ACT, "dev", Permission.READ)));
+        assertThatThrownBy(() -> parse(SMALLEST + jwt.formatted("keys: 'http://login.example.com/keys'")))
+                .hasMessageContaining("api.proxy.jwt.keys: must be an https:// address");
+        assertThatThrownBy(() -> parse(SMALLEST + "api: {proxy: {groups: {act: [sre]}}}\n"))
+                .hasMessageContaining("api.proxy.secret: or jwt must be set");
+        assertThatThrownBy(() -> parse(SMALLEST + "api: {proxy: {secret: {file: /etc/secret}}}\n"))
+                .hasMessageContaining("api.proxy.groups: must name a group");
     }
 
     @Test

@@ -12,7 +12,7 @@ export const topBar = () => html`
   <header class="top">
     <a class="brand" href="#/"><img src="icon.svg" alt="" width="26" height="26">Evenkeel</a>
     <span class="muted wide">${state.user.name} (${state.user.access})</span>
-    <button class="plain" @click=${signOut}>Sign out</button>
+    ${state.user.login === 'proxy' ? nothing : html`<button class="plain" @click=${signOut}>Sign out</button>`}
     ${holdEverything()}
   </header>`;
 

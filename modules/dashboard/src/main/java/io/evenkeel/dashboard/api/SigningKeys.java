@@ -1,0 +1,116 @@
+package io.evenkeel.dashboard.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKSet;
+import io.evenkeel.events.proxy.EnvironmentProxy;
+import java.io.IOException;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.interfaces.ECPublicKey;
+import java.security.spec.X509EncodedKeySpec;
+import java.text.ParseException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The public keys that sign JWTs. Any caller can name an unknown key, so fetching is limited in rate, time and size. A
+ * known key never waits, and stays known while its source is down. Thread-safe.
+ */
+final class SigningKeys {
+
+    static final Duration BETWEEN_FETCHES = Duration.ofSeconds(10);
+    /** So that a key which the provider has withdrawn stops working. */
+    static final Duration REFRESH_AFTER = Duration.ofMinutes(5);
+
+    private static final Logger LOG = LoggerFactory.getLogger(SigningKeys.class);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final int MAX_BYTES = 256 * 1024;
+    private static final int MAX_KEYS = 100;
+    /** It becomes a part of a URL. */
+    private static final Pattern LOAD_BALANCER_KEY = Pattern.compile("[A-Za-z0-9-]{1,64}");
+
+    private final ProxySettings.Jwt settings;
+    private final InstantSource clock;
+    /** A request that waits for a key takes one of the server's turns. */
+    private final Semaphore waiting = new Semaphore(8);
+    private volatile JWKSet known = new JWKSet();
+    private @Nullable Fetch last;
+
+    private record Fetch(Thread thread, Instant at) {}
+
+    SigningKeys(ProxySettings.Jwt settings, InstantSource clock) {
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    Optional<JWK> find(String id) {
+        if (settings.loadBalancer() != null && !LOAD_BALANCER_KEY.matcher(id).matches()) {
+            return Optional.empty();
+        }
+        var key = known.getKeyByKeyId(id);
+        var fetch = fetchIfOlder(key == null ? BETWEEN_FETCHES : REFRESH_AFTER, id);
+        if (key == null && waiting.tryAcquire()) {
+            try {
+                var _ = fetch.thread().join(TIMEOUT);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            } finally {
+                waiting.release();
+            }
+        }
+        return Optional.ofNullable(known.getKeyByKeyId(id));
+    }
+
+    private synchronized Fetch fetchIfOlder(Duration age, String id) {
+        var now = clock.instant();
+        if (last == null || Duration.between(last.at(), now).abs().compareTo(age) >= 0) {
+            last = new Fetch(Thread.ofVirtual().start(() -> fetch(id)), now);
+        }
+        return last;
+    }
+
+    private void fetch(String id) {
+        try {
+            known = settings.loadBalancer() == null ? JWKSet.parse(get(settings.keys())) : withLoadBalancerKey(id);
+        } catch (IOException | ParseException | GeneralSecurityException | RuntimeException failed) {
+            LOG.atWarn()
+                    .addKeyValue("url", settings.keys())
+                    .addKeyValue("error", failed)
+                    .log("failed to fetch a signing key");
+        }
+    }
+
+    private JWKSet withLoadBalancerKey(String id) throws IOException, GeneralSecurityException {
+        String pem = get(URI.create(settings.keys().toString().replaceFirst("/?$", "/") + id));
+        var encoded = new X509EncodedKeySpec(Base64.getMimeDecoder().decode(pem.replaceAll("-----[A-Z ]+-----", "")));
+        var key = (ECPublicKey) KeyFactory.getInstance("EC").generatePublic(encoded);
+        var keys = new ArrayList<JWK>(List.of(new ECKey.Builder(Curve.P_256, key).keyID(id).build()));
+        known.getKeys().stream().filter(other -> !id.equals(other.getKeyID())).limit(MAX_KEYS - 1).forEach(keys::add);
+        return new JWKSet(keys);
+    }
+
+    private static String get(URI url) throws IOException {
+        var connection = EnvironmentProxy.OWN.open(url, TIMEOUT, TIMEOUT);
+        connection.setInstanceFollowRedirects(false);
+        try (var body = connection.getInputStream()) {
+            return new String(body.readNBytes(MAX_BYTES), UTF_8);
+        } finally {
+            connection.disconnect();
+        }
+    }
+}

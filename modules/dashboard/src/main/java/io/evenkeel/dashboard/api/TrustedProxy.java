@@ -1,0 +1,78 @@
+package io.evenkeel.dashboard.api;
+
+import io.evenkeel.core.order.Author;
+import io.evenkeel.http.Request;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Accepts the identity that a proxy sends, and maps its groups to an access level. Thread-safe. */
+final class TrustedProxy {
+
+    /** An event stream then ends, and the page connects again. So the proxy checks its own session again. */
+    static final Duration VALID_FOR = Duration.ofMinutes(1);
+
+    private final Verifier verifier;
+    private final Map<String, Permission> groups;
+    private final InstantSource clock;
+
+    record Identity(String name, List<String> groups) {}
+
+    @FunctionalInterface
+    interface Verifier {
+        /** Empty if the request claims no identity. */
+        Optional<Identity> verify(Request request) throws LoginRefusedException;
+    }
+
+    TrustedProxy(ProxySettings settings, InstantSource clock) {
+        this.groups = settings.groups();
+        this.clock = clock;
+        verifier = switch (settings.evidence()) {
+            case ProxySettings.Jwt jwt -> new JwtVerifier(jwt, new SigningKeys(jwt, clock), clock);
+            case ProxySettings.SharedSecret(var source, var text) -> {
+                var secret =
+                        new TokenText(new Token("api.proxy.secret", source, Permission.READ, text), System::nanoTime);
+                yield request -> verifyHeaders(request, secret);
+            }
+        };
+    }
+
+    Optional<Caller> caller(Request request) throws LoginRefusedException {
+        var identity = verifier.verify(request).orElse(null);
+        if (identity == null) {
+            return Optional.empty();
+        }
+        var access = identity.groups()
+                .stream()
+                .flatMap(group -> Stream.ofNullable(groups.get(group)))
+                .max(Comparator.naturalOrder())
+                .orElseThrow(() -> new LoginRefusedException(
+                        Author.verified(identity.name()) + " is in no group of api.proxy.groups"));
+        var end = clock.instant().plus(VALID_FOR);
+        return Optional
+                .of(new Caller(identity.name(), access, Caller.Login.PROXY, () -> clock.instant().isBefore(end)));
+    }
+
+    private static Optional<Identity> verifyHeaders(Request request, TokenText secret) throws LoginRefusedException {
+        var names = request.headers("X-Forwarded-User");
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        byte[] sent = TokenText.digest(request.header("X-Evenkeel-Proxy-Secret"));
+        if (secret.digest().filter(known -> MessageDigest.isEqual(sent, known)).isEmpty()) {
+            throw new LoginRefusedException("X-Evenkeel-Proxy-Secret is missing or wrong");
+        }
+        var groups = request.headers("X-Forwarded-Groups");
+        // A proxy that adds its header, and does not replace that of the client, must not let the client choose.
+        if (names.size() > 1 || groups.size() > 1 || names.getFirst().isBlank()) {
+            throw new LoginRefusedException("the proxy must send one X-Forwarded-User and one X-Forwarded-Groups");
+        }
+        return Optional.of(new Identity(names.getFirst(),
+                groups.stream().flatMap(list -> Stream.of(list.split(",", -1))).map(String::strip).toList()));
+    }
+}

@@ -1,0 +1,90 @@
+package io.evenkeel.dashboard.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import io.evenkeel.http.Port;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+class RefusedLoginsTest {
+
+    private final Logger logger = (Logger) LoggerFactory.getLogger(RefusedLogins.class);
+    private final List<String> logged = new CopyOnWriteArrayList<>();
+    private final AppenderBase<ILoggingEvent> log = new AppenderBase<>() {
+        @Override
+        protected void append(ILoggingEvent event) {
+            logged.add(event.getMessage() + " " + event.getKeyValuePairs());
+        }
+    };
+
+    @BeforeEach
+    void listen() {
+        logger.setLevel(Level.WARN);
+        log.start();
+        logger.addAppender(log);
+    }
+
+    @AfterEach
+    void stop() {
+        logger.detachAppender(log);
+    }
+
+    @Test
+    void aFloodShowsInTheLogButCannotFillIt() {
+        var now = new AtomicReference<>(World.NOW);
+        var refusals = new RefusedLogins(now::get, Duration.ZERO);
+
+        for (int i = 0; i < 3_000; i++) {
+            refusals.add("10.0.0.1", new LoginRefusedException("unknown token"));
+        }
+        assertThat(logged).hasSize(12).last().asString().contains("refusedThisMinute=\"1000\"");
+
+        now.set(World.NOW.plusSeconds(60));
+        refusals.add("10.0.0.2", new LoginRefusedException("unknown token"));
+        assertThat(logged).hasSize(13);
+    }
+
+    @Test
+    void wrongTokensWaitAndAreLoggedWhileAValidOneIsAnswered() throws Exception {
+        var tokens = new Tokens(List.of(new Token("ann", "a test", Permission.ACT, () -> Client.TOKEN)));
+        var sockets = new ArrayList<Socket>();
+        int guesses = 100;
+        assertThat(guesses).isGreaterThan(Port.API.maxAnswers());
+        try (var server = ApiServer.start(new ApiSettings("127.0.0.1", 0, Optional.empty()), tokens,
+                new World().ports(), Duration.ofHours(1)); var client = new Client(server.port())) {
+            for (int i = 0; i < guesses; i++) {
+                sockets.add(new Socket(InetAddress.getLoopbackAddress(), server.port()));
+                sockets.getLast()
+                        .getOutputStream()
+                        .write("GET /api/v1/alerts HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer guess\r\n\r\n"
+                                .getBytes(UTF_8));
+            }
+            await().until(() -> logged.toString().contains("refusedThisMinute=\"" + guesses));
+
+            assertThat(client.get("/api/v1/alerts").status()).isEqualTo(200);
+            assertThat(sockets).allSatisfy(socket -> assertThat(socket.getInputStream().available()).isZero());
+            assertThat(logged)
+                    .allSatisfy(line -> assertThat(line).contains("login refused", "127.0.0.1", "unknown token")
+                            .doesNotContain("guess"));
+            for (var socket : sockets) {
+                socket.close();
+            }
+        }
+    }
+}
