@@ -11,7 +11,7 @@ from account import client
 # Only drills use InstanceTermination, with the credentials of a person.
 CLASSES = {
     "evenkeel-run": "(?!NodeHealthMetric|InstanceTermination).*",
-    "evenkeel-agent": "AwsAutoScalingGroups|Ec2Machines|SecretsManager",
+    "evenkeel-agent-us-west-2a": "AwsAutoScalingGroups|Ec2Machines|SecretsManager",
     "evenkeel-serve": "SecretsManager",
     "search-primary-node": "NodeHealthMetric|SecretsManager",
 }

@@ -5,7 +5,7 @@ confluent_client.py BROKERS REGISTRY_URL read TOPIC                     prints e
 confluent_client.py BROKERS REGISTRY_URL follow TOPIC                   the same, and waits for new records
 confluent_client.py BROKERS REGISTRY_URL publish TOPIC < result.json    publishes a probe result
 """
-import json, sys
+import hmac, json, os, sys
 from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, Producer, TopicPartition
 from confluent_kafka.schema_registry import SchemaRegistryClient, topic_record_subject_name_strategy
 from confluent_kafka.schema_registry.avro import AvroDeserializer, AvroSerializer
@@ -42,9 +42,13 @@ def publish():
     serialize = AvroSerializer(registry, schema, conf={"auto.register.schemas": False,
                                                        "subject.name.strategy": topic_record_subject_name_strategy})
     result = json.load(sys.stdin)
+    value, headers = serialize(result, context), {}
+    if key := os.environ.get("SIGNING_KEY"):
+        headers = {"evenkeel.vantage": result["source"]["vantage"],
+                   "evenkeel.signature": hmac.new(key.encode(), value, "sha256").hexdigest()}
     # Evenkeel expects all results of a cluster in the partition that Kafka's Java producer chooses.
     producer = Producer({"bootstrap.servers": brokers, "partitioner": "murmur2_random"})
-    producer.produce(topic, key=result["cluster"], value=serialize(result, context),
+    producer.produce(topic, key=result["cluster"], value=value, headers=headers,
                      on_delivery=lambda error, _: error and sys.exit(str(error)))
     producer.flush()
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """publish_probe.py REGISTRY_URL TOPIC KCAT_OPTIONS... < result.json: Avro in Confluent's wire format, sent by kcat."""
-import json, subprocess, sys, tempfile, urllib.request
+import hmac, json, os, subprocess, sys, tempfile, urllib.request
 
 NAMED = {}  # schemas met so far; later ones name them
 
@@ -39,7 +39,11 @@ subject = f"{topic}-io.evenkeel.events.avro.ProbeResult"
 with urllib.request.urlopen(f"{registry.rstrip('/')}/subjects/{subject}/versions/latest", timeout=10) as answer:
     latest = json.load(answer)
 result = json.load(sys.stdin)
+value = b"\0" + latest["id"].to_bytes(4, "big") + encode(json.loads(latest["schema"]), result)
+if key := os.environ.get("SIGNING_KEY"):
+    kcat_options += ["-H", "evenkeel.vantage=" + result["source"]["vantage"],
+                     "-H", "evenkeel.signature=" + hmac.new(key.encode(), value, "sha256").hexdigest()]
 with tempfile.NamedTemporaryFile() as message:  # a file, not a pipe: kcat splits what it reads from a pipe at newlines
-    message.write(b"\0" + latest["id"].to_bytes(4, "big") + encode(json.loads(latest["schema"]), result))
+    message.write(value)
     message.flush()
     subprocess.run(["kcat", "-P", "-t", topic, "-k", result["cluster"], *kcat_options, message.name], check=True)

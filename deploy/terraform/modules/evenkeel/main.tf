@@ -18,17 +18,26 @@ locals {
     agent = concat(keys(var.remote_vantages), slice(keys(var.subnets), 0, 3 - length(var.remote_vantages)))
     serve = slice(keys(var.subnets), 0, contains(keys(var.configuration), "api") ? 1 : 0)
   }
-  processes = toset([for process, zones in local.zones : process if length(zones) > 0])
+
   machines = merge([for process, zones in local.zones : {
-    for zone in zones : "${process}-${zone}" => merge(local.places[zone], { process = process, zone = zone })
+    for zone in zones : "${process}-${zone}" => merge(local.places[zone], {
+      process = process
+      zone    = zone
+      # Each agent has its own role, so that it cannot read the key of another vantage.
+      role = process == "agent" ? "agent-${zone}" : process
+    })
   }]...)
 
   services        = lookup(var.configuration, "services", [])
   metric_services = [for service in local.services : service if try(service.dns.strategy, null) == "cloudwatch-alarm"]
 
+  signing_keys = { for owner in concat(["run"], local.zones.agent) : owner => {
+    for key in var.signing_keys == null ? [] : ["signingKey"] : key => { secretsManager = "${var.signing_keys}/${owner}" }
+  } }
+
   configuration = merge(var.configuration, {
-    kafka    = merge({ region = local.region }, var.configuration.kafka)
-    vantages = [for zone in local.zones.agent : { name = zone, zone = zone }]
+    kafka    = merge({ region = local.region }, local.signing_keys.run, var.configuration.kafka)
+    vantages = [for zone in local.zones.agent : merge({ name = zone, zone = zone }, local.signing_keys[zone])]
     actions  = merge({ home = "/var/lib/evenkeel" }, lookup(var.configuration, "actions", {}))
     # No Elasticsearch node runs on these machines.
     agent  = merge({ health = { enabled = false } }, lookup(var.configuration, "agent", {}))
@@ -46,7 +55,7 @@ resource "aws_instance" "this" {
   subnet_id              = each.value.subnet_id
   vpc_security_group_ids = each.value.security_group_ids
   key_name               = each.value.key_name
-  iam_instance_profile   = aws_iam_instance_profile.this[each.value.process].name
+  iam_instance_profile   = aws_iam_instance_profile.this[each.value.role].name
   tags                   = { Name = "${var.name}-${each.key}" }
 
   user_data = templatefile("${path.module}/user-data.sh.tftpl", merge(each.value, {

@@ -9,8 +9,8 @@ output "machines" {
 }
 
 output "roles" {
-  description = "The name of the role of each process. Attach your policies for Amazon MSK, KMS or Session Manager."
-  value       = { for process, role in aws_iam_role.this : process => role.name }
+  description = "The name of each role: run, serve, and agent-ZONE for each agent. Attach your policies for Amazon MSK, KMS or Session Manager."
+  value       = { for key, role in aws_iam_role.this : key => role.name }
 }
 
 output "event_bus" {

@@ -12,14 +12,16 @@ locals {
   names    = [for service in local.services : service.dns if !can(service.dns.role)]
   channels = [for channel in local.alerts.channels : channel if !can(channel.role)]
 
-  # The parts of the configuration whose secrets and roles each process uses.
-  parts = {
-    run   = jsonencode([var.configuration.clusters, local.services, local.alerts])
-    agent = jsonencode([for cluster in var.configuration.clusters : merge(cluster, { admin = null })])
-    serve = jsonencode(lookup(var.configuration, "api", {}))
-  }
+  roles = toset([for machine in local.machines : machine.role])
 
-  credentials = { for process, json in local.parts : process => [
+  # The parts of the configuration whose secrets and roles each process uses.
+  monitoring = [for cluster in var.configuration.clusters : merge(cluster, { admin = null })]
+  parts = merge({ for zone in local.zones.agent : "agent-${zone}" => jsonencode([local.monitoring, local.signing_keys[zone]]) }, {
+    run   = jsonencode([var.configuration.clusters, local.services, local.alerts, local.signing_keys])
+    serve = jsonencode(lookup(var.configuration, "api", {}))
+  })
+
+  credentials = { for role, json in local.parts : role => [
     {
       Action = ["secretsmanager:GetSecretValue"]
       Resource = [for id in flatten(regexall("\"secretsManager\":\"([^\"]+)\"", json)) :
@@ -96,15 +98,16 @@ locals {
     },
   ]
 
-  statements = {
+  statements = merge({ for zone in local.zones.agent :
+    "agent-${zone}" => concat(local.credentials["agent-${zone}"], [{ Action = local.read_groups, Resource = ["*"] }])
+    }, {
     run   = concat(local.credentials.run, local.replace_nodes, local.move_traffic, local.notify)
-    agent = concat(local.credentials.agent, [{ Action = local.read_groups, Resource = ["*"] }])
     serve = local.credentials.serve
-  }
+  })
 }
 
 resource "aws_iam_role" "this" {
-  for_each = local.processes
+  for_each = local.roles
 
   name = "${var.name}-${each.key}"
   assume_role_policy = jsonencode({
@@ -114,7 +117,7 @@ resource "aws_iam_role" "this" {
 }
 
 resource "aws_iam_role_policy" "this" {
-  for_each = local.processes
+  for_each = local.roles
 
   name = "evenkeel"
   role = aws_iam_role.this[each.key].name
@@ -127,7 +130,7 @@ resource "aws_iam_role_policy" "this" {
 }
 
 resource "aws_iam_instance_profile" "this" {
-  for_each = local.processes
+  for_each = local.roles
 
   name = aws_iam_role.this[each.key].name
   role = aws_iam_role.this[each.key].name

@@ -29,6 +29,12 @@ variable "configuration" {
   }
 }
 
+variable "signing_keys" {
+  description = "With PREFIX, each agent has only one vote. First create the secrets PREFIX/run, and PREFIX/ZONE for the zone of each agent."
+  type        = string
+  default     = null
+}
+
 variable "files" {
   description = "More files for /etc/evenkeel, such as CA certificates: the content for each name. They are in user data, so no secrets."
   type        = map(string)

@@ -69,7 +69,7 @@ run "roles_allow_only_what_the_configuration_names" {
   }
 
   assert {
-    condition = toset(flatten(jsondecode(aws_iam_role_policy.this["agent"].policy).Statement[*].Resource)) == toset([
+    condition = toset(flatten(jsondecode(aws_iam_role_policy.this["agent-a"].policy).Statement[*].Resource)) == toset([
       "*",
       "arn:aws:iam::210987654321:role/other",
       "arn:aws:secretsmanager:us-west-2:123456789012:secret:monitor-??????",
@@ -82,6 +82,26 @@ run "roles_allow_only_what_the_configuration_names" {
       [for action in statement.Action : strcontains(action, ":Describe")] if contains(statement.Resource, "*") && !can(statement.Condition)
     ]]))
     error_message = "Only calls that describe may be allowed without a limit."
+  }
+}
+
+run "an_agent_reads_only_the_key_of_its_vantage" {
+  command = plan
+
+  variables {
+    signing_keys = "keys"
+  }
+
+  assert {
+    condition = { for key, role in aws_iam_role_policy.this : key => join(" ", sort(flatten(regexall("secret:keys/(\\w+)", role.policy)))) } == {
+      agent-a = "a", agent-b = "b", agent-c = "c", run = "a b c run"
+    }
+    error_message = "Each agent must get its own key, and only run all of them."
+  }
+
+  assert {
+    condition     = yamldecode(output.evenkeel_yaml).vantages[1].signingKey.secretsManager == "keys/b"
+    error_message = "The file must name the key of each vantage."
   }
 }
 

@@ -3,9 +3,11 @@ package io.evenkeel.admin;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.signing.Admission;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Connects the view, the history and the orders to the topics. Thread-safe. */
 public final class AdminSession implements AutoCloseable {
@@ -18,11 +20,12 @@ public final class AdminSession implements AutoCloseable {
      *
      * @param registry settings of the schema registry
      * @param configured counts until a policy is published
+     * @param admission is called only if probe results are read, because it needs the signing keys
      * @param timeout how long a read waits for Kafka
      */
     public AdminSession(FleetConfig config, KafkaSettings kafka, Map<String, ?> registry, PolicySet configured,
-            Duration timeout) {
-        this(config, new KafkaConnection(config.topics(), kafka, registry, configured, timeout),
+            Supplier<Admission> admission, Duration timeout) {
+        this(config, new KafkaConnection(config.topics(), kafka, registry, configured, admission, timeout),
                 InstantSource.system());
     }
 

@@ -17,7 +17,8 @@ import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.drill.DrillRun;
-import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.facts.FactGroup;
+import io.evenkeel.core.facts.KnownFacts;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.HealthProgress;
@@ -47,6 +48,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -143,9 +145,13 @@ public final class FleetView {
 
     /** The brake, if it has tripped. Needs no schema registry. */
     public Optional<Freeze> brake() {
+        return storedDecisionState().brake();
+    }
+
+    private DecisionState storedDecisionState() {
         var state = new DecisionState(Partitioning.SPREAD::forCluster);
         decoded.load(state.tables(), StoredRows.in(table(Changelogs.decision(topics)).bytes()));
-        return state.brake();
+        return state;
     }
 
     /** The newest record of each run of a drill, the oldest run first. */
@@ -188,8 +194,20 @@ public final class FleetView {
         return find(topics.serviceStates(), service.value());
     }
 
-    public Optional<ClusterFacts> facts(ClusterId cluster) {
-        return find(topics.clusterFacts(), cluster.value());
+    /**
+     * The members of a cluster as DECISION knows them, because the topic of facts also has refused records. Empty if
+     * agents have long read only other facts.
+     */
+    public Set<String> members(ClusterId cluster) {
+        var known = storedDecisionState().facts(cluster);
+        return known.readAt()
+                .values()
+                .stream()
+                .max(Comparator.naturalOrder())
+                .flatMap(newest -> known.age(FactGroup.MEMBERSHIP, newest))
+                .filter(age -> age.compareTo(KnownFacts.MAX_AGE) <= 0)
+                .<Set<String>>map(_ -> known.facts().membership().members())
+                .orElse(Set.of());
     }
 
     /** The newest action that took effect on AWS. */

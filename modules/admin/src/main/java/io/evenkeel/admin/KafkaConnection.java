@@ -5,21 +5,26 @@ import io.evenkeel.admin.log.KafkaEventLog;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Topics;
+import io.evenkeel.events.UndecodableEventException;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.events.kafka.KafkaOperatorLog;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.OperatorLog;
 import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.events.signing.Admission;
 import io.evenkeel.topology.policy.PolicyTable;
 import io.evenkeel.topology.policy.PublishedPolicies;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
 
 /** Each client is opened at its first use. */
@@ -31,19 +36,47 @@ final class KafkaConnection implements Connection {
     private final KafkaSettings kafka;
     private final PolicySet configured;
     private final EventSerdes serdes;
+    private final Deserializer<Object> events;
+    private final String results;
+    private final Supplier<Admission> readAdmission;
     private final KafkaEventLog present;
     private final KafkaEventLog past;
+    private @Nullable Admission admission;
     private @Nullable PolicyTable policies;
     private @Nullable KafkaOperatorLog operatorLog;
 
     KafkaConnection(Topics topics, KafkaSettings kafka, Map<String, ?> registry, PolicySet configured,
-            Duration timeout) {
+            Supplier<Admission> admission, Duration timeout) {
         this.topics = topics;
         this.kafka = kafka;
         this.configured = configured;
         serdes = new EventSerdes(registry);
-        present = new KafkaEventLog(kafka, CLIENT + "-view", serdes.deserializer(), timeout);
-        past = new KafkaEventLog(kafka, CLIENT + "-history", serdes.deserializer(), timeout);
+        events = serdes.deserializer();
+        readAdmission = admission;
+        results = topics.probeResults().name();
+        present = new KafkaEventLog(kafka, CLIENT + "-view", this::decode, timeout);
+        past = new KafkaEventLog(kafka, CLIENT + "-history", this::decode, timeout);
+    }
+
+    /** A replay must not count what HEALTH has refused. */
+    private Object decode(ConsumerRecord<byte[], byte[]> record) {
+        if (!record.topic().equals(results) || !admission().guards(results)) {
+            return events.deserialize(record.topic(), record.value());
+        }
+        var received =
+                new Admission.Received(results, record.partition(), record.key(), record.value(), record.headers());
+        return switch (admission().check(received, value -> events.deserialize(results, value))) {
+            case Admission.Admitted(var event) -> event;
+            case Admission.Refused(_, var reason) ->
+                throw new UndecodableEventException(UndecodableEventException.Reason.REJECTED, reason);
+        };
+    }
+
+    private synchronized Admission admission() {
+        if (admission == null) {
+            admission = readAdmission.get();
+        }
+        return admission;
     }
 
     @Override

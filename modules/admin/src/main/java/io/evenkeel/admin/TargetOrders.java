@@ -55,9 +55,7 @@ public final class TargetOrders {
         if (!SILENT.contains(state)) {
             throw new OrderRefusedException(node + " is " + state + ". Stop it, and retire it when it is DOWN");
         }
-        if (fleet.facts(node.cluster())
-                .filter(facts -> facts.membership().members().contains(node.name()))
-                .isPresent()) {
+        if (fleet.members(node.cluster()).contains(node.name())) {
             throw new OrderRefusedException("the elected master lists " + node + " as a member. Stop the node first");
         }
     }

@@ -82,7 +82,8 @@ public record Topics(String prefix) {
 
     /** Facts that agents read from clusters and from AWS, partitioned by cluster. */
     public TopicSpec<ClusterFacts> clusterFacts() {
-        return compacted("cluster-facts", ClusterFacts.class, SPREAD, 0);
+        // Not compacted: one agent could overwrite the facts of the others, or fill the topic with keys for good.
+        return kept("cluster-facts", ClusterFacts.class, SPREAD, 1);
     }
 
     /** What the two clusters of a service have of the same indices. Key: service. */
@@ -201,6 +202,16 @@ public record Topics(String prefix) {
     /** Which writes each queued index has. Key: {@code cluster/index}. Every record is kept for at least 30 days. */
     public TopicSpec<byte[]> writeCheckpoints() {
         return compacted("write-checkpoints", byte[].class, 1, 30);
+    }
+
+    /** The consumer group in which the agents of a vantage share their work. */
+    public String agentGroup(String vantage) {
+        return prefix + "agents." + vantage;
+    }
+
+    /** The topics that every agent may write. */
+    public List<TopicSpec<?>> writtenByAgents() {
+        return List.of(probeResults(), dataComparisons(), clusterFacts());
     }
 
     /** The topics that also carry ticks. */

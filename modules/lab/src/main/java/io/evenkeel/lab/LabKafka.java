@@ -42,6 +42,12 @@ final class LabKafka implements AutoCloseable {
                         .addUser(EvenkeelProcesses.user(role), PASSWORD,
                                 Rights.acls(EvenkeelProcesses.user(role), role, new Topics()));
             }
+            // The agents of the lab share one user.
+            for (var vantage : LabPlan.VANTAGES) {
+                for (var right : Rights.ofAgent(vantage.name(), new Topics())) {
+                    secured.users().grant(right.acls(EvenkeelProcesses.user(Role.AGENT)));
+                }
+            }
             // A drill queues writes.
             for (var right : Rights.of(Role.PRODUCER, new Topics())) {
                 secured.users().grant(right.acls(EvenkeelProcesses.user(Role.OPERATOR)));

@@ -28,7 +28,7 @@ final class KafkaBus implements AgentBus {
 
     KafkaBus(KafkaSettings kafka, EventSerdes serdes, Topics topics, String vantage) {
         this.clientId = "agent-" + vantage;
-        this.group = topics.prefix() + "agents." + vantage;
+        this.group = topics.agentGroup(vantage);
         this.kafka = kafka;
         this.serdes = serdes;
         this.topics = topics;

@@ -3,6 +3,7 @@ package io.evenkeel.topology;
 import io.evenkeel.events.Keys;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.events.signing.Signer;
 import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.topology.position.InputLogs;
 import io.evenkeel.topology.run.StreamsSettings;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -78,6 +80,21 @@ final class DrivenTopology implements AutoCloseable {
     void writeBytes(TopicSpec<?> topic, String key, byte @Nullable [] value, Instant at) {
         driver.createInputTopic(topic.name(), new StringSerializer(), new ByteArraySerializer())
                 .pipeInput(key, value, at);
+    }
+
+    /** @param signer null for none */
+    void writeSigned(TopicSpec<?> topic, Object event, @Nullable Signer signer, Instant at) {
+        byte[] value = serdes.serializer().serialize(topic.name(), event);
+        writeSigned(topic, Keys.of(event), value, signer, at);
+    }
+
+    void writeSigned(TopicSpec<?> topic, String key, byte[] value, @Nullable Signer signer, Instant at) {
+        var headers = new RecordHeaders();
+        if (signer != null) {
+            signer.sign(value, headers);
+        }
+        driver.createInputTopic(topic.name(), new StringSerializer(), new ByteArraySerializer())
+                .pipeInput(new TestRecord<>(key, value, headers, at));
     }
 
     /** The events that were published since the last call. */

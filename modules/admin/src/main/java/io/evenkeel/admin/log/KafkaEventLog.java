@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -28,7 +29,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads with one consumer, which connects at the first read. It joins no consumer group and writes nothing. */
@@ -37,14 +37,15 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
 
     private final KafkaSettings kafka;
     private final String clientId;
-    private final Deserializer<Object> decoder;
+    private final Function<ConsumerRecord<byte[], byte[]>, Object> decoder;
     private final Duration timeout;
     private final ReentrantLock lock = new ReentrantLock(true);
     private @Nullable KafkaConsumer<byte[], byte[]> consumer;
     private @Nullable Admin admin;
 
     /** @param timeout how long a read waits for its turn, and for each answer of Kafka */
-    public KafkaEventLog(KafkaSettings kafka, String clientId, Deserializer<Object> decoder, Duration timeout) {
+    public KafkaEventLog(KafkaSettings kafka, String clientId, Function<ConsumerRecord<byte[], byte[]>, Object> decoder,
+            Duration timeout) {
         this.kafka = kafka;
         this.clientId = clientId;
         this.decoder = decoder;
@@ -183,9 +184,9 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
     private <V> LogRecord<V> wrap(Class<V> type, ConsumerRecord<byte[], byte[]> record) {
         var appendedAt = Instant.ofEpochMilli(record.timestamp());
         String key = record.key() == null ? "" : new String(record.key(), UTF_8);
-        String topic = record.topic();
+
         return new LogRecord<>(type, key, appendedAt, record.value(),
-                bytes -> AppendTime.applied(decoder.deserialize(topic, bytes), appendedAt));
+                _ -> AppendTime.applied(decoder.apply(record), appendedAt));
     }
 
     private KafkaConsumer<byte[], byte[]> consumer() {

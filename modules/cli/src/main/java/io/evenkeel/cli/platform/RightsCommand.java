@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 @Command(name = "rights", header = "Print the rights on Kafka that a role needs",
@@ -21,7 +22,7 @@ import picocli.CommandLine.Spec;
                 policy for Amazon MSK.""",
         footer = """
                 evenkeel kafka rights --role run
-                evenkeel kafka rights --role agent --principal User:agents
+                evenkeel kafka rights --role agent --vantage us-east-1a
                 evenkeel kafka rights --role run --msk CLUSTER_ARN""")
 final class RightsCommand implements Callable<Integer> {
 
@@ -31,7 +32,10 @@ final class RightsCommand implements Callable<Integer> {
             description = "run, agent, serve, writer, producer (an application that queues writes), "
                     + "operator (a person who uses the commands) or reader (a program that reads results)")
     private Role role = Role.RUN;
-    @Option(names = "--principal", paramLabel = "USER", description = "who gets the rights; default: User:ROLE")
+    @Option(names = "--vantage", paramLabel = "NAME", description = "the vantage of the agent")
+    private @Nullable String vantage;
+    @Option(names = "--principal", paramLabel = "USER",
+            description = "who gets the rights; default: User:ROLE, or User:agent-VANTAGE")
     private @Nullable String principal;
     @Option(names = "--msk", paramLabel = "CLUSTER-ARN", description = "print an IAM policy for this cluster")
     private @Nullable String cluster;
@@ -40,12 +44,18 @@ final class RightsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        var rights = Rights.of(role, new Topics(config.read().kafka().topicPrefix()));
+        if ((role == Role.AGENT) != (vantage != null)) {
+            throw new ParameterException(spec.commandLine(),
+                    "--role agent needs --vantage NAME, and the other roles have no vantage");
+        }
+        var topics = new Topics(config.read().kafka().topicPrefix());
+        var rights = vantage == null ? Rights.of(role, topics) : Rights.ofAgent(vantage, topics);
         var out = spec.commandLine().getOut();
         if (cluster != null) {
             out.println(Json.pretty(IamPolicy.of(rights, cluster)));
         } else {
-            String user = principal == null ? "User:" + role.name().toLowerCase(Locale.ROOT) : principal;
+            String name = role.name().toLowerCase(Locale.ROOT) + (vantage == null ? "" : "-" + vantage);
+            String user = principal == null ? "User:" + name : principal;
             rights.forEach(right -> out.println(right.command(user)));
         }
         return 0;

@@ -15,6 +15,7 @@ import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.topology.TestRegistry;
 import io.evenkeel.topology.alert.AlertTopology;
 import io.evenkeel.topology.decision.DecisionTopology;
+import io.evenkeel.topology.decode.AdmissionProcessor;
 import io.evenkeel.topology.health.HealthTopology;
 import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.topology.policy.PolicySource;
@@ -71,7 +72,8 @@ final class InMemoryStreams implements AutoCloseable {
         this.log = log;
         this.clock = clock;
         // A driver has one partition.
-        var health = new HealthTopology(topics, serdes, policies, TopologyMeters.unread(), new Partitioning(1));
+        var health = new HealthTopology(topics, serdes, policies, TopologyMeters.unread(), new Partitioning(1),
+                AdmissionProcessor.Checks.NONE);
         applications = List.of(drive(state, "health", health.get()),
                 drive(state, DecisionTopology.NAME, new DecisionTopology(topics, serdes, policies).get()),
                 drive(state, "alert", new AlertTopology(topics, serdes, alerts).get()));

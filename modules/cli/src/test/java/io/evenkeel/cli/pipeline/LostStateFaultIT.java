@@ -268,7 +268,8 @@ final class LostStateFaultIT {
             default -> false;
         };
         var events = new ArrayList<Object>();
-        try (var log = new KafkaEventLog(bench.kafka(), "test", bench.serdes().deserializer(), LIMIT)) {
+        try (var log = new KafkaEventLog(bench.kafka(), "test",
+                record -> bench.serdes().deserializer().deserialize(record.topic(), record.value()), LIMIT)) {
             for (var topic : List.of(topics.clusterTransitions(), topics.decisionInputs(), topics.actionRequests(),
                     topics.actionOutcomes(), topics.alerts(), topics.notifications())) {
                 log.readNew(topic, new HashMap<>(), Long.MAX_VALUE,

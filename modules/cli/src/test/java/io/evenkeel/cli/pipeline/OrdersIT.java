@@ -57,7 +57,8 @@ final class OrdersIT {
     void ordersAreGivenObeyedAndReleasedWhileTheSchemaRegistryIsDown() {
         String config = file.toString();
         bench.registry().stop();
-        try (var log = new KafkaEventLog(bench.kafka(), "test", bench.serdes().deserializer(), LIMIT)) {
+        try (var log = new KafkaEventLog(bench.kafka(), "test",
+                record -> bench.serdes().deserializer().deserialize(record.topic(), record.value()), LIMIT)) {
             call(0, "hold", "shop", "--by", "ann", "--reason", "upgrade", "--config", config);
             call(0, "hold", "*", "--by", "ann", "--reason", "bad image", "--config", config);
             assertThat(call(0, "orders", "--config", config)).contains("upgrade", "bad image");
@@ -145,8 +146,10 @@ final class OrdersIT {
         try (var publisher = new EventPublisher(bench.kafka(), "retire", bench.serdes().serializer());
                 var session = AdminSessions.open(ConfigFile.read(file))) {
             publisher.send(TOPICS.clusterFacts(), members("n1", "n2")).toCompletableFuture().get(30, TimeUnit.SECONDS);
+            await().atMost(LIMIT).until(() -> session.fleet().members(reports.node().cluster()).contains("n1"));
             assertThat(retire(2, node)).contains("the elected master lists " + node + " as a member");
             publisher.send(TOPICS.clusterFacts(), members("n2")).toCompletableFuture().get(30, TimeUnit.SECONDS);
+            await().atMost(LIMIT).until(() -> !session.fleet().members(reports.node().cluster()).contains("n1"));
             assertThat(retire(0, node)).contains(node + " is retired");
             assertThat(session.fleet().nodeTargets()).filteredOn(target -> target.node().equals(reports.node()))
                     .singleElement()

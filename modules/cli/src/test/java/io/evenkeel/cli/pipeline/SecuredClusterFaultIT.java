@@ -104,7 +104,9 @@ final class SecuredClusterFaultIT {
             awaitReady(role, "503", "Kafka refuses the login");
         }
         for (var role : PORTS.keySet()) {
-            kafka.users().addUser(user(role), "secret", Rights.acls(user(role), role, TOPICS));
+            kafka.users()
+                    .addUser(user(role), "secret",
+                            rights(role).stream().flatMap(right -> right.acls(user(role)).stream()).toList());
         }
         awaitAllReady();
         PipelineBench.arm(folder.resolve(user(Role.RUN) + ".yaml").toString());
@@ -126,6 +128,10 @@ final class SecuredClusterFaultIT {
         }
     }
 
+    private static List<Right> rights(Role role) {
+        return role == Role.AGENT ? Rights.ofAgent("a", TOPICS) : Rights.of(role, TOPICS);
+    }
+
     private static String user(Role role) {
         return role.name().toLowerCase(Locale.ROOT);
     }
@@ -141,9 +147,10 @@ final class SecuredClusterFaultIT {
                                   bootstrapServers: "%s"
                                   topicPrefix: acme.
                                   stateFolder: %s
+                                  signingKey: {file: %s}
                                   properties: {%s}
                                 schemaRegistry: {url: "%s", autoRegister: true}
-                                vantages: [{name: a, zone: a}]
+                                vantages: [{name: a, zone: a, signingKey: {file: %s}}]
                                 clusters:
                                   - id: search
                                     seeds: ["%s"]
@@ -170,12 +177,16 @@ final class SecuredClusterFaultIT {
                                 metrics: {port: %d}
                                 api: {port: %d, tokens: [{name: ann, token: {file: %s}}]}
                                 """
-                                .formatted(kafka.listener().bootstrapServers(), folder.resolve("state"),
+                                .formatted(kafka.listener().bootstrapServers(), folder.resolve("state"), key("run"),
                                         SecuredListener.properties(
                                                 kafka.listener().clientSettings(user(role), "secret", trusted)),
-                                        bench.registry().url(), nodes.seed(), GROUP, folder, chat, deadMan,
+                                        bench.registry().url(), key("a"), nodes.seed(), GROUP, folder, chat, deadMan,
                                         PORTS.get(Role.AGENT), PORTS.get(Role.RUN), PORTS.get(Role.SERVE), token))
                 .toString();
+    }
+
+    private static Path key(String owner) throws IOException {
+        return Files.writeString(folder.resolve(owner + ".key"), owner.repeat(32));
     }
 
     /** What {@code /ready} answers: status and reasons. */
@@ -266,8 +277,7 @@ final class SecuredClusterFaultIT {
     static Stream<Arguments> rights() {
         return PORTS.keySet()
                 .stream()
-                .flatMap(role -> Rights.of(role, TOPICS)
-                        .stream()
+                .flatMap(role -> rights(role).stream()
                         .flatMap(right -> right.operations()
                                 .stream()
                                 // It counts only while a topic is missing.

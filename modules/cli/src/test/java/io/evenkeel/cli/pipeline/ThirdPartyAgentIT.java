@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.Partitioner;
 import org.apache.kafka.common.Cluster;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,10 +47,10 @@ final class ThirdPartyAgentIT {
         transitions.close();
     }
 
-    private static Map<String, Object> settings() {
+    static Map<String, Object> settings(PipelineBench bench) {
         var settings = new HashMap<String, Object>(bench.kafka().producer("example"));
         settings.put("key.serializer", StringSerializer.class.getName());
-        settings.put("value.serializer", ConfluentAvroSerializer.class.getName());
+        settings.put("value.serializer", ByteArraySerializer.class.getName());
         settings.put("schema.registry.url", bench.registry().url().toString());
         settings.put("auto.register.schemas", "false");
         settings.put("value.subject.name.strategy", "io.confluent.kafka.serializers.subject.TopicRecordNameStrategy");
@@ -58,8 +59,8 @@ final class ThirdPartyAgentIT {
 
     private static void upDownUp(NodeReports node, Map<String, Object> settings) throws Exception {
         node.expect(VANTAGE);
-        try (var agent =
-                new ProbePublisher(TOPICS.probeResults().name(), Path.of("../../schemas").toFile(), settings)) {
+        try (var agent = new ProbePublisher(TOPICS.probeResults().name(), Path.of("../../schemas").toFile(), settings,
+                new ConfluentAvroSerializer(), "a".repeat(32))) {
             for (String reason : List.of("NONE", "READ_TIMEOUT", "NONE")) {
                 agent.publish(node.node().cluster().value(), node.node().name(), "i-1", reason, 3_000);
             }
@@ -81,7 +82,7 @@ final class ThirdPartyAgentIT {
     @Test
     void resultsOfTheExampleAreEvaluated() throws Exception {
         double before = rerouted();
-        upDownUp(bench.reports("theirs"), settings());
+        upDownUp(bench.reports("theirs"), settings(bench));
         assertThat(rerouted()).isEqualTo(before);
     }
 
@@ -102,7 +103,7 @@ final class ThirdPartyAgentIT {
 
     @Test
     void resultsInTheWrongPartitionAreReroutedAndCountedByPublisher() throws Exception {
-        var settings = settings();
+        var settings = settings(bench);
         settings.put("partitioner.class", NextPartition.class.getName());
         double before = rerouted();
         upDownUp(bench.reports("astray"), settings);

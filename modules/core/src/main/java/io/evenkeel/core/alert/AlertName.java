@@ -98,6 +98,8 @@ public enum AlertName {
     TOPIC_WRONG("TopicWrong"),
     /** A topic was recreated or truncated, so that a stored position is void. */
     RECORDS_LOST("RecordsLost"),
+    /** A publisher writes records that are not signed, or that its key does not allow. */
+    RECORDS_REFUSED("RecordsRefused"),
     /** A drill was killed, or could not undo its fault. */
     DRILL_INTERRUPTED("DrillInterrupted");
 

@@ -93,8 +93,8 @@ public final class AlertRules {
                 new TrafficAlerts(step).on(check);
                 new ClusterAlerts(step).on(check);
             }
-            case DecisionInput.DataCompared(var comparison, var receivedAt) ->
-                step.state().comparisons().add(comparison, receivedAt);
+            case DecisionInput.DataCompared(var comparison, var vantage, var receivedAt) ->
+                step.state().comparisons().add(comparison, vantage, receivedAt);
             case DecisionInput.QueueRead(var reading) -> step.state().comparisons().add(reading, step.now());
             case DecisionInput.Ticked() -> {
                 new NodeAlerts(step).onTick();

@@ -115,6 +115,16 @@ public final class RunProblems {
         return part.toUpperCase(Locale.ROOT);
     }
 
+    /** @param publishers each with the reason; empty if no record was refused lately */
+    public static ProblemReported refusedRecords(String host, List<String> publishers) {
+        if (publishers.isEmpty()) {
+            return ProblemReported.resolved(AlertName.RECORDS_REFUSED, host, "No record is refused any more");
+        }
+        return ProblemReported.firing(AlertName.RECORDS_REFUSED, host, Severity.WARN,
+                "Evenkeel on " + host + " refuses records: an agent has a wrong key, or forges records", publishers,
+                new Remedy.Diagnose());
+    }
+
     /** @param evidence why Evenkeel thinks so */
     public static ProblemReported ordersLost(String evidence) {
         return ProblemReported.firing(AlertName.ORDERS_LOST, "orders", Severity.PAGE,

@@ -14,6 +14,7 @@ import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The inputs of the decision rules, in the order of the {@code decision-inputs} topic. */
 public sealed interface DecisionInput {
@@ -35,7 +36,14 @@ public sealed interface DecisionInput {
     record FactsRead(ClusterFacts facts, Instant receivedAt) implements DecisionInput {}
 
     /** @param receivedAt append time of the original record */
-    record DataCompared(DataComparison comparison, Instant receivedAt) implements DecisionInput {}
+    record DataCompared(DataComparison comparison, @Nullable String vantage, Instant receivedAt)
+            implements DecisionInput {
+
+        /** Without a signature, so that its vantage is unknown. */
+        public DataCompared(DataComparison comparison, Instant receivedAt) {
+            this(comparison, null, receivedAt);
+        }
+    }
 
     record QueueRead(QueueReading reading) implements DecisionInput {}
 

@@ -89,8 +89,8 @@ public final class DecisionRules {
                 endExcuses(step, before);
                 new FactProblems(step).check(facts.cluster());
             }
-            case DecisionInput.DataCompared(var comparison, var receivedAt) ->
-                state.comparisons().add(comparison, receivedAt);
+            case DecisionInput.DataCompared(var comparison, var vantage, var receivedAt) ->
+                state.comparisons().add(comparison, vantage, receivedAt);
             case DecisionInput.QueueRead(var reading) -> state.comparisons().add(reading, step.now());
             case DecisionInput.TrafficChecked(var check) -> new TrafficChecks(step).on(check);
             case DecisionInput.RuleFailed(var cluster, var error) -> isolate(step, cluster, error);

@@ -69,6 +69,53 @@ class DataGatesTest {
         assertThat(world.requests).hasSize(1);
     }
 
+    private void compareFrom(String vantage, Side... sides) {
+        world.later(1)
+                .apply(new DecisionInput.DataCompared(new DataComparison(SERVICE, Duration.ZERO, List.of(sides), null),
+                        vantage, world.now));
+    }
+
+    @Test
+    void oneVantageOfThreeCannotHideALag() {
+        compareFrom("a", side(PRIMARY, 9), side(STANDBY, 5));
+        compareFrom("b", side(PRIMARY, 9), side(STANDBY, 5));
+        for (int i = 0; i < 5; i++) {
+            compareFrom("c", side(PRIMARY, 9), side(STANDBY, 9));
+        }
+
+        assertFailoverIsBlocked("orders has 5 of 9 documents");
+    }
+
+    @Test
+    void oneVantageCannotVouchForDataThatTheOthersCannotRead() {
+        compareFrom("a", side(PRIMARY, 9));
+        compareFrom("b", side(PRIMARY, 9));
+        compareFrom("c", side(PRIMARY, 9), side(STANDBY, 9));
+
+        assertFailoverIsBlocked("never compared");
+    }
+
+    @Test
+    void oneVantageOfThreeCannotBlockAFailover() {
+        compareFrom("a", side(PRIMARY, 9), side(STANDBY, 9));
+        compareFrom("b", side(PRIMARY, 9), side(STANDBY, 9));
+        compareFrom("c", side(PRIMARY, 9), side(STANDBY, 0, "orders"));
+        failPrimary();
+
+        assertThat(world.requests).hasSize(1);
+    }
+
+    @Test
+    void vantagesThatAreGoneLoseTheirVotes() {
+        compareFrom("old-a", side(PRIMARY, 9), side(STANDBY, 5));
+        compareFrom("old-b", side(PRIMARY, 9), side(STANDBY, 5));
+        world.later(700);
+        compareFrom("a", side(PRIMARY, 9), side(STANDBY, 9));
+        failPrimary();
+
+        assertThat(world.requests).hasSize(1);
+    }
+
     @Test
     void noComparisonBlocks() {
         assertFailoverIsBlocked("never compared");

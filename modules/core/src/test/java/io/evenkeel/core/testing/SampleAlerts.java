@@ -234,6 +234,8 @@ public final class SampleAlerts {
                         .pass(Duration.ofMinutes(1));
             case ORDERS_LOST -> sample.report(RunProblems.ordersLost("the topics are new"));
             case RECORDS_LOST -> sample.report(RunProblems.recordsLost("evenkeel.standing-orders.v1"));
+            case RECORDS_REFUSED -> sample.report(
+                    RunProblems.refusedRecords("host-1", List.of("From vantage a: it is a result of another vantage")));
             case TOPIC_WRONG -> sample.report(RunProblems.wrongTopics(List.of("evenkeel.standing-orders.v1")));
             case RIGHTS_MISSING -> sample.report(RunProblems.rights("host-1",
                     "kafka-acls.sh --add --allow-principal User:run --operation Write --transactional-id evenkeel."

@@ -10,7 +10,19 @@ import org.jspecify.annotations.Nullable;
 /** Converts times to microseconds, and enums by name. */
 final class AvroValues {
 
+    /** A transition repeats the texts of 20 results, and must fit in one record. */
+    private static final int LONGEST_TEXT = 1_000;
+
     private AvroValues() {}
+
+    /** For a text from an agent that other records repeat. */
+    static String cut(String text) {
+        return text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) : text;
+    }
+
+    static @Nullable String cutOrNull(@Nullable String text) {
+        return text == null ? null : cut(text);
+    }
 
     static long micros(Instant time) {
         return Instants.micros(time);

@@ -1,5 +1,7 @@
 package io.evenkeel.events.codec;
 
+import static io.evenkeel.events.codec.AvroValues.cutOrNull;
+
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.facts.DataComparison;
@@ -35,12 +37,13 @@ final class ComparisonCodec {
 
     static DataComparison decode(io.evenkeel.events.avro.DataComparison avro) {
         return new DataComparison(new ServiceId(avro.getService()), AvroValues.duration(avro.getAgeAtSendMicros()),
-                avro.getSides().stream().map(ComparisonCodec::decode).toList(), avro.getProblem());
+                avro.getSides().stream().map(ComparisonCodec::decode).toList(), cutOrNull(avro.getProblem()));
     }
 
     private static Side decode(ComparedSide avro) {
         return new Side(new ClusterId(avro.getCluster()),
-                avro.getIndices().stream().map(ComparisonCodec::decode).toList(), avro.getFollowers());
+                avro.getIndices().stream().map(ComparisonCodec::decode).toList(),
+                avro.getFollowers().stream().map(AvroValues::cut).toList());
     }
 
     private static IndexData decode(ComparedIndex avro) {

@@ -1,5 +1,8 @@
 package io.evenkeel.events.codec;
 
+import static io.evenkeel.events.codec.AvroValues.cut;
+import static io.evenkeel.events.codec.AvroValues.cutOrNull;
+
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.ClusterFacts.Allocation;
@@ -82,10 +85,10 @@ final class FactsCodec {
     private static ScalingGroup decode(ScalingGroupFacts group) {
         return new ScalingGroup(group.getDesired(),
                 mapped(group.getInstances(), ScalingInstanceFacts::getId,
-                        instance -> new ScalingInstance(instance.getZone(), instance.getLifecycleState(),
+                        instance -> new ScalingInstance(instance.getZone(), cut(instance.getLifecycleState()),
                                 instance.getHealthy(), instance.getWeight(),
                                 ScalingInstance.Machine.valueOf(instance.getMachine().name()), instance.getAddress())),
-                group.getSuspended(), group.getInstanceRefresh(), group.getLaunchFailure());
+                group.getSuspended(), cutOrNull(group.getInstanceRefresh()), cutOrNull(group.getLaunchFailure()));
     }
 
     /** Leaves out groups that this version does not know. */
@@ -95,7 +98,7 @@ final class FactsCodec {
             problems.stream()
                     .filter(problem -> problem.getGroup().equals(group.name()))
                     .findFirst()
-                    .ifPresent(problem -> known.put(group, problem.getText()));
+                    .ifPresent(problem -> known.put(group, cut(problem.getText())));
         }
         return known;
     }
@@ -153,7 +156,7 @@ final class FactsCodec {
         if (avro.getShutdowns() != null) {
             ages.put(FactGroup.SHUTDOWNS, AvroValues.duration(avro.getShutdowns().getAgeAtSendMicros()));
             shutdowns = mapped(avro.getShutdowns().getNodes(), NodeShutdown::getNode,
-                    node -> new Shutdown(node.getType(), node.getReason()));
+                    node -> new Shutdown(cut(node.getType()), cut(node.getReason())));
         }
         if (avro.getDisks() != null) {
             ages.put(FactGroup.DISKS, AvroValues.duration(avro.getDisks().getAgeAtSendMicros()));

@@ -1,5 +1,7 @@
 package io.evenkeel.events.codec;
 
+import static io.evenkeel.events.codec.AvroValues.cut;
+
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.probe.ClusterView;
@@ -25,9 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Probe results. Nodes and clusters share one record type. */
 final class ProbeCodec {
-
-    /** A transition repeats the texts of 20 results, and must fit in one record. */
-    private static final int LONGEST_TEXT = 1_000;
 
     private ProbeCodec() {}
 
@@ -154,11 +153,8 @@ final class ProbeCodec {
                 AvroValues.sameOr(LoginProblem.NONE, avro.getLogin()), cut(avro.getDetail()),
                 avro.getEndpoint() == null
                         ? null
-                        : new ClusterView.Endpoint(avro.getEndpoint(),
+                        : new ClusterView.Endpoint(cut(avro.getEndpoint()),
                                 AvroValues.sameOr(Proof.NOTHING, avro.getEndpointCanary())));
     }
 
-    private static String cut(String text) {
-        return text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) : text;
-    }
 }

@@ -13,6 +13,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
@@ -40,9 +41,21 @@ public final class EventPublisher implements AutoCloseable {
 
     /** @param serializer of {@link io.evenkeel.events.serde.EventSerdes} */
     public EventPublisher(KafkaSettings settings, String clientId, Serializer<Object> serializer) {
-        // Not the serializer itself, since a producer closes what it gets.
-        this(() -> new KafkaProducer<>(settings.producer(clientId), new StringSerializer(),
-                (topic, event) -> serializer.serialize(topic, event)));
+        this(() -> new KafkaProducer<>(settings.producer(clientId), new StringSerializer(), new Borrowed(serializer)));
+    }
+
+    /** A producer closes its serializer, but the next producer needs it too. */
+    private record Borrowed(Serializer<Object> serializer) implements Serializer<Object> {
+
+        @Override
+        public byte[] serialize(String topic, Object event) {
+            return serializer.serialize(topic, event);
+        }
+
+        @Override
+        public byte[] serialize(String topic, Headers headers, Object event) {
+            return serializer.serialize(topic, headers, event);
+        }
     }
 
     /** @param producers is asked again when a producer has broken */

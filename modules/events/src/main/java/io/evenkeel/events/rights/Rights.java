@@ -28,15 +28,20 @@ public final class Rights {
         return of(role, topics).stream().flatMap(right -> right.acls(user).stream()).toList();
     }
 
+    /** A member of another vantage's group could take its share of the work, and so silence that vantage. */
+    public static List<Right> ofAgent(String vantage, Topics topics) {
+        var group = new Right(GROUP, List.of(topics.agentGroup(vantage)), false, Set.of(READ));
+        return Stream.concat(of(Role.AGENT, topics).stream(), Stream.of(group)).toList();
+    }
+
+    /** For an agent, only what all vantages have in common: see {@link #ofAgent}. */
     public static List<Right> of(Role role, Topics topics) {
         String prefix = topics.prefix();
         return switch (role) {
             case RUN -> List.of(beginning(TOPIC, prefix, CREATE, READ, WRITE, DESCRIBE_CONFIGS),
                     beginning(GROUP, prefix, READ), beginning(TRANSACTIONAL_ID, prefix, WRITE));
             case AGENT -> List.of(on(List.of(topics.targets()), READ, DESCRIBE_CONFIGS),
-                    on(List.of(topics.probeResults(), topics.dataComparisons(), topics.clusterFacts()), WRITE,
-                            DESCRIBE_CONFIGS),
-                    beginning(GROUP, prefix + "agents.", READ));
+                    on(topics.writtenByAgents(), WRITE, DESCRIBE_CONFIGS));
             case SERVE -> List.of(new Right(TOPIC, readByServe(topics), false, Set.of(READ)),
                     on(List.of(topics.standingOrders(), topics.oneTimeOrders()), WRITE),
                     new Right(GROUP, List.of(prefix + "decision"), false, Set.of(DESCRIBE)));

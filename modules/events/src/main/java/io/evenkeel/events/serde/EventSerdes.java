@@ -3,8 +3,10 @@ package io.evenkeel.events.serde;
 import io.evenkeel.events.registry.ConfluentAvroDeserializer;
 import io.evenkeel.events.registry.ConfluentAvroSerializer;
 import io.evenkeel.events.registry.RegistryClient;
+import io.evenkeel.events.signing.Signer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
@@ -20,9 +22,16 @@ public final class EventSerdes implements AutoCloseable {
 
     private final Map<String, Object> settings;
     private final RegistryClient registry;
+    private final Optional<Signer> signer;
 
     /** @param settings Confluent's keys, at least {@code schema.registry.url}, and the two above */
     public EventSerdes(Map<String, ?> settings) {
+        this(settings, Optional.empty());
+    }
+
+    /** @param signer signs the events of the topics that agents write */
+    public EventSerdes(Map<String, ?> settings, Optional<Signer> signer) {
+        this.signer = signer;
         this.registry = RegistryClient.of(settings);
         this.settings = new HashMap<>(settings);
         this.settings.put(RegistryClient.SHARED, registry);
@@ -30,7 +39,7 @@ public final class EventSerdes implements AutoCloseable {
 
     /** For values. Returns null for null, which is a tombstone. */
     public Serializer<Object> serializer() {
-        var serializer = new EventSerializer();
+        var serializer = new EventSerializer(signer);
         serializer.configure(settings, false);
         return serializer;
     }

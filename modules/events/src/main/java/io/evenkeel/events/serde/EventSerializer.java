@@ -1,13 +1,20 @@
 package io.evenkeel.events.serde;
 
+import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.probe.ProbeResult;
+import io.evenkeel.events.Tick;
 import io.evenkeel.events.codec.EventCodec;
 import io.evenkeel.events.codec.EventTypes;
 import io.evenkeel.events.codec.OrderJson;
 import io.evenkeel.events.registry.SubjectNames;
+import io.evenkeel.events.signing.Signer;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +25,11 @@ import org.jspecify.annotations.Nullable;
 public final class EventSerializer implements Serializer<Object> {
 
     private final Map<SubjectNames, Serializer<Object>> avro = new EnumMap<>(SubjectNames.class);
+    private final Optional<Signer> signer;
+
+    EventSerializer(Optional<Signer> signer) {
+        this.signer = signer;
+    }
 
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
@@ -31,6 +43,16 @@ public final class EventSerializer implements Serializer<Object> {
             serializer.configure(settings, isKey);
             avro.put(names, serializer);
         }
+    }
+
+    @Override
+    public byte @Nullable [] serialize(String topic, Headers headers, @Nullable Object event) {
+        byte[] value = serialize(topic, event);
+        if (value != null && (event instanceof ProbeResult || event instanceof Tick || event instanceof ClusterFacts
+                || event instanceof DataComparison)) {
+            signer.ifPresent(key -> key.sign(value, headers));
+        }
+        return value;
     }
 
     @Override

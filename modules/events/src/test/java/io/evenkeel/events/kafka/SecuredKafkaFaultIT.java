@@ -28,6 +28,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
@@ -72,8 +74,12 @@ final class SecuredKafkaFaultIT {
             return new RightsCheck(admin, topics.all().stream().map(TopicSpec::name).toList(),
                     List.of(topics.prefix() + "actions", topics.prefix() + "agents.a",
                             topics.prefix() + "writes.search.products.a"))
-                    .missing(Rights.of(role, topics));
+                    .missing(rights(role, topics));
         }
+    }
+
+    private static List<Right> rights(Role role, Topics topics) {
+        return role == Role.AGENT ? Rights.ofAgent("a", topics) : Rights.of(role, topics);
     }
 
     @Test
@@ -81,13 +87,15 @@ final class SecuredKafkaFaultIT {
         var topics = new Topics("rights.");
         for (var role : List.of(Role.RUN, Role.AGENT, Role.SERVE, Role.OPERATOR)) {
             String user = "rights-" + role;
-            kafka.users().addUser(user, "secret", Rights.acls(user, role, topics));
+            kafka.users()
+                    .addUser(user, "secret",
+                            rights(role, topics).stream().flatMap(right -> right.acls(user).stream()).toList());
             var settings = new KafkaSettings(kafka.as(user, "secret"));
             if (role == Role.RUN) {
                 createTopics(settings, topics);
             }
             assertThat(missing(settings, role, topics)).as("missing for " + role).isEmpty();
-            for (var right : Rights.of(role, topics)) {
+            for (var right : rights(role, topics)) {
                 for (var operation : right.operations()) {
                     var taken = new Right(right.resource(), right.names(), right.prefixed(), Set.of(operation));
                     kafka.users().revoke(taken.acls(user));
@@ -102,6 +110,46 @@ final class SecuredKafkaFaultIT {
                     kafka.users().grant(taken.acls(user));
                 }
             }
+        }
+    }
+
+    /** Without Read it cannot replay the signed records of others, and in no other group can it take their work. */
+    @Test
+    void anAgentWritesOnlyItsThreeTopicsReadsOnlyTargetsAndJoinsOnlyItsOwnGroup() throws Exception {
+        var topics = new Topics("least.");
+        createTopics(new KafkaSettings(Map.of("bootstrap.servers", kafka.bootstrapServers())), topics);
+        kafka.users()
+                .addUser("least", "secret",
+                        Rights.ofAgent("a", topics).stream().flatMap(right -> right.acls("least").stream()).toList());
+        var settings = new KafkaSettings(kafka.as("least", "secret"));
+        await().atMost(SOON).untilAsserted(() -> assertThat(missing(settings, Role.AGENT, topics)).isEmpty());
+
+        assertThat(topics.all().stream().filter(topic -> mayWrite(settings, topic)).toList())
+                .containsExactlyInAnyOrderElementsOf(topics.writtenByAgents());
+        try (var admin = Admin.create(settings.admin("test"))) {
+            var check = new RightsCheck(admin, topics.all().stream().map(TopicSpec::name).toList(),
+                    List.of(topics.agentGroup("b"), topics.agentGroup("ab"), "least.health"));
+            for (var topic : topics.all()) {
+                var read = new Right(ResourceType.TOPIC, List.of(topic.name()), false, Set.of(AclOperation.READ));
+                assertThat(check.missing(List.of(read)).isEmpty()).as("reads %s", topic)
+                        .isEqualTo(topic.equals(topics.targets()));
+            }
+            for (String group : check.groups()) {
+                assertThat(check.missing(
+                        List.of(new Right(ResourceType.GROUP, List.of(group), false, Set.of(AclOperation.READ)))))
+                        .as(group)
+                        .isNotEmpty();
+            }
+            assertThat(check.missing(List.of(Rights.of(Role.RUN, topics).getLast()))).as("transactions").isNotEmpty();
+        }
+    }
+
+    private static boolean mayWrite(KafkaSettings settings, TopicSpec<?> topic) {
+        try (var publisher = new EventPublisher(settings, "test", TEXT)) {
+            return publisher.send(topic.carrying(String.class), "k", 0, "text").handle((_, failure) -> {
+                assertThat(failure).as(topic.name()).matches(it -> it == null || it instanceof AuthorizationException);
+                return failure == null;
+            }).toCompletableFuture().join();
         }
     }
 

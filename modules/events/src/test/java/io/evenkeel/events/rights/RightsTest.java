@@ -28,6 +28,14 @@ final class RightsTest {
     }
 
     @Test
+    void anAgentJoinsOnlyTheGroupOfItsVantage() {
+        assertThat(Rights.ofAgent("a", new Topics())).extracting(right -> right.command("User:a"))
+                .filteredOn(command -> command.contains("--group"))
+                .containsExactly(
+                        "kafka-acls.sh --add --allow-principal User:a --operation Read --group evenkeel.agents.a");
+    }
+
+    @Test
     void withoutAPrefixAllNamesAreMeant() {
         assertThat(Rights.of(Role.RUN, new Topics("")).getFirst().command("User:run")).endsWith(" --topic '*'");
     }

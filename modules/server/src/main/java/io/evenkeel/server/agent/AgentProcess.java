@@ -6,7 +6,6 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicBootstrap;
 import io.evenkeel.events.rights.Rights;
-import io.evenkeel.events.rights.Role;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.probe.ProbeAgent;
 import io.evenkeel.probe.endpoint.HealthEndpointSettings;
@@ -43,13 +42,13 @@ public final class AgentProcess {
         var used = List.of(topics.targets(), topics.probeResults(), topics.dataComparisons(), topics.clusterFacts());
         var readiness = new Readiness();
         try (var signal = new ShutdownSignal();
-                var serdes = new EventSerdes(config.registry().settings());
+                var serdes = new EventSerdes(config.registry().settings(), config.signingKeys().ofVantage(own.name()));
                 var groups = Groups.of(config);
                 var agent =
                         new ProbeAgent(AgentSetup.agent(config, own, healthEndpoint), kafka, serdes, topics, groups);
                 var report = new AgentReport(agent::status);
-                var access = new AccessWatch(kafka, Rights.of(Role.AGENT, topics),
-                        used.stream().map(TopicSpec::name).toList(), List.of(topics.prefix() + "agents." + own.name()),
+                var access = new AccessWatch(kafka, Rights.ofAgent(own.name(), topics),
+                        used.stream().map(TopicSpec::name).toList(), List.of(topics.agentGroup(own.name())),
                         readiness)) {
             var metrics = metrics(config, report, readiness);
             agent.listen();

@@ -64,7 +64,9 @@ final class ConfigReader {
         var kafkaSection = root.section("kafka");
         var kafka = kafka(kafkaSection);
         var registry = registry(root.section("schemaRegistry"));
-        var vantages = root.sections("vantages").stream().map(ConfigReader::vantage).toList();
+        var vantageSections = root.sections("vantages");
+        var signingKeys = SigningKeys.read(kafkaSection, vantageSections);
+        var vantages = vantageSections.stream().map(ConfigReader::vantage).toList();
         if (vantages.isEmpty()) {
             root.complain("vantages", "must list at least one vantage with name and zone");
         }
@@ -98,7 +100,7 @@ final class ConfigReader {
         var policies =
                 PolicyJson.revised(new PolicySet(HealthPolicy.defaults(PolicySet.NO_REVISION), health, decision));
         return new EvenkeelConfig(kafka, registry, vantages, clusters, discoveryInterval, services, policies, actions,
-                alerts, agent, metrics, api, writes, drills);
+                alerts, agent, metrics, api, writes, drills, signingKeys);
     }
 
     private static Kafka kafka(Section section) {

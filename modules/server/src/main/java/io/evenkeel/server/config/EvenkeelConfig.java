@@ -10,6 +10,8 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.signing.Admission;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.probe.http.ClientCertificate;
 import io.evenkeel.probe.http.Credentials;
@@ -31,7 +33,21 @@ import org.jspecify.annotations.Nullable;
  */
 public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vantages, List<Cluster> clusters,
         Duration discoveryInterval, List<Service> services, PolicySet policies, Actions actions, Alerts alerts,
-        Agent agent, Metrics metrics, Api api, Writes writes, Drills drills) {
+        Agent agent, Metrics metrics, Api api, Writes writes, Drills drills, SigningKeys signingKeys) {
+
+    /**
+     * Which records of agents count. Reads all signing keys.
+     *
+     * @throws ConfigException if a key cannot be read, or is not safe
+     */
+    public Admission admission() {
+        try {
+            return new Admission(new Topics(kafka.topicPrefix()), signingKeys.all(), clusterIds(),
+                    services.stream().map(Service::id).toList());
+        } catch (IllegalArgumentException refused) {
+            throw new ConfigException(List.of(String.valueOf(refused.getMessage())));
+        }
+    }
 
     /** The ids of all clusters, in the order of the file. */
     public List<ClusterId> clusterIds() {

@@ -45,6 +45,7 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
         var outside = new ClusterChecks(config);
         var groups = new LinkedHashMap<String, Callable<List<Finding>>>();
         groups.put("configuration", () -> List.of(Finding.OK));
+        groups.put("signatures", () -> List.of(platform.signatures()));
         groups.put(KAFKA, platform::brokers);
         groups.put("schema registry", platform::registry);
         if (!isBeforeStart) {

@@ -72,6 +72,14 @@ record KafkaChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka) {
                         "evenkeel kafka rights --role operator --principal User:NAME");
     }
 
+    /** Only a warning: on a Kafka without rights, anyone can write orders too. */
+    Finding signatures() {
+        return Finding
+                .warning("votes are not protected: one agent can vote as every vantage, and write ticks",
+                        "set kafka.signingKey, and a signingKey for each of the vantages")
+                .when(config.signingKeys().run().isEmpty());
+    }
+
     List<Finding> registry() {
         try (var registry = RegistryClient.of(config.registry().settings())) {
             new SchemaRegistration(registry, topics, false).check();

@@ -4,8 +4,11 @@ import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.FleetConfig;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.signing.Admission;
+import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.EvenkeelConfig;
 import java.time.Duration;
+import org.slf4j.LoggerFactory;
 
 /** Opens the {@link AdminSession} for a configuration file. */
 public final class AdminSessions {
@@ -20,7 +23,20 @@ public final class AdminSessions {
     /** @param timeout how long a read waits for Kafka */
     public static AdminSession open(EvenkeelConfig config, Duration timeout) {
         return new AdminSession(fleet(config), new KafkaSettings(config.kafka().clientSettings()),
-                config.registry().settings(), config.policies(), timeout);
+                config.registry().settings(), config.policies(), () -> admission(config), timeout);
+    }
+
+    /** An explanation helps a person who may not read the keys too. */
+    private static Admission admission(EvenkeelConfig config) {
+        try {
+            return config.admission();
+        } catch (ConfigException unreadable) {
+            LoggerFactory.getLogger(AdminSessions.class)
+                    .atWarn()
+                    .addKeyValue("error", unreadable.getMessage())
+                    .log("signatures are not checked, so the answer may count forged probe results");
+            return Admission.OPEN;
+        }
     }
 
     public static FleetConfig fleet(EvenkeelConfig config) {

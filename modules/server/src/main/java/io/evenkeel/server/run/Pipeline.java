@@ -20,6 +20,7 @@ import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.facts.PreflightProbe;
 import io.evenkeel.core.facts.QueueProbe;
 import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
@@ -32,6 +33,7 @@ import io.evenkeel.events.kafka.TopicWatch;
 import io.evenkeel.events.rights.Rights;
 import io.evenkeel.events.rights.Role;
 import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.events.signing.Refusals;
 import io.evenkeel.probe.ClusterSettings;
 import io.evenkeel.probe.Discovery;
 import io.evenkeel.probe.ElasticsearchPreflight;
@@ -51,6 +53,7 @@ import io.evenkeel.server.process.ShutdownSignal;
 import io.evenkeel.server.writer.WriterSetup;
 import io.evenkeel.topology.alert.AlertTopology;
 import io.evenkeel.topology.decision.DecisionTopology;
+import io.evenkeel.topology.decode.AdmissionProcessor;
 import io.evenkeel.topology.health.HealthTopology;
 import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.topology.policy.PolicyTable;
@@ -63,6 +66,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -91,6 +95,7 @@ public final class Pipeline implements AutoCloseable {
     private final Topics topics;
     private final KafkaSettings kafka;
     private final EventSerdes serdes;
+    private final AdmissionProcessor.Checks checks;
     private final List<ClusterSettings> clusters;
     private final TargetBook targets = new TargetBook();
     private final Readiness readiness = new Readiness();
@@ -109,7 +114,8 @@ public final class Pipeline implements AutoCloseable {
         topics = new Topics(config.kafka().topicPrefix());
         kafka = new KafkaSettings(config.kafka().clientSettings());
         clusters = AgentSetup.clusters(config);
-        serdes = started(new EventSerdes(config.registry().settings()));
+        checks = new AdmissionProcessor.Checks(config.admission(), new Refusals(InstantSource.system()));
+        serdes = started(new EventSerdes(config.registry().settings(), config.signingKeys().ofRun()));
     }
 
     private <T extends AutoCloseable> T started(T part) {
@@ -157,7 +163,7 @@ public final class Pipeline implements AutoCloseable {
         var policies =
                 started(PolicyTable.start(kafka, "evenkeel-policies-" + instance, topics, serdes, config.policies()));
         var own = policies(publisher, policies);
-        var watchdog = started(new Watchdog(config, publisher, Host.name()));
+        var watchdog = started(new Watchdog(config, publisher, Host.name(), checks.refusals()));
         this.watchdog = watchdog;
         watchdog.restore(policies.initial());
         runWatched(applications(policies, own), publisher,
@@ -182,8 +188,11 @@ public final class Pipeline implements AutoCloseable {
     }
 
     private List<Application> applications(PolicyTable policies, FilePolicy own) {
-        return List.of(new Application("health", new HealthTopology(topics, serdes, policies, meters).get()),
-                new Application(DecisionTopology.NAME, new DecisionTopology(topics, serdes, own.source()).get()),
+        return List.of(
+                new Application("health",
+                        new HealthTopology(topics, serdes, policies, meters, Partitioning.SPREAD, checks).get()),
+                new Application(DecisionTopology.NAME,
+                        new DecisionTopology(topics, serdes, own.source(), checks).get()),
                 new Application(RunProblems.ALERT, new AlertTopology(topics, serdes, config.alerts().policy()).get()));
     }
 

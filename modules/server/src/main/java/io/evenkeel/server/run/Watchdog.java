@@ -8,6 +8,7 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicWatch;
+import io.evenkeel.events.signing.Refusals;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AdminSessions;
 import io.evenkeel.topology.run.Changelogs;
@@ -40,6 +41,7 @@ final class Watchdog implements AutoCloseable {
     private final KafkaSettings kafka;
     private final EventPublisher publisher;
     private final String host;
+    private final Refusals refusals;
     private final TopicWatch watch;
     private final ScheduledExecutorService clock =
             Executors.newScheduledThreadPool(3, Thread.ofPlatform().daemon().name("watchdog-", 0).factory());
@@ -50,12 +52,13 @@ final class Watchdog implements AutoCloseable {
         void run() throws InterruptedException;
     }
 
-    Watchdog(EvenkeelConfig config, EventPublisher publisher, String host) {
+    Watchdog(EvenkeelConfig config, EventPublisher publisher, String host, Refusals refusals) {
         this.config = config;
         this.topics = new Topics(config.kafka().topicPrefix());
         this.kafka = new KafkaSettings(config.kafka().clientSettings());
         this.publisher = publisher;
         this.host = host;
+        this.refusals = refusals;
         this.watch = new TopicWatch(kafka, "evenkeel-watchdog");
     }
 
@@ -74,6 +77,7 @@ final class Watchdog implements AutoCloseable {
     void start() {
         every(Duration.ZERO, SECOND, () -> reportBrakeFile(BrakeFile.in(config.actions().home()).isPresent()));
         every(OFTEN, OFTEN, this::checkTopics);
+        every(OFTEN, OFTEN, () -> report(RunProblems.refusedRecords(host, refusals.recent())));
         every(Duration.ZERO, MINUTE,
                 () -> report(RunProblems.wrongTopics(watch.losingRecords(Changelogs.withTopics(topics)))));
         compareAfter(FIRST_COMPARISON, MINUTE);

@@ -10,22 +10,26 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.processor.api.ProcessorSupplier;
 
 /**
  * node-, cluster- and vantage-transitions, health-progress, action-outcomes, standing-orders, one-time-orders,
- * cluster-facts, data-comparisons -> copy -> decision-inputs (one partition, one order). Part of the DECISION
+ * cluster-facts, data-comparisons -> admit -> copy -> decision-inputs (one partition, one order). Part of the DECISION
  * application.
  */
 public final class CopyTopology {
 
     private static final String STORE = "copy-positions";
     private static final String READ = "read-what-matters";
+    private static final String ADMIT = "admit";
     private static final String COPY = "copy";
     private static final String INPUTS = "write-decision-inputs";
 
     private CopyTopology() {}
 
-    public static void addTo(Topology topology, Topics topics, EventSerdes serdes) {
+    /** @param admission drops the records that must not be copied */
+    public static void addTo(Topology topology, Topics topics, EventSerdes serdes,
+            ProcessorSupplier<byte[], byte[], byte[], byte[]> admission) {
         // One source, so that one task copies transitions and progress of a HEALTH partition in the order of append
         // times.
         var source = new PositionedSource(READ,
@@ -33,11 +37,12 @@ public final class CopyTopology {
                         topics.healthProgress(), topics.actionOutcomes(), topics.standingOrders(),
                         topics.oneTimeOrders(), topics.dataComparisons(), topics.clusterFacts()),
                 STORE);
-        source.addTo(topology, topics, serdes, COPY);
+        source.addTo(topology, topics, serdes, ADMIT);
         StateStores.inMemory(STORE).forEach(topology::addStateStore);
         source.connect(topology);
         var commits = new PromptCommits();
-        topology.addProcessor(COPY, () -> new CopyProcessor(commits, topics.healthProgress()), source.output());
+        topology.addProcessor(ADMIT, admission, source.output());
+        topology.addProcessor(COPY, () -> new CopyProcessor(commits, topics.healthProgress()), ADMIT);
         topology.addSink(INPUTS, topics.decisionInputs().name(), new ByteArraySerializer(), new ByteArraySerializer(),
                 (String _, byte[] _, byte[] _, int _) -> Optional.of(Set.of(0)), COPY);
     }

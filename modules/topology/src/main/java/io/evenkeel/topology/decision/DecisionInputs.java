@@ -15,6 +15,7 @@ import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Tick;
+import io.evenkeel.events.signing.Signer;
 import io.evenkeel.topology.copy.Origin;
 import io.evenkeel.topology.decode.Tombstone;
 import java.time.Instant;
@@ -37,8 +38,8 @@ public final class DecisionInputs {
             case StandingOrder order -> Optional.of(new DecisionInput.StandingOrderSet(order));
             case OneTimeOrder order -> Optional.of(new DecisionInput.OneTimeOrderGiven(order));
             case ClusterFacts facts -> Optional.of(new DecisionInput.FactsRead(facts, writtenAt(record)));
-            case DataComparison comparison ->
-                Optional.of(new DecisionInput.DataCompared(comparison, writtenAt(record)));
+            case DataComparison comparison -> Optional.of(
+                    new DecisionInput.DataCompared(comparison, Signer.vantageIn(record.headers()), writtenAt(record)));
             case TrafficCheck check -> Optional.of(new DecisionInput.TrafficChecked(check));
             case QueueReading reading -> Optional.of(new DecisionInput.QueueRead(reading));
             case Tick _ -> Optional.of(new DecisionInput.Ticked());

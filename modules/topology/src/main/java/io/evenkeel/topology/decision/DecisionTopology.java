@@ -5,6 +5,7 @@ import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.topology.Sinks;
 import io.evenkeel.topology.commit.PromptCommits;
 import io.evenkeel.topology.copy.CopyTopology;
+import io.evenkeel.topology.decode.AdmissionProcessor;
 import io.evenkeel.topology.decode.DecodeProcessor;
 import io.evenkeel.topology.policy.PolicySource;
 import io.evenkeel.topology.position.PositionedSource;
@@ -17,7 +18,8 @@ import org.apache.kafka.streams.Topology;
  * {@linkplain CopyTopology all inputs} -> decision-inputs (one partition, one order) -> decode -> decide (store
  * decision-state) -> decisions, action-requests, failover-transitions, service-states.
  */
-public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource policies) implements Supplier<Topology> {
+public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource policies,
+        AdmissionProcessor.Checks checks) implements Supplier<Topology> {
 
     /** The application id is the prefix of topics followed by this name. */
     public static final String NAME = "decision";
@@ -30,6 +32,11 @@ public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource p
     private static final String READ_INPUTS = "read-decision-inputs";
     private static final String DECODE = "decode";
     private static final String DECIDE = "decide";
+
+    /** Without signing keys. */
+    public DecisionTopology(Topics topics, EventSerdes serdes, PolicySource policies) {
+        this(topics, serdes, policies, AdmissionProcessor.Checks.NONE);
+    }
 
     @Override
     public Topology get() {
@@ -45,7 +52,7 @@ public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource p
         Sinks.events(topology, FAILOVER_TRANSITIONS, topics.failoverTransitions(), serdes, DECIDE);
         Sinks.events(topology, SERVICE_STATES, topics.serviceStates(), serdes, DECIDE);
 
-        CopyTopology.addTo(topology, topics, serdes);
+        CopyTopology.addTo(topology, topics, serdes, checks.supplier(serdes));
         return topology;
     }
 }

@@ -151,7 +151,7 @@ public final class DecodeProcessor extends ContextualProcessor<byte[], byte[], O
                 bytes.timestamp(), bytes.headers()), results.reroute());
     }
 
-    private static <T> T waiting(RecordMetadata record, Supplier<T> call) {
+    static <T> T waiting(RecordMetadata record, Supplier<T> call) {
         long deadline = System.nanoTime() + WAIT_AT_MOST.toNanos();
         for (int tries = 0;; tries++) {
             try {

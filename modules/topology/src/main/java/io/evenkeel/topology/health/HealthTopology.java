@@ -5,6 +5,7 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.topology.Sinks;
 import io.evenkeel.topology.commit.PromptCommits;
+import io.evenkeel.topology.decode.AdmissionProcessor;
 import io.evenkeel.topology.decode.DecodeProcessor;
 import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.topology.policy.PolicySource;
@@ -15,14 +16,14 @@ import java.util.function.Supplier;
 import org.apache.kafka.streams.Topology;
 
 /**
- * probe-results, targets -> decode -> judge (store cluster-health) -> node-, cluster- and vantage-transitions and
- * -states, health-progress. All records of a cluster are in one partition. Results in the wrong partition are rerouted
- * once.
+ * probe-results, targets -> admit -> decode -> judge (store cluster-health) -> node-, cluster- and vantage-transitions
+ * and -states, health-progress. All records of a cluster are in one partition. Results in the wrong partition are
+ * rerouted once.
  *
  * @param partitioning of probe-results and targets
  */
 public record HealthTopology(Topics topics, EventSerdes serdes, PolicySource policies, TopologyMeters meters,
-        Partitioning partitioning) implements Supplier<Topology> {
+        Partitioning partitioning, AdmissionProcessor.Checks checks) implements Supplier<Topology> {
 
     static final String NODE_TRANSITIONS = "write-node-transitions";
     static final String NODE_STATES = "write-node-states";
@@ -31,12 +32,14 @@ public record HealthTopology(Topics topics, EventSerdes serdes, PolicySource pol
     static final String VANTAGE_TRANSITIONS = "write-vantage-transitions";
     static final String PROGRESS = "write-health-progress";
     private static final String READ = "read-results-and-targets";
+    private static final String ADMIT = "admit";
     private static final String DECODE = "decode";
     private static final String JUDGE = "judge-health";
     private static final String REROUTE = "reroute-probe-results";
 
+    /** Without signing keys. */
     public HealthTopology(Topics topics, EventSerdes serdes, PolicySource policies, TopologyMeters meters) {
-        this(topics, serdes, policies, meters, Partitioning.SPREAD);
+        this(topics, serdes, policies, meters, Partitioning.SPREAD, AdmissionProcessor.Checks.NONE);
     }
 
     /** Without metrics. */
@@ -49,10 +52,10 @@ public record HealthTopology(Topics topics, EventSerdes serdes, PolicySource pol
         var topology = new Topology();
         var source =
                 new PositionedSource(READ, List.of(topics.probeResults(), topics.targets()), HealthProcessor.STORE);
-        source.addTo(topology, topics, serdes, DECODE);
+        source.addTo(topology, topics, serdes, ADMIT);
         var results = Optional.of(new DecodeProcessor.Results(REROUTE, meters, partitioning));
-        topology.addProcessor(DECODE, new DecodeProcessor.Wiring(topics, serdes, JUDGE, results).supplier(),
-                source.output());
+        topology.addProcessor(ADMIT, checks.supplier(serdes), source.output());
+        topology.addProcessor(DECODE, new DecodeProcessor.Wiring(topics, serdes, JUDGE, results).supplier(), ADMIT);
         topology.addProcessor(JUDGE, new HealthProcessor.Supplier(policies, meters.health(), new PromptCommits()),
                 DECODE);
         source.connect(topology);

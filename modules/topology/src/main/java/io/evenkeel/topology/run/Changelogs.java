@@ -12,6 +12,9 @@ import java.util.stream.Stream;
  */
 public final class Changelogs {
 
+    /** 8 MiB, compressed. A row joins several records of agents, and a row that Kafka refuses stops its part. */
+    private static final String LARGEST_ROW = "8388608";
+
     private Changelogs() {}
 
     public static List<TopicSpec<?>> of(Topics topics) {
@@ -46,6 +49,6 @@ public final class Changelogs {
     private static TopicSpec<byte[]> changelog(Topics topics, String store, int partitions) {
         return new TopicSpec<>(topics.prefix() + store + "-changelog", byte[].class, partitions,
                 Map.of("cleanup.policy", "compact", "message.timestamp.type", "CreateTime", Topics.SEGMENT_MS,
-                        Topics.SHORT_SEGMENT));
+                        Topics.SHORT_SEGMENT, "max.message.bytes", LARGEST_ROW));
     }
 }

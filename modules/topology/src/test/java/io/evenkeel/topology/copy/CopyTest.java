@@ -7,6 +7,7 @@ import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.topology.commit.PromptCommits;
+import io.evenkeel.topology.decode.AdmissionProcessor;
 import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.topology.run.StreamsSettings;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ final class CopyTest {
     @BeforeEach
     void start() {
         var topology = new Topology();
-        CopyTopology.addTo(topology, TOPICS, serdes);
+        CopyTopology.addTo(topology, TOPICS, serdes, AdmissionProcessor.Checks.NONE.supplier(serdes));
         driver = new TopologyTestDriver(topology, new StreamsSettings("test", state.toString(), 1,
                 Map.of("bootstrap.servers", "unused:1"), TOPICS.deadLetters(), TopologyMeters.unread()).properties());
     }

@@ -13,6 +13,7 @@ import io.evenkeel.testkit.process.LabProcesses;
 import io.evenkeel.topology.TestRegistry;
 import io.evenkeel.topology.copy.CopyTopology;
 import io.evenkeel.topology.decision.DecisionTopology;
+import io.evenkeel.topology.decode.AdmissionProcessor;
 import io.evenkeel.topology.metrics.TopologyMeters;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -128,7 +129,7 @@ final class PositionsFaultIT {
 
     private void copyAll(EventSerdes serdes) {
         var topology = new Topology();
-        CopyTopology.addTo(topology, TOPICS, serdes);
+        CopyTopology.addTo(topology, TOPICS, serdes, AdmissionProcessor.Checks.NONE.supplier(serdes));
         var settings = new StreamsSettings(GROUP, folder.resolve("state").toString(), 1,
                 Map.of("bootstrap.servers", kafka.bootstrapServers()), TOPICS.deadLetters(), TopologyMeters.unread());
         try (var copy = new StreamsRunner(topology, settings, error -> {

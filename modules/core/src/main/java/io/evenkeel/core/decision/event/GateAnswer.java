@@ -27,7 +27,11 @@ public record GateAnswer(GateName gate, Answer answer, String detail, @Nullable 
         NO
     }
 
+    /** A detail may list what an agent has sent, and all answers must fit in one record. */
+    private static final int LONGEST_DETAIL = 4_000;
+
     public GateAnswer {
+        detail = detail.length() > LONGEST_DETAIL ? detail.substring(0, LONGEST_DETAIL) : detail;
         remedies = List.copyOf(remedies);
     }
 

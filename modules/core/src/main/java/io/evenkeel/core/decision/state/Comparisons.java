@@ -13,22 +13,40 @@ import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
 import io.evenkeel.core.text.Times;
 import io.evenkeel.core.time.Durations;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What agents and {@code run} have read of the data of each service. DECISION and ALERT each keep their own, and so
  * judge alike.
+ *
+ * <p>
+ * The comparisons of each vantage are judged on their own, and the median counts. So one vantage of three can neither
+ * allow a move nor block it. Without signatures, all agents count as one vantage.
  */
 public final class Comparisons {
+
+    /**
+     * A vantage loses its vote when its newest comparison is so much older than that of another, plus its maximum age.
+     */
+    private static final Duration SILENT_AFTER = Duration.ofMinutes(10);
+    private static final Comparator<DataVerdict> BEST_FIRST =
+            Comparator.comparing((DataVerdict verdict) -> !verdict.allowsMove())
+                    .thenComparing(DataVerdict.Behind.class::isInstance);
 
     /** @param at when the agent began to read */
     public record Reading(DataComparison comparison, Instant at) {}
 
     /**
-     * By service: the newest, the newest with both clusters, and by {@code service@cluster} the newest with that one.
+     * By source, which is {@code service/vantage}: the newest, the newest with both clusters, and by
+     * {@code source@cluster} the newest with that one.
      */
     private final Table<Reading> newest;
     private final Table<Reading> complete;
@@ -47,12 +65,14 @@ public final class Comparisons {
         queues = tables.table("queue", KnownQueue.class);
     }
 
-    public void add(DataComparison comparison, Instant receivedAt) {
+    /** @param vantage that has signed it; null if it is not signed */
+    public void add(DataComparison comparison, @Nullable String vantage, Instant receivedAt) {
+        String source = comparison.service() + "/" + Objects.requireNonNullElse(vantage, "");
         var reading = new Reading(comparison, receivedAt.minus(comparison.age()));
-        keepNewer(newest, comparison.service().value(), reading);
-        comparison.sides().forEach(side -> keepNewer(bySide, comparison.service() + "@" + side.cluster(), reading));
+        keepNewer(newest, source, reading);
+        comparison.sides().forEach(side -> keepNewer(bySide, source + "@" + side.cluster(), reading));
         if (comparison.sides().size() == 2) {
-            keepNewer(complete, comparison.service().value(), reading);
+            keepNewer(complete, source, reading);
         }
     }
 
@@ -102,7 +122,8 @@ public final class Comparisons {
         var verdicts = new ArrayList<DataVerdict>();
         var catchUp = service.catchUp();
         if (catchUp != null) {
-            verdicts.add(judgeDirect(service, catchUp, target, upTo));
+            verdicts.add(median(service, source -> judgeDirect(source, service, catchUp, target, upTo), BEST_FIRST)
+                    .orElseGet(() -> new DataVerdict.Unknown("the data of " + target + " was never compared")));
         }
         for (var queue : service.queues()) {
             verdicts.add(queue(target, queue.index())
@@ -122,20 +143,41 @@ public final class Comparisons {
                 .findFirst();
     }
 
-    private DataVerdict judgeDirect(Service service, CatchUp catchUp, ClusterId target, Instant upTo) {
-        var reading = complete.get(service.id().value());
+    /**
+     * The answer in the middle, or the worse of two. Empty if no vantage has compared the service.
+     *
+     * @param answer of one source
+     */
+    private <T> Optional<T> median(Service service, Function<String, T> answer, Comparator<T> bestFirst) {
+        // '0' is the character after '/'.
+        var sources = newest.rows().subMap(service.id() + "/", service.id() + "0");
+        var catchUp = service.catchUp();
+        var silence = catchUp == null ? SILENT_AFTER : SILENT_AFTER.plus(catchUp.maxAge());
+        var answers = sources.entrySet()
+                .stream()
+                .filter(source -> sources.values()
+                        .stream()
+                        .noneMatch(other -> source.getValue().at().plus(silence).isBefore(other.at())))
+                .map(source -> answer.apply(source.getKey()))
+                .sorted(bestFirst)
+                .toList();
+        return answers.stream().skip(answers.size() / 2).findFirst();
+    }
+
+    private DataVerdict judgeDirect(String source, Service service, CatchUp catchUp, ClusterId target, Instant upTo) {
+        var reading = complete.get(source);
         if (reading == null || !covers(reading, service.primary(), catchUp)
                 || !covers(reading, service.standby(), catchUp)) {
-            return unknown(service, target, "was never compared");
+            return unknown(source, target, "was never compared");
         }
         var lastAway = awayAt.get(target.value());
         if (lastAway != null && reading.at().isBefore(lastAway)) {
-            return unknown(service, target, "was not compared since its outage");
+            return unknown(source, target, "was not compared since its outage");
         }
         if (reading.at().plus(catchUp.maxAge()).isBefore(upTo)) {
-            return unknown(service, target, "was last compared at " + Times.minute(reading.at(), upTo));
+            return unknown(source, target, "was last compared at " + Times.minute(reading.at(), upTo));
         }
-        return compare(service, catchUp, target, reading.comparison());
+        return compare(service, catchUp, target, reading.comparison(), side(source, target));
     }
 
     /** An agent with an older file may compare other clusters or indices. */
@@ -146,18 +188,19 @@ public final class Comparisons {
                 .isPresent();
     }
 
-    private DataVerdict unknown(Service service, ClusterId target, String why) {
-        var reading = newest.get(service.id().value());
+    private DataVerdict unknown(String source, ClusterId target, String why) {
+        var reading = newest.get(source);
         String problem = reading == null ? null : reading.comparison().problem();
         return new DataVerdict.Unknown(
                 "the data of " + target + " " + why + (problem == null ? "" : " (" + problem + ")"));
     }
 
-    private DataVerdict compare(Service service, CatchUp catchUp, ClusterId target, DataComparison comparison) {
+    private static DataVerdict compare(Service service, CatchUp catchUp, ClusterId target, DataComparison comparison,
+            Optional<Side> newestCopy) {
         var source = comparison.side(service.other(target)).orElseThrow();
         var copy = comparison.side(target).orElseThrow();
         // The target may have lost an index since the source died.
-        var copyNow = side(service, target).orElse(copy);
+        var copyNow = newestCopy.orElse(copy);
         var lags = new ArrayList<String>();
         for (String index : catchUp.indices()) {
             var original = source.index(index);
@@ -172,17 +215,18 @@ public final class Comparisons {
                 : new DataVerdict.Behind(target + " is behind " + source.cluster() + ": " + String.join("; ", lags));
     }
 
-    private Optional<Side> side(Service service, ClusterId cluster) {
-        if (service.catchUp() == null) {
-            return Optional.empty();
-        }
-        return Optional.ofNullable(bySide.get(service.id() + "@" + cluster))
+    private Optional<Side> side(String source, ClusterId cluster) {
+        return Optional.ofNullable(bySide.get(source + "@" + cluster))
                 .flatMap(reading -> reading.comparison().side(cluster));
     }
 
     /** If indices of the cluster are CCR followers: which ones, and how to promote them. */
     public Optional<String> describeFollowers(Service service, ClusterId cluster) {
-        return side(service, cluster).map(Side::followers)
+        if (service.catchUp() == null) {
+            return Optional.empty();
+        }
+        return median(service, source -> side(source, cluster).map(Side::followers).orElse(List.of()),
+                Comparator.comparing(List::size))
                 .filter(followers -> !followers.isEmpty())
                 .map(followers -> cluster + " rejects writes to its CCR followers: " + followers.getFirst()
                         + (followers.size() > 1 ? " and " + (followers.size() - 1) + " more" : "")
@@ -192,7 +236,12 @@ public final class Comparisons {
 
     /** Indices of the cluster with writes after this time that the other cluster still lacks after {@code maxLag}. */
     public List<String> findUncopiedWrites(Service service, ClusterId cluster, Instant after) {
-        return Optional.ofNullable(complete.get(service.id().value()))
+        return median(service, source -> findUncopiedWrites(source, cluster, after), Comparator.comparing(List::size))
+                .orElse(List.of());
+    }
+
+    private List<String> findUncopiedWrites(String source, ClusterId cluster, Instant after) {
+        return Optional.ofNullable(complete.get(source))
                 .stream()
                 .flatMap(reading -> reading.comparison().side(cluster).stream())
                 .flatMap(side -> side.indices().stream())

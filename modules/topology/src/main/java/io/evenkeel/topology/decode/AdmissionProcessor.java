@@ -1,0 +1,93 @@
+package io.evenkeel.topology.decode;
+
+import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.events.Keys;
+import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.events.signing.Admission;
+import io.evenkeel.events.signing.Refusals;
+import io.evenkeel.events.signing.Signer;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.streams.processor.api.ContextualProcessor;
+import org.apache.kafka.streams.processor.api.ProcessorContext;
+import org.apache.kafka.streams.processor.api.ProcessorSupplier;
+import org.apache.kafka.streams.processor.api.Record;
+
+/**
+ * Drops what {@link Admission} refuses, before it can move time or reach a rule. A refused record becomes no dead
+ * letter, because its publisher could then fill that topic too. After this step, {@link Signer#vantageIn} is verified.
+ */
+public final class AdmissionProcessor extends ContextualProcessor<byte[], byte[], byte[], byte[]> {
+
+    /** Facts and comparisons are copied into the one partition that also carries orders. Agents send them slower. */
+    private static final Duration READINGS_APART = Duration.ofMillis(500);
+
+    private final Checks checks;
+    private final Deserializer<Object> events;
+    private final Map<String, Long> lastReadingAt = new HashMap<>();
+
+    private AdmissionProcessor(Checks checks, Deserializer<Object> events) {
+        this.checks = checks;
+        this.events = events;
+    }
+
+    /** @param refusals gets the records that are not admitted */
+    public record Checks(Admission admission, Refusals refusals) {
+
+        /** For an installation without signing keys. */
+        public static final Checks NONE = new Checks(Admission.OPEN, new Refusals(InstantSource.system()));
+
+        public ProcessorSupplier<byte[], byte[], byte[], byte[]> supplier(EventSerdes serdes) {
+            return () -> new AdmissionProcessor(this, serdes.deserializer());
+        }
+    }
+
+    /** Also called after an aborted transaction, whose records come again. */
+    @Override
+    public void init(ProcessorContext<byte[], byte[]> context) {
+        super.init(context);
+        lastReadingAt.clear();
+    }
+
+    @Override
+    public void process(Record<byte[], byte[]> bytes) {
+        var source = context().recordMetadata()
+                .orElseThrow(() -> new IllegalStateException("a source record without metadata"));
+        if (!checks.admission().guards(source.topic())) {
+            bytes.headers().remove(Signer.VANTAGE);
+            context().forward(bytes);
+            return;
+        }
+        var record =
+                new Admission.Received(source.topic(), source.partition(), bytes.key(), bytes.value(), bytes.headers());
+        switch (checks.admission()
+                .check(record,
+                        value -> DecodeProcessor.waiting(source, () -> events.deserialize(source.topic(), value)))) {
+            case Admission.Refused refused -> checks.refusals().add(record, source.offset(), refused);
+            case Admission.Admitted(var event) -> {
+                if (!comesTooSoon(record, event, bytes.timestamp())) {
+                    // With its signature, a reader of the copy could publish the record again.
+                    bytes.headers().remove(Signer.SIGNATURE);
+                    context().forward(bytes);
+                }
+            }
+        }
+    }
+
+    private boolean comesTooSoon(Admission.Received record, Object event, long appendedAt) {
+        if (!(event instanceof ClusterFacts || event instanceof DataComparison)) {
+            return false;
+        }
+        String series = record.topic() + "/" + Signer.vantageIn(record.headers()) + "/" + Keys.of(event);
+        Long last = lastReadingAt.get(series);
+        if (last != null && Math.abs(appendedAt - last) < READINGS_APART.toMillis()) {
+            return true;
+        }
+        lastReadingAt.put(series, appendedAt);
+        return false;
+    }
+}
