@@ -54,7 +54,7 @@ public final class AdminSession implements AutoCloseable {
     }
 
     public TargetOrders targetOrders() {
-        return new TargetOrders(fleet, connection::openPublisher);
+        return new TargetOrders(fleet, orders(), connection::openPublisher);
     }
 
     @Override

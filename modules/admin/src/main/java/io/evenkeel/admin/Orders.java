@@ -292,6 +292,11 @@ public final class Orders {
         return log.store(run);
     }
 
+    /** See {@link Instruction.Note}. */
+    public void note(String change, Author by) throws InterruptedException {
+        log.give(OneTimeOrder.note(uniqueId(), change, by, now()));
+    }
+
     /** Returns one line about the incident. */
     public String acknowledge(String incident, Attribution attribution) throws InterruptedException {
         String title = describe(incident).orElseThrow(() -> new OrderRefusedException(History.unknown(incident)));

@@ -8,6 +8,8 @@ import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.order.Instruction;
+import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;
@@ -29,14 +31,14 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Follows transitions, standing orders, policies and the ends of actions. Thread-safe. */
+/** Follows transitions, standing orders, notes, policies and the ends of actions. Thread-safe. */
 final class RecentChanges {
 
     private static final Duration PERIOD = Duration.ofHours(1);
     private static final int MAX_CHANGES = 100;
     /** Markers of transactions have offsets too. */
     private static final long MAX_OFFSETS = 1_000;
-    /** Six more topics in each refresh of the dashboard would delay the states, which matter more. */
+    /** Seven more topics in each refresh of the dashboard would delay the states, which matter more. */
     private static final Duration READ_INTERVAL = Duration.ofSeconds(2);
     private static final Set<NodeState> PASSING = Set.of(NodeState.JOINING, NodeState.SUSPECT, NodeState.RECOVERING);
 
@@ -61,6 +63,7 @@ final class RecentChanges {
             List.of(topics.nodeTransitions(), topics.clusterTransitions(), topics.failoverTransitions(),
                     topics.decisions()).forEach(topic -> read(topic, RecentChanges::describeEvent));
             read(topics.standingOrders(), RecentChanges::describeOrder);
+            read(topics.oneTimeOrders(), RecentChanges::describeNote);
             read(topics.policies(), this::describePolicy);
             readAt = now;
         }
@@ -100,6 +103,13 @@ final class RecentChanges {
         return node.to() == NodeState.UP
                 ? node.from() != NodeState.JOINING && node.from() != NodeState.SUSPECT
                 : !PASSING.contains(node.to());
+    }
+
+    private static Optional<String> describeNote(LogRecord<OneTimeOrder> record) {
+        return record.event()
+                .flatMap(order -> order.instruction() instanceof Instruction.Note(var change)
+                        ? Optional.of(order.by() + " " + change)
+                        : Optional.empty());
     }
 
     private static Optional<String> describeOrder(LogRecord<StandingOrderRecord> record) {

@@ -10,6 +10,7 @@ import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeStatus;
+import io.evenkeel.core.order.Author;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.events.kafka.EventPublisher;
@@ -31,22 +32,24 @@ public final class TargetOrders {
     private static final int TIMEOUT_SECONDS = 15;
 
     private final FleetView fleet;
+    private final Orders orders;
     private final Supplier<EventPublisher> publishers;
 
-    TargetOrders(FleetView fleet, Supplier<EventPublisher> publishers) {
+    TargetOrders(FleetView fleet, Orders orders, Supplier<EventPublisher> publishers) {
         this.fleet = fleet;
+        this.orders = orders;
         this.publishers = publishers;
     }
 
     /** Retires a node that is dead, or a cluster that is no longer configured. Returns its name. */
-    public String retire(Subject subject) throws InterruptedException {
-        return subject instanceof Subject.Node ? retireNode(subject) : retireCluster(subject.toString());
+    public String retire(Subject subject, Author by) throws InterruptedException {
+        return subject instanceof Subject.Node ? retireNode(subject, by) : retireCluster(subject.toString(), by);
     }
 
-    private String retireNode(Subject subject) throws InterruptedException {
+    private String retireNode(Subject subject, Author by) throws InterruptedException {
         var target = new OrderSubjects(fleet).findNode(subject);
         refuseIfAlive(target.node());
-        publish(List.of(target.withPhase(Phase.RETIRED)));
+        publish(List.of(target.withPhase(Phase.RETIRED)), "retire " + target.node(), by);
         return target.node().toString();
     }
 
@@ -60,7 +63,7 @@ public final class TargetOrders {
         }
     }
 
-    private String retireCluster(String name) throws InterruptedException {
+    private String retireCluster(String name, Author by) throws InterruptedException {
         if (fleet.config().hasCluster(name)) {
             throw new OrderRefusedException(name + " is still in the configuration. First remove it from the files of"
                     + " all processes, or run adds it again");
@@ -75,12 +78,12 @@ public final class TargetOrders {
         // First its nodes, so that none of them is judged without vantages.
         var changes = new ArrayList<Target>(retiredNodes(cluster));
         changes.add(new ClusterExpected(cluster, List.of(), ClusterUuids.NONE));
-        publish(changes);
+        publish(changes, "retire " + name, by);
         return name;
     }
 
     /** Accepts the new cluster at the addresses of an old one. Returns its UUID, or empty if there is no new one. */
-    public Optional<String> accept(String cluster) throws InterruptedException {
+    public Optional<String> accept(String cluster, Author by) throws InterruptedException {
         var known = fleet.clusterTarget(cluster)
                 .orElseThrow(() -> new OrderRefusedException("run has not found a cluster '" + cluster
                         + "'. Check the name, and the installation:  " + CommandLine.of(new Remedy.Diagnose())));
@@ -90,7 +93,7 @@ public final class TargetOrders {
         var changes = new ArrayList<Target>(retiredNodes(known.cluster()));
         // First, so that discovery does not add the old nodes again.
         changes.addFirst(new ClusterExpected(known.cluster(), known.vantages(), known.uuids().accept()));
-        publish(changes);
+        publish(changes, "accept the cluster " + known.uuids().found() + " as " + cluster, by);
         return Optional.of(known.uuids().found());
     }
 
@@ -102,7 +105,9 @@ public final class TargetOrders {
                 .toList();
     }
 
-    private void publish(List<Target> changes) throws InterruptedException {
+    private void publish(List<Target> changes, String order, Author by) throws InterruptedException {
+        // First, so that no change is without its author.
+        orders.note("ordered to " + order, by);
         try (var publisher = publishers.get()) {
             for (var change : changes) {
                 publisher.send(fleet.config().topics().targets(), change)

@@ -13,6 +13,7 @@ import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import io.evenkeel.core.testing.SampleAlerts;
+import io.evenkeel.events.PolicyRecord;
 import io.evenkeel.events.Topics;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,6 +86,24 @@ class OrdersTest {
         orders.release(Kind.HOLD, Subject.everything(), Author.verified("bob"), "fixed", hold.id());
 
         assertThat(fleet.orders().all()).isEmpty();
+    }
+
+    @Test
+    void theHistoryNamesTheAuthorsOfPoliciesAndOfChangesToOtherTopics() throws Exception {
+        log.publish(TOPICS.policies(), new PolicyRecord("r2", 1, 2, "{", Author.typed("bob")));
+        orders.note("ordered to retire old", Author.typed("ann"));
+
+        assertThat(fleet.recentChanges()).extracting(Change::text)
+                .containsExactly("ann (not verified) ordered to retire old",
+                        "bob (not verified) published the policy r2");
+    }
+
+    @Test
+    void aReasonCannotAddALineToWhatOthersRead() throws Exception {
+        var hold =
+                orders.hold(Subject.everything(), null, false, new Attribution(Author.typed("eve"), "r\nann holds it"));
+
+        assertThat(hold.reason()).isEqualTo("r ann holds it");
     }
 
     @Test

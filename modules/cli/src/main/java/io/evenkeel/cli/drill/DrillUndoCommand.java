@@ -1,5 +1,6 @@
 package io.evenkeel.cli.drill;
 
+import io.evenkeel.cli.AuthorOption;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.remedy.CommandLine;
@@ -23,6 +24,9 @@ final class DrillUndoCommand implements Callable<Integer> {
     @Mixin
     private ConfigOption config = new ConfigOption();
 
+    @Mixin
+    private AuthorOption by = new AuthorOption();
+
     @Spec
     private CommandSpec spec;
 
@@ -35,6 +39,7 @@ final class DrillUndoCommand implements Callable<Integer> {
             for (var run : open) {
                 undo(read, run);
                 session.orders().store(run.withUndo(null).withStatus(DrillRun.Status.ABORTED));
+                session.orders().note("ended the drill " + run.drill() + " of " + run.by(), by.author());
                 out.println(Printable.line("The drill " + run.drill() + " of " + run.by() + " has ended"
                         + (run.undo() == null ? "." : ", and " + run.undo() + " of " + run.target() + " is undone.")));
                 if (session.fleet()

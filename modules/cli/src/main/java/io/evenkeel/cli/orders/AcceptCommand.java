@@ -1,5 +1,6 @@
 package io.evenkeel.cli.orders;
 
+import io.evenkeel.cli.AuthorOption;
 import io.evenkeel.cli.ConfigOption;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -16,6 +17,9 @@ final class AcceptCommand implements Callable<Integer> {
 
     @Mixin
     private ConfigOption config = new ConfigOption();
+    @Mixin
+    private AuthorOption by = new AuthorOption();
+
     @Spec
     private CommandSpec spec;
     @Parameters(paramLabel = "CLUSTER", description = "cluster id")
@@ -25,7 +29,7 @@ final class AcceptCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var out = spec.commandLine().getOut();
         try (var session = config.openSession(config.read())) {
-            var uuid = session.targetOrders().accept(cluster);
+            var uuid = session.targetOrders().accept(cluster, by.author());
             if (uuid.isEmpty()) {
                 out.println("The addresses of " + cluster + " lead to no unknown cluster. There is nothing to accept.");
                 return 1;

@@ -23,7 +23,7 @@ final class RetireCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var session = options.openSession(options.read())) {
-            options.print(session.targetOrders().retire(subject) + " is retired");
+            options.print(session.targetOrders().retire(subject, options.by()) + " is retired");
         }
         return 0;
     }

@@ -4,6 +4,7 @@ import static io.evenkeel.cli.pipeline.PipelineBench.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.evenkeel.admin.Change;
 import io.evenkeel.admin.log.KafkaEventLog;
 import io.evenkeel.admin.log.TopicTable;
 import io.evenkeel.cli.PrintedCommands;
@@ -123,7 +124,11 @@ final class OrdersIT {
                     .toCompletableFuture()
                     .get(30, TimeUnit.SECONDS);
 
-            assertThat(call(0, "target", "accept", "restored", "--config", file.toString())).contains("UUID new");
+            assertThat(call(0, "target", "accept", "restored", "--by", "ann", "--config", file.toString()))
+                    .contains("UUID new");
+
+            assertThat(session.fleet().recentChanges()).extracting(Change::text)
+                    .contains("ann (not verified) ordered to accept the cluster new as restored");
 
             assertThat(session.fleet().clusterTarget("restored"))
                     .contains(new ClusterExpected(restored, List.of(), new ClusterUuids("new", null)));

@@ -45,8 +45,9 @@ final class OperatorInputs {
                 step.state().finish(order);
                 new Operations(step).start(order, start);
             }
-            case Instruction.Acknowledge _ -> {
-                // It only concerns notifications.
+            case Instruction.Acknowledge _,
+                    Instruction.Note _ -> {
+                // They only concern notifications and the history.
             }
         }
     }

@@ -34,6 +34,13 @@ public sealed interface Instruction {
      */
     record Resume(Subject subject) implements Instruction {}
 
+    /**
+     * Records the author of a change that a command makes on another topic. No rule acts on it.
+     *
+     * @param change follows the author in a sentence, such as {@code ordered to retire primary/data-1}
+     */
+    record Note(String change) implements Instruction {}
+
     /** Starts an operation. */
     sealed interface Start extends Instruction {
 

@@ -37,6 +37,10 @@ public record OneTimeOrder(String id, Instruction instruction, Author by, String
         return new OneTimeOrder(id, new Instruction.Resume(subject), by, reason, now, now.plus(TAKEN_WITHIN));
     }
 
+    public static OneTimeOrder note(String id, String change, Author by, Instant now) {
+        return new OneTimeOrder(id, new Instruction.Note(change), by, "", now, now.plus(TAKEN_WITHIN));
+    }
+
     /** The same order, which lasts as long from the time at which Kafka has it. The sender's clock may be wrong. */
     public OneTimeOrder appendedAt(Instant time) {
         return new OneTimeOrder(id, instruction, by, reason, time, time.plus(Duration.between(givenAt, expiresAt)));

@@ -104,6 +104,7 @@ public final class OrderJson {
         fields.putAll(switch (order.instruction()) {
             case Approve approve -> fields(approve);
             case Acknowledge(var incident) -> Map.of("order", "ACKNOWLEDGE", "incident", incident);
+            case Instruction.Note(var change) -> Map.of("order", "NOTE", "change", change);
             case Resume(var subject) -> Map.of("order", "RESUME", "subject", subject.toString());
             case Unblock(var incident, var subject) ->
                 Map.of("order", "UNBLOCK", "incident", incident, "subject", subject);
@@ -174,6 +175,7 @@ public final class OrderJson {
             case "APPROVE" ->
                 new Approve(incident, subject, json.has("version") ? json.path("version").asLong() : null);
             case "ACKNOWLEDGE" -> new Acknowledge(incident);
+            case "NOTE" -> new Instruction.Note(text(json, "change"));
             case "RESUME" -> new Resume(Subject.parse(subject));
             case "UNBLOCK" -> new Unblock(incident, subject);
             case "SWITCH" ->

@@ -64,11 +64,11 @@ public final class Rights {
 
     /** By name, because the prefix would include the documents that applications queue. */
     private static List<String> readByServe(Topics topics) {
-        var events = Stream.of(topics.alerts(), topics.standingOrders(), topics.notifications(), topics.decisions(),
-                topics.healthProgress(), topics.targets(), topics.nodeStates(), topics.clusterStates(),
-                topics.nodeTransitions(), topics.clusterTransitions(), topics.failoverTransitions(),
-                topics.actionOutcomes(), topics.policies(), topics.decisionInputs(), topics.drills(),
-                topics.problems());
+        var events = Stream.of(topics.alerts(), topics.standingOrders(), topics.oneTimeOrders(), topics.notifications(),
+                topics.decisions(), topics.healthProgress(), topics.targets(), topics.nodeStates(),
+                topics.clusterStates(), topics.nodeTransitions(), topics.clusterTransitions(),
+                topics.failoverTransitions(), topics.actionOutcomes(), topics.policies(), topics.decisionInputs(),
+                topics.drills(), topics.problems());
         var changelogs = Stream.of("decision-decision-state-changelog", "alert-notification-state-changelog");
         return Stream.concat(events.map(TopicSpec::name), changelogs.map(topics.prefix()::concat)).toList();
     }
