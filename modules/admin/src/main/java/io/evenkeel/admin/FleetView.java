@@ -51,6 +51,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -127,12 +128,22 @@ public final class FleetView {
         var records = table(topics.standingOrders()).records();
         var now = newestTime(Stream.concat(records.stream(), tail(topics.healthProgress()).records().stream()))
                 .orElseGet(clock::instant);
+        // DECISION extends a hold by each gap.
+        var holds = storedDecisionState().orders()
+                .stream()
+                .filter(StandingOrder.Hold.class::isInstance)
+                .collect(Collectors.toMap(StandingOrder::key, hold -> hold));
         var active = records.stream()
                 .flatMap(record -> order(record).stream())
+                .map(order -> longer(order, holds.getOrDefault(order.key(), order)))
                 .filter(order -> order.activeAt(now))
                 .sorted(Comparator.comparing(StandingOrder::kind).thenComparing(order -> order.subject().toString()))
                 .toList();
         return new ActiveOrders(now, active);
+    }
+
+    private static StandingOrder longer(StandingOrder published, StandingOrder extended) {
+        return published.expiresAt().filter(extended::activeAt).isPresent() ? extended : published;
     }
 
     private static Optional<StandingOrder> order(LogRecord<StandingOrderRecord> record) {
@@ -260,7 +271,8 @@ public final class FleetView {
         } else if (health.asOf() != null && health.isOld()) {
             obstacles.addFirst("HEALTH has not checked all clusters since " + health.asOf());
         }
-        return new DecisionSnapshot(state, inForce.now(), asOf, obstacles);
+        return new DecisionSnapshot(state, inForce.now(), state.clock().now().filter(asOf::isBefore).orElse(asOf),
+                obstacles);
     }
 
     /** Why no action would be carried out now, as alerts and stalls say it. */

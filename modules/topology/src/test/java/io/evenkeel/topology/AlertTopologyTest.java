@@ -12,7 +12,6 @@ import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.notification.NotificationPolicy;
-import io.evenkeel.events.Tick;
 import io.evenkeel.topology.alert.AlertTopology;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -48,13 +47,11 @@ class AlertTopologyTest {
         var chat = NotificationPolicy.oneRoute("chat");
         try (var driver = new DrivenTopology(state, serdes -> new AlertTopology(TOPICS, serdes, chat).get())) {
             driver.write(TOPICS.decisionInputs(), moved("d1", NodeState.UP, NodeState.DOWN, T0, 2, "data"), T0);
-            driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(119));
-            driver.write(TOPICS.decisionInputs(), new Tick("run", 2), T0.plusSeconds(120));
+            driver.tick(T0, T0.plusSeconds(120));
             driver.write(TOPICS.alertDeliveries(),
                     new Delivery("i", 1, "chat", "chat", Delivery.Outcome.FAILING, 7, null, "503", T0),
                     T0.plusSeconds(121));
-            driver.write(TOPICS.decisionInputs(), new Tick("run", 3), T0.plusSeconds(122));
-            driver.write(TOPICS.decisionInputs(), new Tick("run", 4), T0.plusSeconds(242));
+            driver.tick(T0.plusSeconds(121), T0.plusSeconds(242));
             assertThat(driver.read(TOPICS.notifications(), Notification.class))
                     .extracting(moved -> moved.at() + " " + moved.title())
                     .containsExactly(T0.plusSeconds(120) + " " + CLUSTER + "/d1 is down",

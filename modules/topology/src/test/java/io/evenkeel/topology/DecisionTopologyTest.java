@@ -78,7 +78,7 @@ class DecisionTopologyTest {
     void aDownNodeLeadsToADecisionAndLaterToARequest() throws Exception {
         try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, SOURCE).get())) {
             twoDataNodesOneDown(driver);
-            driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(4));
+            driver.tick(T0, T0.plusSeconds(4));
             assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).isEmpty();
             driver.write(TOPICS.decisionInputs(), new Tick("run", 2), T0.plusSeconds(5));
             assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).singleElement()
@@ -94,8 +94,7 @@ class DecisionTopologyTest {
         try (var driver = new DrivenTopology(state,
                 serdes -> new DecisionTopology(TOPICS, serdes, PolicySource.disarmed(SOURCE)).get())) {
             twoDataNodesOneDown(driver);
-            driver.write(TOPICS.healthProgress(), new HealthProgress(0, T0.plusSeconds(60)), T0.plusSeconds(60));
-            driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(60));
+            driver.tick(T0, T0.plusSeconds(5));
             assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).isEmpty();
             assertThat(driver.read(TOPICS.decisions(), ActionVerdict.class)).last()
                     .extracting(ActionVerdict::verdict)
@@ -110,12 +109,11 @@ class DecisionTopologyTest {
                     Author.verified("alex"), "deploy", T0, new Expiry.At(T0.plusSeconds(3_600))), false);
             driver.write(TOPICS.standingOrders(), hold, T0);
             twoDataNodesOneDown(driver);
-            driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(60));
+            driver.tick(T0, T0.plusSeconds(60));
             assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).isEmpty();
-            driver.write(TOPICS.healthProgress(), new HealthProgress(0, T0.plusSeconds(60)), T0.plusSeconds(60));
+            driver.write(TOPICS.healthProgress(), new HealthProgress(0, T0.plusSeconds(61)), T0.plusSeconds(61));
             driver.writeBytes(TOPICS.standingOrders(), hold.key(), null, T0.plusSeconds(61));
-            driver.write(TOPICS.healthProgress(), new HealthProgress(0, T0.plusSeconds(66)), T0.plusSeconds(66));
-            driver.write(TOPICS.decisionInputs(), new Tick("run", 2), T0.plusSeconds(66));
+            driver.tick(T0.plusSeconds(61), T0.plusSeconds(66));
             assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).hasSize(1);
         }
     }
@@ -157,7 +155,7 @@ class DecisionTopologyTest {
                     moved("d1", NodeState.UP, NodeState.DOWN, T0, 2, "data"))) {
                 driver.write(TOPICS.nodeTransitions(), onStandby(moved), T0);
             }
-            driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(5));
+            driver.tick(T0, T0.plusSeconds(5));
             assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).hasSize(1);
             assertThat(driver.read(TOPICS.decisions(), Decision.class))
                     .anyMatch(decision -> decision.subject().equals("*/brake"));
@@ -165,9 +163,8 @@ class DecisionTopologyTest {
                     OneTimeOrder.resumption("1", Subject.everything(), Author.verified("ann"), "looked", T0),
                     T0.plusSeconds(7));
             driver.write(TOPICS.healthProgress(),
-                    new HealthProgress(Partitioning.SPREAD.forCluster(STANDBY), T0.plusSeconds(12)),
-                    T0.plusSeconds(12));
-            driver.write(TOPICS.decisionInputs(), new Tick("run", 2), T0.plusSeconds(12));
+                    new HealthProgress(Partitioning.SPREAD.forCluster(STANDBY), T0.plusSeconds(7)), T0.plusSeconds(7));
+            driver.tick(T0.plusSeconds(7), T0.plusSeconds(12));
             assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).hasSize(1);
         }
     }
@@ -197,7 +194,7 @@ class DecisionTopologyTest {
         try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, source).get())) {
             twoDataNodesOneDown(driver);
             driver.write(TOPICS.clusterFacts(), ClusterFacts.none(CLUSTER), T0);
-            driver.write(TOPICS.decisionInputs(), new Tick("run", 1), T0.plusSeconds(5));
+            driver.tick(T0, T0.plusSeconds(5));
             assertThat(driver.read(TOPICS.decisions(), ActionVerdict.class)).last().satisfies(decision -> {
                 assertThat(decision.decidedBy()).contains(GateName.FOREIGN_OPERATION);
                 assertThat(decision.reason()).contains("no data");

@@ -1,6 +1,7 @@
 package io.evenkeel.topology;
 
 import io.evenkeel.events.Keys;
+import io.evenkeel.events.Tick;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.events.signing.Signer;
@@ -74,6 +75,13 @@ final class DrivenTopology implements AutoCloseable {
         driver.createInputTopic(topic.name(), new StringSerializer(), serdes.serializer())
                 .pipeInput(Keys.of(event), event, at);
         return this;
+    }
+
+    /** Writes a tick each second, after the one time and up to the other. A wait counts only while there are ticks. */
+    void tick(Instant after, Instant upTo) {
+        for (var at = after.plusSeconds(1); !at.isAfter(upTo); at = at.plusSeconds(1)) {
+            write(Samples.TOPICS.decisionInputs(), new Tick("run", at.getEpochSecond()), at);
+        }
     }
 
     /** @param value null for a tombstone */

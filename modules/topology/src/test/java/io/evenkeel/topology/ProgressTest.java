@@ -80,8 +80,11 @@ class ProgressTest {
                 assertThat(decided.decidedBy()).contains(GateName.INPUT_LAG);
                 assertThat(decided.reason()).contains("35 s old, from 2026-11-22T10:00:01Z");
             });
-            progress(decision, T0.plusSeconds(36));
-            tick(decision, T0.plusSeconds(37));
+            for (int second = 2; second <= 36; second++) {
+                decision.write(TOPICS.healthProgress(), new HealthProgress(0, T0.plusSeconds(second)),
+                        T0.plusSeconds(36));
+            }
+            decision.tick(T0.plusSeconds(36), T0.plusSeconds(40));
             assertThat(decision.read(TOPICS.actionRequests(), ActionRequest.class)).hasSize(1);
         }
     }

@@ -74,13 +74,15 @@ final class InMemoryPipeline implements AutoCloseable {
     private final Map<ServiceId, InMemoryTrafficSwitch> traffic = new HashMap<>();
     private final StopSignals signals = new StopSignals(() -> 0);
     private final Policies policies = new Policies();
-    private final InMemoryLog log = new InMemoryLog(this::now);
+    private final InMemoryLog log = new InMemoryLog(this::brokerTime);
     private final Path file;
     private final BrakeFile brakeFile;
     private final InMemoryStreams streams;
     private final InlineActions actions;
     private final FleetView fleet;
     private Instant now = Instant.parse("2026-11-22T10:00:00Z");
+    private Duration healthAhead = Duration.ZERO;
+    private Duration othersAhead = Duration.ZERO;
     private long ticks;
     private boolean paused;
     private boolean brakeFileReported;
@@ -98,7 +100,8 @@ final class InMemoryPipeline implements AutoCloseable {
         var config = ConfigFile.read(file);
         policies.publish(config.policies());
         brakeFile = BrakeFile.in(folder);
-        streams = new InMemoryStreams(folder.resolve("state"), log, this::now, policies, config.alerts().policy());
+        streams =
+                new InMemoryStreams(folder.resolve("state"), log, this::brokerTime, policies, config.alerts().policy());
         config.services().forEach(service -> traffic.put(service.id(), new InMemoryTrafficSwitch(service.primary())));
         var check = new PreflightCheck(preflight,
                 revision -> policies.revision(revision).map(policy -> policy.decision().safety().facts()));
@@ -114,6 +117,26 @@ final class InMemoryPipeline implements AutoCloseable {
 
     Instant now() {
         return now;
+    }
+
+    /**
+     * Sets by how much the brokers' clocks are ahead of the true time, which commands use.
+     *
+     * @param health of the broker that leads the inputs of HEALTH
+     */
+    void setBrokerClocks(Duration health, Duration others) {
+        healthAhead = health;
+        othersAhead = others;
+    }
+
+    private Instant brokerTime() {
+        return now.plus(othersAhead);
+    }
+
+    private Instant brokerTime(TopicSpec<?> topic) {
+        return topic.equals(TOPICS.probeResults()) || topic.equals(TOPICS.targets())
+                ? now.plus(healthAhead)
+                : brokerTime();
     }
 
     /** The configuration that it was started with. */
@@ -242,7 +265,7 @@ final class InMemoryPipeline implements AutoCloseable {
                     .map(StandingOrderRecord.class::cast)
                     .ifPresentOrElse(signals::put, () -> signals.release(record.key()));
         } else if (topic.equals(TOPICS.actionRequests())) {
-            actions.carryOut((ActionRequest) record.event().orElseThrow(), now)
+            actions.carryOut((ActionRequest) record.event().orElseThrow(), brokerTime())
                     .forEach(outcome -> streams.append(TOPICS.actionOutcomes(), Keys.of(outcome), outcome));
         }
     }
@@ -335,7 +358,7 @@ final class InMemoryPipeline implements AutoCloseable {
         @Override
         public StandingOrder set(StandingOrder order) {
             publish(TOPICS.standingOrders(), order);
-            return order.appendedAt(now);
+            return order.appendedAt(brokerTime());
         }
 
         @Override
@@ -351,7 +374,7 @@ final class InMemoryPipeline implements AutoCloseable {
         @Override
         public Instant store(DrillRun run) {
             publish(TOPICS.drills(), run);
-            return now;
+            return brokerTime();
         }
 
         @Override

@@ -23,7 +23,7 @@ import io.evenkeel.topology.run.Changelogs;
 import io.evenkeel.topology.run.StreamsSettings;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -58,7 +58,7 @@ final class InMemoryStreams implements AutoCloseable {
     private final EventSerdes serdes = registry.serdes();
     private final Deque<Appended> backlog = new ArrayDeque<>();
     private final InMemoryLog log;
-    private final InstantSource clock;
+    private final Function<TopicSpec<?>, Instant> clock;
     private final List<Driven> applications;
 
     private record Driven(TopologyTestDriver driver, Set<String> inputs) {}
@@ -67,8 +67,8 @@ final class InMemoryStreams implements AutoCloseable {
     private record Appended(TopicSpec<?> topic, TestRecord<String, byte[]> bytes, LogRecord<Object> record,
             @Nullable Driven writer) {}
 
-    InMemoryStreams(Path state, InMemoryLog log, InstantSource clock, PolicySource policies, NotificationPolicy alerts)
-            throws IOException {
+    InMemoryStreams(Path state, InMemoryLog log, Function<TopicSpec<?>, Instant> clock, PolicySource policies,
+            NotificationPolicy alerts) throws IOException {
         this.log = log;
         this.clock = clock;
         // A driver has one partition.
@@ -101,7 +101,7 @@ final class InMemoryStreams implements AutoCloseable {
 
     private void append(TopicSpec<?> topic, String key, byte @Nullable [] value, Headers headers,
             @Nullable Driven writer) {
-        var now = clock.instant();
+        var now = clock.apply(topic);
         Function<byte[], Object> decoder =
                 bytes -> AppendTime.applied(serdes.deserializer().deserialize(topic.name(), bytes), now);
         log.append(topic, key, value, decoder);

@@ -100,11 +100,13 @@ public enum AlertName {
     RECORDS_LOST("RecordsLost"),
     /** A publisher writes records that are not signed, or that its key does not allow. */
     RECORDS_REFUSED("RecordsRefused"),
+    /** The rules have seen a time that Kafka's clock has not reached. */
+    CLOCK_JUMPED("ClockJumped"),
     /** A drill was killed, or could not undo its fault. */
     DRILL_INTERRUPTED("DrillInterrupted");
 
     private static final Set<AlertName> BLINDNESS =
-            EnumSet.of(HEALTH_STALLED, PIPELINE_STALLED, BLIND, ACTIONS_STALLED, PAGERS_FAILED);
+            EnumSet.of(HEALTH_STALLED, PIPELINE_STALLED, BLIND, ACTIONS_STALLED, PAGERS_FAILED, CLOCK_JUMPED);
 
     private final String label;
 

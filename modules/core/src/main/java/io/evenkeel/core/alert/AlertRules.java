@@ -32,7 +32,8 @@ import java.util.TreeMap;
  * service  runs on its standby, or that is behind: WARN.   Writes are split or rejected: PAGE
  *          Route 53 decides although Evenkeel is armed: INFO, and PAGE once that lasts
  * stops    tripped brake, a rule that threw: PAGE.   Storm, impaired zone: PAGE after ten seconds
- * health   a partition has been more than 30 s behind for a minute: PAGE
+ * health   a partition has been more than 5 s behind for a minute: PAGE
+ * clock    the time of the rules is ahead of Kafka's: PAGE at once
  * blind    no cluster is known to work, no action is carried out, no pager delivers, each for two minutes: PAGE
  * channel  does not deliver: WARN
  * process  reports a problem: with its severity, until the process reports the end

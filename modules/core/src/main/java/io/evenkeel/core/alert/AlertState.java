@@ -5,6 +5,7 @@ import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.state.Comparisons;
 import io.evenkeel.core.decision.state.HealthWatermarks;
+import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
@@ -31,10 +32,12 @@ public final class AlertState {
     private final Table<KnownDrill> drills = tables.table("drill", KnownDrill.class);
     private final Comparisons comparisons = new Comparisons(tables);
     private final HealthWatermarks watermarks;
+    private final RuleClock clock;
 
     /** @param partitions the partition of HEALTH that judges a cluster */
     public AlertState(ToIntFunction<ClusterId> partitions) {
         this.watermarks = new HealthWatermarks(tables, partitions);
+        this.clock = new RuleClock(tables, partitions);
     }
 
     /** Whether it knows the state of this cluster. */
@@ -45,6 +48,10 @@ public final class AlertState {
     /** All tables, to store and load them. */
     public Tables tables() {
         return tables;
+    }
+
+    public RuleClock clock() {
+        return clock;
     }
 
     Comparisons comparisons() {

@@ -39,12 +39,17 @@ final class AlertStep {
 
     /** Whether a problem lasts longer than a restart. Shorter problems are warnings, not pages. */
     boolean outlastsRestart(Instant since) {
-        return !now.isBefore(since.plus(RESTARTED_WITHIN));
+        return hasLasted(since, RESTARTED_WITHIN);
+    }
+
+    /** Gaps do not count, because the problem may have ended in one. */
+    boolean hasLasted(Instant since, Duration time) {
+        return !now.isBefore(state.clock().gaps().after(since, time));
     }
 
     /** The first page is about the greatest cause, so all others wait until that must be known. */
     Severity pageUnlessExplained(Instant since) {
-        return now.isBefore(since.plus(EXPLAINED_WITHIN)) ? Severity.INFO : Severity.PAGE;
+        return hasLasted(since, EXPLAINED_WITHIN) ? Severity.PAGE : Severity.INFO;
     }
 
     List<Alert> alerts() {

@@ -9,6 +9,7 @@ import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.state.ClockFault;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.remedy.CommandLine;
@@ -159,8 +160,13 @@ final class AlertTexts {
             case 1, 2, 3 -> names;
             default -> clusters.size() + " clusters";
         } + ". Failures there go unnoticed", new Remedy.Diagnose(),
-                "Check whether your clients are served. Then repair the run processes or Kafka",
+                "Check whether your clients are served. Then repair the run processes, Kafka or its clocks",
                 "Last check: " + Times.minute(since, now), clusters.size() > 3 ? "Clusters: " + names : "");
+    }
+
+    static AlertText clockJumped(ClockFault fault) {
+        return AlertText.of("Kafka's clock has jumped. Evenkeel takes no action, and other alerts may be late",
+                fault.lines(), List.of(new Remedy.Diagnose()));
     }
 
     static AlertText notDelivering(Delivery delivery) {

@@ -4,6 +4,7 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.ActionVerdict;
+import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.VantageState;
@@ -20,7 +21,6 @@ import java.util.stream.Stream;
  */
 final class ObserverAlerts {
 
-    private static final Duration MAX_LAG = Duration.ofSeconds(30);
     /** After an outage of everything, HEALTH gets this long to catch up. */
     private static final Duration CATCH_UP = Duration.ofSeconds(60);
     private static final Duration BLIND_AFTER = Duration.ofMinutes(2);
@@ -115,6 +115,7 @@ final class ObserverAlerts {
     }
 
     void onTick() {
+        checkClock();
         checkHealth();
         checkVerdicts();
         expireLosses();
@@ -162,7 +163,7 @@ final class ObserverAlerts {
             return;
         }
         var since = begin(subject);
-        if (!step.now().isBefore(since.plus(BLIND_AFTER))) {
+        if (step.hasLasted(since, BLIND_AFTER)) {
             step.report(new Problem(subject, new IncidentId("verdicts", since).toString(), Severity.PAGE,
                     Labels.of(AlertName.HEALTH_STALLED),
                     AlertText.of(
@@ -188,7 +189,7 @@ final class ObserverAlerts {
             return;
         }
         var since = begin(subject);
-        boolean isLong = !step.now().isBefore(since.plus(BLIND_AFTER));
+        boolean isLong = step.hasLasted(since, BLIND_AFTER);
         step.report(new Problem(subject, new IncidentId(part, since).toString(), isLong ? Severity.PAGE : Severity.INFO,
                 Labels.of(name), text, since));
     }
@@ -202,10 +203,22 @@ final class ObserverAlerts {
         return known;
     }
 
+    /** Pages at once, because no wait would end while the time stands still. The text keeps its first numbers. */
+    private void checkClock() {
+        String subject = "*/clock";
+        var fault = state.clock().fault();
+        if (fault.isEmpty()) {
+            step.resolve(subject, "Kafka's clock has reached the time of the rules");
+        } else if (!state.open().contains(subject)) {
+            step.report(new Problem(subject, new IncidentId("clock", step.now()).toString(), Severity.PAGE,
+                    Labels.of(AlertName.CLOCK_JUMPED), AlertTexts.clockJumped(fault.get()), step.now()));
+        }
+    }
+
     /** While HEALTH stands still it publishes no transitions, so nothing else would show it. */
     private void checkHealth() {
         String subject = "*/health";
-        var limit = step.now().minus(MAX_LAG);
+        var limit = step.now().minus(RuleClock.TOLERANCE);
         // After a restart of ALERT, wait for the progress of HEALTH. Until it arrives, an open alert stays open.
         var assumed = state.open().contains(subject) ? limit.minusMillis(1) : step.now();
         state.clusters()
@@ -221,7 +234,7 @@ final class ObserverAlerts {
             return;
         }
         var since = begin(subject);
-        if (!step.now().isBefore(since.plus(CATCH_UP)) && !state.open().contains(subject)) {
+        if (step.hasLasted(since, CATCH_UP) && !state.open().contains(subject)) {
             step.report(new Problem(subject, new IncidentId("health", since).toString(), Severity.PAGE,
                     Labels.of(AlertName.HEALTH_STALLED),
                     AlertTexts.stalled(state.unchecked(limit), stalled.get(), step.now()), since));

@@ -38,7 +38,7 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
         var active = state.activeOrPrimary(service);
         var cluster = state.cluster(active);
         var open = state.failover(service.id(), active);
-        var failed = failed(cluster, policy, now);
+        var failed = failed(cluster, state.clock().gaps(active).before(now, policy.failover().after()), policy, now);
         String incident = open.map(Fault::incident).orElseGet(() -> IncidentId.of(failed).toString());
         var copy = state.copy();
         // Clears the newest verdict, so that a failure that was decided already is decided and published again.
@@ -91,13 +91,14 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
         return output instanceof DecisionOutput.Decided(ActionVerdict verdict) ? Stream.of(verdict) : Stream.empty();
     }
 
-    private static ClusterTransition failed(ClusterSituation cluster, DecisionPolicy policy, Instant now) {
+    private static ClusterTransition failed(ClusterSituation cluster, Instant since, DecisionPolicy policy,
+            Instant now) {
         var votes = cluster.expectedVantages()
                 .stream()
                 .map(vantage -> new Vote(vantage.name(), vantage.zone(), Vote.State.CONFIRMED_DOWN, 1))
                 .toList();
         return new ClusterTransition(cluster.cluster(), cluster.state(), ClusterState.FAILED, now,
-                cluster.version() + 1, cluster.version(), now.minus(policy.failover().after()), "assumed",
-                cluster.voters(), votes, List.of(), policy.revision());
+                cluster.version() + 1, cluster.version(), since, "assumed", cluster.voters(), votes, List.of(),
+                policy.revision());
     }
 }

@@ -53,7 +53,7 @@ final class Freezes {
         var numbers = step.policy().safety().storm();
         var expected = cluster.nodes().values().stream().filter(this::counts).toList();
         var bad = failing(cluster);
-        var since = step.now().minus(numbers.window());
+        var since = step.state().clock().gaps(cluster.cluster()).before(step.now(), numbers.window());
         int together =
                 (int) expected.stream().filter(node -> node.bad() && !node.firstFailureAt().isBefore(since)).count();
         int threshold = numbers.threshold(expected.size());
@@ -110,7 +110,7 @@ final class Freezes {
      */
     boolean tripsTheBrake(Fault fault) {
         var brake = step.policy().safety().brake();
-        var since = step.now().minus(brake.window());
+        var since = step.state().clock().gaps().before(step.now(), brake.window());
         var from = step.state()
                 .resumption(Subject.everything())
                 .map(OneTimeOrder::givenAt)
@@ -196,7 +196,7 @@ final class Freezes {
 
     private void resume(Freeze freeze, SortedSet<String> failing) {
         var resumed = freeze.withResumed(failing);
-        if (resumed.isOver(Duration.ZERO, step.now())) {
+        if (resumed.isCalmSince(step.now())) {
             step.state().freezes().remove(freeze.key());
         } else {
             step.state().put(resumed);
@@ -209,7 +209,7 @@ final class Freezes {
                 .freezes()
                 .values()
                 .stream()
-                .filter(freeze -> freeze.isOver(coolDown, step.now()))
+                .filter(freeze -> freeze.isCalmSince(step.state().clock().gaps().before(step.now(), coolDown)))
                 .forEach(freeze -> {
                     step.state().freezes().remove(freeze.key());
                     if (!freeze.resumed()) {

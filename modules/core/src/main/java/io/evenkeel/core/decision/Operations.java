@@ -118,9 +118,7 @@ final class Operations {
             return Optional.of("timed out after " + seconds + " s: "
                     + (progress.finding() == null ? progress.step().text() : progress.finding()));
         }
-        return Gates
-                .onOrders(operation.command(), operation.cause().mandate(), step.state().standingOrders().values(),
-                        step.now())
+        return Gates.onOrders(operation.command(), operation.cause().mandate(), step.state().orders(), step.now())
                 .stream()
                 .filter(answer -> !answer.isYes())
                 .findFirst()

@@ -23,10 +23,7 @@ final class OperatorInputs {
     }
 
     void onReleased(String key) {
-        var order = step.state().standingOrders().get(key);
-        if (order != null) {
-            end(order);
-        }
+        step.state().orders().stream().filter(order -> order.key().equals(key)).forEach(this::end);
     }
 
     private void end(StandingOrder order) {
@@ -81,11 +78,12 @@ final class OperatorInputs {
     }
 
     void expire() {
-        step.state().standingOrders().values().stream().filter(order -> !order.activeAt(step.now())).forEach(this::end);
-        step.state().endedStops().removeIf(ended -> ended.at().plus(ENDED_STOPS_KEPT).isBefore(step.now()));
+        step.state().orders().stream().filter(order -> !order.activeAt(step.now())).forEach(this::end);
+        var gaps = step.state().clock().gaps();
+        step.state().endedStops().removeIf(ended -> gaps.after(ended.at(), ENDED_STOPS_KEPT).isBefore(step.now()));
         step.state().oneTimeOrders().removeIf(this::isOver);
-        var kept = step.now().minus(longestMemory());
-        step.state().recentActions().removeIf(action -> action.at().isBefore(kept));
+        var kept = longestMemory();
+        step.state().recentActions().removeIf(action -> gaps.after(action.at(), kept).isBefore(step.now()));
     }
 
     private boolean isOver(OneTimeOrder order) {

@@ -39,7 +39,7 @@ public record OwnStops(DecisionState state, DecisionPolicy policy, Instant now) 
     }
 
     private boolean isInBlockPeriod(Subject cluster) {
-        var since = now.minus(policy.safety().blockPeriod());
+        var since = state.clock().gaps().before(now, policy.safety().blockPeriod());
         var from = state.resumption(cluster).map(OneTimeOrder::givenAt).filter(since::isBefore).orElse(since);
         return state.recentActions()
                 .values()

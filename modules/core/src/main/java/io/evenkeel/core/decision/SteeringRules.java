@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class SteeringRules {
-    /** As long as the alert HealthStalled tolerates. */
+    /** Longer than a takeover of HEALTH by another process. */
     private static final Duration MAX_HEALTH_LAG = Duration.ofSeconds(30);
     /** These gates doubt what Evenkeel sees. They say nothing against a failover. */
     private static final List<GateName> DOUBTS = List.of(GateName.WITNESS, GateName.INPUT_LAG);

@@ -82,7 +82,11 @@ public final class Suppression {
                 .or(() -> source(alert).map(source -> "explained by " + source.title()));
     }
 
+    /** No silence covers ClockJumped, because silences do not expire while the time stands still. */
     private Optional<StandingOrder> silence(Alert alert) {
+        if (alert.label(Labels.NAME).equals(AlertName.CLOCK_JUMPED.label())) {
+            return Optional.empty();
+        }
         return silences.stream().filter(order -> switch (order) {
             case StandingOrder.Silence silence -> matches(silence, alert);
             case StandingOrder.Hold hold -> hold.silencing() && isExplained(alert, hold);

@@ -381,7 +381,7 @@ class AlertRulesTest {
             apply(new AlertInput.Shared(new DecisionInput.Ticked()));
         }
         assertThat(alerts).extracting(alert -> alert.status() + " " + alert.at())
-                .containsExactly("FIRING " + T0.plusSeconds(99 + 31 + 60), "RESOLVED " + T0.plusSeconds(250));
+                .containsExactly("FIRING " + T0.plusSeconds(99 + 6 + 60), "RESOLVED " + T0.plusSeconds(250));
         assertThat(alerts.getFirst().title()).isEqualTo("Evenkeel does not check primary. Failures there go unnoticed");
     }
 

@@ -68,6 +68,15 @@ class StopSignalsTest {
     }
 
     @Test
+    void aRequestExpiresWhenTheClockGoesBack() {
+        arrive(T0);
+        arrive(T0.minusSeconds(600));
+        arrive(T0.plusSeconds(1));
+
+        assertThat(gate(REPLACE)).hasValue("deadline");
+    }
+
+    @Test
     void withoutAnyTickNothingIsDone() {
         signals.ordersComplete(nanos);
         assertThat(gate(REPLACE)).hasValue("input-lag");

@@ -252,6 +252,7 @@ public final class SampleAlerts {
             case PIPELINE_STALLED -> sample.report(RunProblems.stalled("decision", "host-1",
                     List.of("evenkeel.decision-inputs.v1-0"), "is REBALANCING"));
             case HEALTH_STALLED -> sample.stalled();
+            case CLOCK_JUMPED -> sample.clockWentBack();
             case WRITES_DELAYED ->
                 sample.report(PRODUCTS.report(name, "the cluster does not answer: Connection refused"));
             case WRITES_REJECTED -> sample.report(PRODUCTS.report(name,
@@ -288,6 +289,13 @@ public final class SampleAlerts {
     private SampleAlerts stop(String incident, StopCause.Kind kind, String scope, String finding) {
         var cause = new StopCause(kind, scope, finding);
         return on(new AlertInput.Decided(new Stop(incident, cause, Stop.Status.IMPOSED, finding, T0, "r1")));
+    }
+
+    private SampleAlerts clockWentBack() {
+        var tick = new DecisionInput.Ticked();
+        state.clock().advance(tick, now);
+        state.clock().advance(tick, now.minusSeconds(180));
+        return on(tick);
     }
 
     private SampleAlerts cutOff() {

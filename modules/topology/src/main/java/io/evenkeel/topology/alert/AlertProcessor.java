@@ -14,7 +14,6 @@ import io.evenkeel.events.Keys;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.topology.commit.PromptCommits;
 import io.evenkeel.topology.decision.DecisionInputs;
-import io.evenkeel.topology.state.PartitionClock;
 import io.evenkeel.topology.state.StateStores;
 import io.evenkeel.topology.state.StoredRows;
 import io.evenkeel.topology.state.StoredTables;
@@ -39,7 +38,6 @@ final class AlertProcessor extends ContextualProcessor<String, Object, String, O
     private final PromptCommits commits;
     private KeyValueStore<String, byte[]> store;
     private AlertState state = new AlertState(Partitioning.SPREAD::forCluster);
-    private PartitionClock clock = new PartitionClock();
 
     private AlertProcessor(Rules rules, PromptCommits commits) {
         this.rules = rules;
@@ -68,15 +66,21 @@ final class AlertProcessor extends ContextualProcessor<String, Object, String, O
     public void init(ProcessorContext<String, Object> context) {
         super.init(context);
         store = context.getStateStore(STORE);
-        clock = new PartitionClock();
+
         state = new AlertState(Partitioning.SPREAD::forCluster);
         StoredTables.load(state.tables(), StoredRows.in(store));
     }
 
     @Override
     public void process(Record<String, Object> record) {
-        clock.advance(record.timestamp());
-        input(record).ifPresent(input -> apply(record, input));
+        input(record).ifPresent(input -> apply(record, input, now(input, Instant.ofEpochMilli(record.timestamp()))));
+    }
+
+    /** Only {@code decision-inputs} moves the clock. Other topics may be read earlier, or have another leader. */
+    private Instant now(AlertInput input, Instant appendedAt) {
+        return input instanceof AlertInput.Shared(var shared)
+                ? state.clock().advance(shared, appendedAt)
+                : state.clock().now().orElse(appendedAt);
     }
 
     private static Optional<AlertInput> input(Record<String, Object> record) {
@@ -90,22 +94,22 @@ final class AlertProcessor extends ContextualProcessor<String, Object, String, O
         };
     }
 
-    private void apply(Record<String, Object> record, AlertInput input) {
-        var alerts = rules.apply(state, input, clock.now());
+    private void apply(Record<String, Object> record, AlertInput input, Instant now) {
+        var alerts = rules.apply(state, input, now);
         StoredTables.save(state.tables(), store::put);
         for (var alert : alerts) {
-            context().forward(new Record<>(Keys.of(alert), alert, clock.now().toEpochMilli()), AlertTopology.ALERTS);
-            notify(record.key(), new NotificationInput.Alerted(alert));
+            context().forward(new Record<>(Keys.of(alert), alert, now.toEpochMilli()), AlertTopology.ALERTS);
+            notify(record.key(), new NotificationInput.Alerted(alert), now);
         }
         if (input instanceof AlertInput.Shared(var shared)) {
-            notify(record.key(), new NotificationInput.Shared(shared));
+            notify(record.key(), new NotificationInput.Shared(shared), now);
         }
         if (!alerts.isEmpty()) {
             commits.afterOutput(context());
         }
     }
 
-    private void notify(String key, NotificationInput input) {
-        context().forward(new Record<>(key, input, clock.now().toEpochMilli()), AlertTopology.NOTIFICATION);
+    private void notify(String key, NotificationInput input, Instant now) {
+        context().forward(new Record<>(key, input, now.toEpochMilli()), AlertTopology.NOTIFICATION);
     }
 }

@@ -14,7 +14,6 @@ import io.evenkeel.events.Tick;
 import io.evenkeel.topology.commit.PromptCommits;
 import io.evenkeel.topology.policy.PolicyInForce;
 import io.evenkeel.topology.policy.PolicySource;
-import io.evenkeel.topology.state.PartitionClock;
 import io.evenkeel.topology.state.StateStores;
 import io.evenkeel.topology.state.StoredRows;
 import io.evenkeel.topology.state.StoredTables;
@@ -44,7 +43,7 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
     private final Map<ServiceId, ServiceStatus> published = new HashMap<>();
     private KeyValueStore<String, byte[]> store;
     private DecisionState state = new DecisionState(Partitioning.SPREAD::forCluster);
-    private PartitionClock clock = new PartitionClock();
+
     private @Nullable Instant repeatAt;
 
     private DecisionProcessor(PolicySource policies, PromptCommits commits) {
@@ -70,7 +69,7 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
     public void init(ProcessorContext<String, Object> context) {
         super.init(context);
         store = context.getStateStore(DecisionTopology.STORE);
-        clock = new PartitionClock();
+
         published.clear();
         policies.load(store);
         state = new DecisionState(Partitioning.SPREAD::forCluster);
@@ -79,15 +78,22 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
 
     @Override
     public void process(Record<String, Object> record) {
-        clock.advance(record.timestamp());
+
         if (record.value() instanceof Tick tick) {
             policies.adopt(tick, store);
         }
-        if (repeatAt == null || !clock.now().isBefore(repeatAt)) {
-            repeatAt = clock.now().plus(REPEAT_EVERY);
-            published.clear();
-        }
-        DecisionInputs.of(record).ifPresent(input -> applyOrIsolate(input));
+        DecisionInputs.of(record).ifPresent(input -> {
+            var now = state.clock().advance(input, Instant.ofEpochMilli(record.timestamp()));
+            if (repeatAt == null || !now.isBefore(repeatAt)) {
+                repeatAt = now.plus(REPEAT_EVERY);
+                published.clear();
+            }
+            applyOrIsolate(input);
+        });
+    }
+
+    private Instant now() {
+        return state.clock().now().orElseThrow();
     }
 
     /** Publishes the states that have changed since they were last published. */
@@ -120,7 +126,7 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
     }
 
     private void apply(DecisionInput input) {
-        var outputs = DecisionRules.apply(state, policies.now().decision(), input, clock.now());
+        var outputs = DecisionRules.apply(state, policies.now().decision(), input, now());
         StoredTables.save(state.tables(), store::put);
         outputs.forEach(this::forward);
         if (publishServiceStates() || !outputs.isEmpty()) {
@@ -140,7 +146,7 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
 
     /** The headers let applications follow a service without Avro and without the schema registry. */
     private void forward(ServiceStatus status) {
-        var record = new Record<String, Object>(Keys.of(status), status, clock.now().toEpochMilli());
+        var record = new Record<String, Object>(Keys.of(status), status, now().toEpochMilli());
         record.headers()
                 .add("evenkeel.active", status.active().value().getBytes(UTF_8))
                 .add("evenkeel.version", Long.toString(status.version()).getBytes(UTF_8))
@@ -149,6 +155,6 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
     }
 
     private void forward(Object event, String sink) {
-        context().forward(new Record<>(Keys.of(event), event, clock.now().toEpochMilli()), sink);
+        context().forward(new Record<>(Keys.of(event), event, now().toEpochMilli()), sink);
     }
 }

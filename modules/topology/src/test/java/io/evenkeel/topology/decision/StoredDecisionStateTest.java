@@ -31,6 +31,7 @@ import io.evenkeel.core.decision.state.KnownTraffic;
 import io.evenkeel.core.decision.state.MissingFacts;
 import io.evenkeel.core.decision.state.NodeCount;
 import io.evenkeel.core.decision.state.RecentAction;
+import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.decision.state.ServiceSituation;
 import io.evenkeel.core.decision.state.WriteBlock;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -52,6 +53,7 @@ import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.state.Table;
+import io.evenkeel.core.time.Gaps;
 import io.evenkeel.topology.state.StateJson;
 import io.evenkeel.topology.state.StoredRows;
 import io.evenkeel.topology.state.StoredTables;
@@ -141,6 +143,9 @@ class StoredDecisionStateTest {
                 Map.entry("write-block", new WriteBlock(MOVE.service(), CLUSTER, "inc-2")),
                 Map.entry("ended-stop", new EndedStop("primary", T0)),
                 Map.entry("missing-facts", new MissingFacts(CLUSTER, T0, "AccessDenied", true)),
+                Map.entry("clock", new RuleClock.Reading(T0, T0)),
+                Map.entry("differing-clock", new RuleClock.Reading(T0, T0.minusSeconds(9))),
+                Map.entry("gap", new Gaps.Gap(T0, T0.plusSeconds(9))),
                 Map.entry("dry-run", new DryRuns(3, T0, "inc-1")),
                 Map.entry("isolated", new Isolation(CLUSTER, "boom", T0)));
     }

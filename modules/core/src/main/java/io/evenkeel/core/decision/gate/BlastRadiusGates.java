@@ -12,12 +12,10 @@ import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.decision.state.NodeSituation;
-import io.evenkeel.core.decision.state.RecentAction;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -132,24 +130,20 @@ final class BlastRadiusGates {
 
     static GateAnswer perHour(GateContext.NodeAction context) {
         int limit = context.safety().limits().perHour();
-        var recent = context.state()
+        var countUntil = context.state()
                 .recentActions()
                 .values()
                 .stream()
                 .filter(action -> action.isReplacementIn(context.clusterId()))
-                .map(RecentAction::at)
-                .filter(at -> at.plus(HOUR).isAfter(context.now()))
+                .map(action -> context.gaps().after(action.at(), HOUR))
+                .filter(context.now()::isBefore)
                 .sorted(Comparator.naturalOrder())
                 .toList();
-        String numbers = recent.size() + " replacements in the last hour, at most " + limit;
-        return recent.size() < limit
+        String numbers = countUntil.size() + " replacements in the last hour, at most " + limit;
+        return countUntil.size() < limit
                 ? yes(GateName.PER_HOUR, numbers)
-                : waitUntil(freeAgain(recent, limit), GateName.PER_HOUR, numbers);
-    }
-
-    /** When the oldest of the replacements that count is an hour old. */
-    private static Instant freeAgain(List<Instant> recent, int limit) {
-        return Objects.requireNonNull(recent.get(recent.size() - limit)).plus(HOUR);
+                : waitUntil(Objects.requireNonNull(countUntil.get(countUntil.size() - limit)), GateName.PER_HOUR,
+                        numbers);
     }
 
     private static GateAnswer answer(GateName gate, boolean allowed, String numbers) {

@@ -8,6 +8,7 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Regions;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.health.event.Ballot;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
@@ -29,9 +30,6 @@ import java.util.stream.Collectors;
 final class EvidenceGates {
 
     private static final Set<VantageState> MUTE = EnumSet.of(VantageState.UNRELIABLE, VantageState.SILENT);
-
-    /** Older results of HEALTH may have been contradicted since. */
-    private static final Duration MAX_INPUT_LAG = Duration.ofSeconds(5);
 
     private EvidenceGates() {}
 
@@ -128,8 +126,12 @@ final class EvidenceGates {
         return ballot.decides(down) ? yes(GateName.VOTES, numbers) : notYet(GateName.VOTES, numbers);
     }
 
-    /** An input that HEALTH has not processed yet may show a recovery. */
+    /** An input that HEALTH has not processed yet may show a recovery. Without a clock, the lag is not known. */
     static GateAnswer inputLag(GateContext context) {
+        var fault = context.state().clock().fault();
+        if (fault.isPresent()) {
+            return notYet(GateName.INPUT_LAG, String.join(". ", fault.get().lines()));
+        }
         return context.clusters()
                 .stream()
                 .map(cluster -> inputLag(context, cluster))
@@ -144,11 +146,10 @@ final class EvidenceGates {
             return notYet(GateName.INPUT_LAG, "the probe results of " + cluster + " have not been evaluated yet");
         }
         var lag = Duration.between(upTo.get(), context.now());
-        return lag.compareTo(MAX_INPUT_LAG) > 0
-                ? notYet(GateName.INPUT_LAG,
-                        "health of " + cluster + " is " + lag.toSeconds() + " s old, from "
-                                + upTo.get().truncatedTo(ChronoUnit.SECONDS) + "; at most " + MAX_INPUT_LAG.toSeconds()
-                                + " s are allowed")
+        return lag.compareTo(RuleClock.TOLERANCE) > 0
+                ? notYet(GateName.INPUT_LAG, "health of " + cluster + " is " + lag.toSeconds() + " s old, from "
+                        + upTo.get().truncatedTo(ChronoUnit.SECONDS) + "; at most " + RuleClock.TOLERANCE.toSeconds()
+                        + " s are allowed. HEALTH is behind, or the clocks of Kafka's brokers differ")
                 : yes(GateName.INPUT_LAG, "up to date");
     }
 

@@ -19,6 +19,7 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
 import io.evenkeel.core.order.OrdersInForce;
+import io.evenkeel.core.time.Gaps;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -49,7 +50,17 @@ public sealed interface GateContext {
     List<ClusterId> clusters();
 
     default OrdersInForce orders() {
-        return new OrdersInForce(state().standingOrders().values(), now());
+        return new OrdersInForce(state().orders(), now());
+    }
+
+    /** What a wait does not count, if it began with a decision. */
+    default Gaps gaps() {
+        return state().clock().gaps();
+    }
+
+    /** What a wait does not count, if it began with a transition in this cluster. */
+    default Gaps gaps(ClusterId cluster) {
+        return state().clock().gaps(cluster);
     }
 
     default SafetyPolicy safety() {

@@ -34,7 +34,7 @@ final class PaceGates {
             return no(GateName.ATTEMPTS, requests.failed() + " of " + limit + " attempts failed")
                     .endedBy(ModeGates.approve(context.fault()));
         }
-        if (delay != null && !context.now().isBefore(delay.since().plus(RETRY_FOR))) {
+        if (delay != null && !context.now().isBefore(context.gaps().after(delay.since(), RETRY_FOR))) {
             return no(GateName.ATTEMPTS, "tried for " + RETRY_FOR.toMinutes() + " min: " + delay.cause())
                     .endedBy(ModeGates.approve(context.fault()));
         }
@@ -57,9 +57,10 @@ final class PaceGates {
         if (machine.hasFailed() && needed.compareTo(MACHINE_LOST) > 0) {
             needed = MACHINE_LOST;
         }
-        var due = begun.plus(needed);
-        String failing = Duration.between(begun, context.now()).toSeconds() + " s of " + needed.toSeconds()
-                + " s since " + (begun.equals(context.fault().firstFailureAt()) ? "the first failure" : STOP_ENDED)
+        var gaps = context.gaps(context.clusterId());
+        var due = gaps.after(begun, needed);
+        String failing = gaps.between(begun, context.now()).toSeconds() + " s of " + needed.toSeconds() + " s since "
+                + (begun.equals(context.fault().firstFailureAt()) ? "the first failure" : STOP_ENDED)
                 + (machine == Machine.UNKNOWN ? "" : "; the instance is " + machine);
         return context.now().isBefore(due)
                 ? waitUntil(due, GateName.ACT_AFTER, failing)
@@ -70,12 +71,14 @@ final class PaceGates {
     static GateAnswer failOverAfter(GateContext.Failover context) {
         var begun = context.failingSince();
         var after = context.policy().failover().after();
-        String failing = Duration.between(begun, context.now()).toSeconds() + " s of " + after.toSeconds() + " s since "
+        var gaps = context.gaps(context.from());
+        var due = gaps.after(begun, after);
+        String failing = gaps.between(begun, context.now()).toSeconds() + " s of " + after.toSeconds() + " s since "
                 + (begun.equals(context.fault().firstFailureAt())
                         ? "clients cannot use " + context.fault().cluster()
                         : STOP_ENDED);
-        return context.now().isBefore(begun.plus(after))
-                ? waitUntil(begun.plus(after), GateName.FAIL_OVER_AFTER, failing)
+        return context.now().isBefore(due)
+                ? waitUntil(due, GateName.FAIL_OVER_AFTER, failing)
                 : yes(GateName.FAIL_OVER_AFTER, failing);
     }
 
@@ -92,7 +95,7 @@ final class PaceGates {
             return yes(GateName.BLOCK_PERIOD, "no recent replacement in this cluster");
         }
         var action = last.get();
-        var over = action.at().plus(context.safety().blockPeriod());
+        var over = context.gaps().after(action.at(), context.safety().blockPeriod());
         if (!context.now().isBefore(over)) {
             return yes(GateName.BLOCK_PERIOD, "last replacement at " + action.at());
         }
@@ -111,7 +114,7 @@ final class PaceGates {
         if (last == null) {
             return yes(GateName.COOL_DOWN, "never failed over");
         }
-        var over = last.plus(context.policy().coolDown());
+        var over = context.gaps().after(last, context.policy().coolDown());
         return context.now().isBefore(over)
                 ? waitUntil(over, GateName.COOL_DOWN, "last failover at " + last + ", the next one not before " + over)
                 : yes(GateName.COOL_DOWN, "last failover at " + last);

@@ -43,13 +43,14 @@ final class ServiceGates {
         var standby = context.state().cluster(context.to());
         var proof = context.policy().standbyProof();
         var since = standby.since();
-        var known = since == null ? Duration.ZERO : Duration.between(since, context.now());
+        var gaps = context.gaps(context.to());
+        var known = since == null ? Duration.ZERO : gaps.between(since, context.now());
         String numbers = standby.cluster() + " is " + standby.state() + " for " + known.toSeconds() + " s, "
                 + proof.toSeconds() + " s needed";
         if (since == null || !standby.servesSearches()) {
             return notYet(GateName.STANDBY, numbers);
         }
-        var provedAt = since.plus(proof);
+        var provedAt = gaps.after(since, proof);
         return context.now().isBefore(provedAt)
                 ? waitUntil(provedAt, GateName.STANDBY, numbers)
                 : yes(GateName.STANDBY, numbers);

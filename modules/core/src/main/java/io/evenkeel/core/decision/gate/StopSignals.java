@@ -3,6 +3,8 @@ package io.evenkeel.core.decision.gate;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.action.Command.FailOver;
+import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.OrdersInForce;
@@ -28,6 +30,8 @@ public final class StopSignals {
     private final Map<String, StandingOrder> standingOrders = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable ArrivedTick> newestTick = new AtomicReference<>();
     private volatile @Nullable Long ordersCompleteAt;
+    /** The newest tick before Kafka's clock last went back. */
+    private volatile @Nullable Instant wentBackFrom;
 
     private record ArrivedTick(Instant appendedAt, long arrivedNanos) {}
 
@@ -48,8 +52,11 @@ public final class StopSignals {
 
     public void tick(Instant appendTime) {
         var next = new ArrivedTick(appendTime, nanoTime.getAsLong());
-        newestTick.accumulateAndGet(next,
+        var newest = newestTick.accumulateAndGet(next,
                 (known, _) -> known != null && known.appendedAt().isAfter(appendTime) ? known : next);
+        if (newest != null && newest.appendedAt().isAfter(appendTime.plus(RuleClock.TOLERANCE))) {
+            wentBackFrom = newest.appendedAt();
+        }
     }
 
     public void put(StandingOrderRecord record) {
@@ -113,8 +120,16 @@ public final class StopSignals {
                 .filter(answer -> !answer.isYes())
                 .findFirst()
                 .map(answer -> answer.gate() + ": " + answer.detail())
+                .or(() -> ofUnknownAge(request))
                 .or(() -> notArmed(request, tick.appendedAt()))
                 .or(() -> staleEpoch(request, newestEpoch));
+    }
+
+    /** The time stood still, so the request may be much older than its deadline allows. */
+    private Optional<String> ofUnknownAge(ActionRequest request) {
+        return Optional.ofNullable(wentBackFrom)
+                .filter(from -> request.issuedAt().isBefore(from.plusSeconds(1)))
+                .map(_ -> GateName.DEADLINE + ": Kafka's clock went back after the request was issued");
     }
 
     /** The policy that armed the request may be newer than the configuration file of this process. */

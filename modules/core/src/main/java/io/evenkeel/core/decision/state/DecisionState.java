@@ -7,6 +7,7 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.KnownFacts;
+import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
@@ -45,10 +46,12 @@ public final class DecisionState {
     private final Table<MissingFacts> missingFacts = tables.table("missing-facts", MissingFacts.class);
     private final Comparisons comparisons = new Comparisons(tables);
     private final HealthWatermarks watermarks;
+    private final RuleClock clock;
 
     /** @param partitions the partition of HEALTH that judges a cluster */
     public DecisionState(ToIntFunction<ClusterId> partitions) {
         watermarks = new HealthWatermarks(tables, partitions);
+        clock = new RuleClock(tables, partitions);
     }
 
     public DecisionState copy() {
@@ -60,6 +63,10 @@ public final class DecisionState {
     /** All tables, to store and load them. */
     public Tables tables() {
         return tables;
+    }
+
+    public RuleClock clock() {
+        return clock;
     }
 
     public Comparisons comparisons() {
@@ -109,8 +116,27 @@ public final class DecisionState {
         return standingOrders;
     }
 
+    /**
+     * The standing orders as they apply. A hold lasts longer by each gap, so that a jump of the clock cannot end it.
+     */
+    public List<StandingOrder> orders() {
+        var gaps = clock.gaps();
+        return standingOrders.values()
+                .stream()
+                .map(order -> order instanceof StandingOrder.Hold
+                        ? order.lasting()
+                                .map(lasting -> order.withTimes(order.setAt(),
+                                        new Expiry.At(gaps.after(order.setAt(), lasting))))
+                                .orElse(order)
+                        : order)
+                .toList();
+    }
+
+    /** While Kafka's clock is behind the rules, a new hold would arrive expired. So it begins at the rules' time. */
     public void put(StandingOrder order) {
-        standingOrders.put(order.key(), order);
+        var behind = clock.fault()
+                .filter(fault -> order instanceof StandingOrder.Hold && fault.rulesTime().isAfter(order.setAt()));
+        standingOrders.put(order.key(), behind.map(fault -> order.appendedAt(fault.rulesTime())).orElse(order));
     }
 
     /** By subject. */

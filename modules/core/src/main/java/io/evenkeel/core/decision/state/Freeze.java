@@ -100,9 +100,9 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
         return new Freeze(kind, subject, since, worst, calmSince, resumed, left);
     }
 
-    /** It neither blocks nor allows anything any more. */
-    public boolean isOver(Duration coolDown, Instant now) {
-        return calmSince != null && nodes.isEmpty() && !now.isBefore(calmSince.plus(coolDown));
+    /** Whether it has been calm from this time on, and allows nothing any more. */
+    public boolean isCalmSince(Instant time) {
+        return calmSince != null && nodes.isEmpty() && !time.isBefore(calmSince);
     }
 
     /** The subject of the order that resumes it. */

@@ -1,0 +1,34 @@
+package io.evenkeel.core.decision.state;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/**
+ * The rules have seen a time that Kafka has not reached yet, so they cannot measure any wait.
+ *
+ * @param cause what happened, as a sentence without its full stop
+ * @param rulesTime the newest time that the rules have seen
+ * @param kafkaTime the newest append time of {@code decision-inputs}
+ */
+public record ClockFault(String cause, Instant rulesTime, Instant kafkaTime) {
+
+    /** What happened, when it ends, and what a person can do. */
+    public List<String> lines() {
+        String ahead = words(Duration.between(kafkaTime, rulesTime));
+        return List.of(cause + ", so Evenkeel's time is " + ahead + " ahead of Kafka's",
+                "This ends when Kafka's clock reaches " + rulesTime.truncatedTo(ChronoUnit.SECONDS) + ", in " + ahead,
+                "Check the clocks of all brokers. If you cannot wait, follow the runbook of ClockJumped");
+    }
+
+    private static String words(Duration time) {
+        if (time.toDays() >= 2) {
+            return time.toDays() + " days";
+        }
+        if (time.toHours() >= 2) {
+            return time.toHours() + " h";
+        }
+        return time.toMinutes() >= 5 ? time.toMinutes() + " min" : time.toSeconds() + " s";
+    }
+}

@@ -1,0 +1,178 @@
+package io.evenkeel.core.decision.state;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.state.Table;
+import io.evenkeel.core.state.Tables;
+import io.evenkeel.core.time.Gaps;
+import io.evenkeel.core.time.Gaps.Gap;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time of DECISION and ALERT: the newest append time of {@code decision-inputs}. It never goes back, not even after
+ * a restart. It also follows the time of each partition of HEALTH, whose leader may be another broker (decision 0081).
+ *
+ * <pre>
+ * a clock moves ahead by more than a tick   a gap, which no wait before an action counts
+ * a clock goes back, or HEALTH's is ahead   a fault, which blocks all actions until Kafka reaches that time
+ * </pre>
+ */
+public final class RuleClock {
+
+    /** By so much, the time of HEALTH or of Kafka may differ from the time of the rules. */
+    public static final Duration TOLERANCE = Duration.ofSeconds(5);
+
+    private static final Duration TICK = Duration.ofSeconds(1);
+    /** A tick may be a second late. */
+    private static final Duration LONGEST_STEP = Duration.ofSeconds(2);
+    /** For each clock. */
+    private static final int GAPS_KEPT = 100;
+    private static final String OWN = "inputs";
+
+    private final Table<Reading> readings;
+    /** Stored only while a partition differs, which saves 12 writes a second. */
+    private final Table<Reading> differing;
+    private final Table<Gap> gaps;
+    private final ToIntFunction<ClusterId> partitions;
+
+    /**
+     * What a clock has shown.
+     *
+     * @param last before {@code newest} if the clock went back
+     */
+    public record Reading(Instant newest, Instant last) {
+
+        private static Reading after(@Nullable Reading before, Instant time) {
+            return new Reading(before != null && before.newest.isAfter(time) ? before.newest : time, time);
+        }
+
+        private boolean isAheadOf(Instant time) {
+            return newest.isAfter(time.plus(TOLERANCE));
+        }
+    }
+
+    /** @param partitions the partition of HEALTH that judges a cluster */
+    public RuleClock(Tables tables, ToIntFunction<ClusterId> partitions) {
+        this.readings = tables.table("clock", Reading.class);
+        this.differing = tables.table("differing-clock", Reading.class);
+        this.gaps = tables.table("gap", Gap.class);
+        this.partitions = partitions;
+    }
+
+    /** Call this for each record of {@code decision-inputs}, before the rules. Returns the time to pass to them. */
+    public Instant advance(DecisionInput input, Instant appendedAt) {
+        var before = readings.get(OWN);
+        var own = Reading.after(before, appendedAt);
+        boolean hasGap = before != null && noteGap(OWN, before.newest(), appendedAt);
+        if (hasGap || input instanceof DecisionInput.Ticked) {
+            // Without the removal, a reading that equals an unsaved one would not be stored.
+            readings.remove(OWN);
+            readings.put(OWN, own);
+        } else {
+            readings.putUnsaved(OWN, own);
+        }
+        switch (input) {
+            case DecisionInput.HealthProgressed(var progress) ->
+                follow(health(progress.partition()), progress.evaluatedUpTo(), own.newest());
+            case DecisionInput.NodeChanged(var moved) -> follow(moved.node().cluster(), moved.at(), own.newest());
+            case DecisionInput.ClusterChanged(var moved) -> follow(moved.cluster(), moved.at(), own.newest());
+            case DecisionInput.VantageChanged(var moved) -> follow(moved.cluster(), moved.at(), own.newest());
+            case DecisionInput _ -> {
+                // It has no time of HEALTH.
+            }
+        }
+        return own.newest();
+    }
+
+    /** A transition may arrive before the progress that shows a gap. An old one may be a repetition. */
+    private void follow(ClusterId cluster, Instant time, Instant now) {
+        String source = health(partitions.applyAsInt(cluster));
+        var before = reading(source);
+        if (before != null && time.isAfter(before.last())) {
+            follow(source, time, now);
+        }
+    }
+
+    private void follow(String source, Instant time, Instant now) {
+        var before = reading(source);
+        if (before != null) {
+            noteGap(source, before.last(), time);
+        }
+        var next = Reading.after(before, time);
+        readings.putUnsaved(source, next);
+        if (next.isAheadOf(now) || time.isBefore(now.minus(TOLERANCE))) {
+            differing.put(source, next);
+        } else {
+            differing.remove(source);
+        }
+    }
+
+    private @Nullable Reading reading(String source) {
+        return readings.contains(source) ? readings.get(source) : differing.get(source);
+    }
+
+    private boolean noteGap(String source, Instant before, Instant time) {
+        if (!time.isAfter(before.plus(LONGEST_STEP))) {
+            return false;
+        }
+        gaps.put(key(source, time), new Gap(before.plus(TICK), time));
+        var kept = gapsOf(source);
+        if (kept.size() > GAPS_KEPT) {
+            gaps.remove(key(source, kept.getFirst().to()));
+        }
+        return true;
+    }
+
+    /** Empty before the first record. */
+    public Optional<Instant> now() {
+        return Optional.ofNullable(readings.get(OWN)).map(Reading::newest);
+    }
+
+    /** For a wait that began at a time of the rules. */
+    public Gaps gaps() {
+        return new Gaps(gapsOf(OWN));
+    }
+
+    /** For a wait that began at a time of HEALTH, such as the first failure of this cluster. */
+    public Gaps gaps(ClusterId cluster) {
+        return new Gaps(
+                Stream.concat(gapsOf(OWN).stream(), gapsOf(health(partitions.applyAsInt(cluster))).stream()).toList());
+    }
+
+    /** Empty while the clocks agree. A partition of HEALTH that is behind looks like lag, and is handled as lag. */
+    public Optional<ClockFault> fault() {
+        var own = readings.get(OWN);
+        if (own == null) {
+            return Optional.empty();
+        }
+        if (own.isAheadOf(own.last())) {
+            return Optional.of(new ClockFault("Kafka's clock went back", own.newest(), own.last()));
+        }
+        return differing.values()
+                .stream()
+                .filter(health -> health.isAheadOf(own.newest()))
+                .map(Reading::newest)
+                .max(Comparator.naturalOrder())
+                .map(ahead -> new ClockFault("The clocks of Kafka's brokers differ, or have differed", ahead,
+                        own.last()));
+    }
+
+    private List<Gap> gapsOf(String source) {
+        return List.copyOf(gaps.rows().subMap(source + "/", source + "/" + Character.MAX_VALUE).values());
+    }
+
+    private static String key(String source, Instant end) {
+        return source + "/" + end;
+    }
+
+    private static String health(int partition) {
+        return "health-" + partition;
+    }
+}
