@@ -1,5 +1,6 @@
 package io.evenkeel.events;
 
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -22,6 +23,12 @@ public record TopicSpec<V>(String name, Class<V> type, int partitions, Map<Strin
     /** The same topic, for those of its records that have another type, such as ticks. */
     public <T> TopicSpec<T> carrying(Class<T> other) {
         return new TopicSpec<>(name, other, partitions, configs);
+    }
+
+    TopicSpec<V> withRecordsUpTo(int bytes) {
+        var more = new HashMap<>(configs);
+        more.put(Topics.MAX_RECORD_BYTES, Integer.toString(bytes));
+        return new TopicSpec<>(name, type, partitions, more);
     }
 
     @Override

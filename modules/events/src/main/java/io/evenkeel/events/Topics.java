@@ -49,9 +49,16 @@ public record Topics(String prefix) {
      */
     public static final String SEGMENT_MS = "segment.ms";
 
+    /**
+     * The largest record after decompression. Without it, one small batch can exhaust the memory of each reader. Older
+     * brokers do not have this setting.
+     */
+    public static final String MAX_RECORD_BYTES = "max.decompressed.message.bytes";
+
     /** Ten minutes. */
     public static final String SHORT_SEGMENT = "600000";
 
+    private static final int KIB = 1024;
     private static final String SUFFIX = ".v1";
     private static final String PROBE_RESULTS = "probe-results";
     private static final String DECISIONS = "decisions";
@@ -71,7 +78,7 @@ public record Topics(String prefix) {
 
     /** Probe results and ticks, partitioned by cluster. */
     public TopicSpec<ProbeResult> probeResults() {
-        return kept(PROBE_RESULTS, ProbeResult.class, SPREAD, 7);
+        return kept(PROBE_RESULTS, ProbeResult.class, SPREAD, 7).withRecordsUpTo(64 * KIB);
     }
 
     /** Expected nodes and clusters. Key: {@code cluster/node} or the cluster id; partitioned by cluster. */
@@ -83,12 +90,12 @@ public record Topics(String prefix) {
     /** Facts that agents read from clusters and from AWS, partitioned by cluster. */
     public TopicSpec<ClusterFacts> clusterFacts() {
         // Not compacted: one agent could overwrite the facts of the others, or fill the topic with keys for good.
-        return kept("cluster-facts", ClusterFacts.class, SPREAD, 1);
+        return kept("cluster-facts", ClusterFacts.class, SPREAD, 1).withRecordsUpTo(1024 * KIB);
     }
 
     /** What the two clusters of a service have of the same indices. Key: service. */
     public TopicSpec<DataComparison> dataComparisons() {
-        return kept("data-comparisons", DataComparison.class, 1, 7);
+        return kept("data-comparisons", DataComparison.class, 1, 7).withRecordsUpTo(1024 * KIB);
     }
 
     public TopicSpec<PolicyRecord> policies() {

@@ -7,16 +7,19 @@ import io.evenkeel.admin.status.FleetStatus;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.events.Tick;
 import io.evenkeel.server.doctor.Finding;
 import io.evenkeel.server.doctor.PipelineChecks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -143,6 +146,33 @@ final class StopReasonsTest {
         until(fleet -> !fleet.decision().obstacles().isEmpty());
         assertCommandsName("no 'evenkeel run' has decided", page.key());
         assertThat(pipeline.switched()).isEmpty();
+    }
+
+    @Test
+    void aStalledAlertIsNamedByCommandsThatDoNotNeedIt() {
+        var stall = RunProblems.stalled(RunProblems.ALERT, "host-1", List.of("input-0"), "is REBALANCING");
+        pipeline.pause();
+        pipeline.publish(InMemoryPipeline.TOPICS.problems(), stall);
+
+        for (String command : List.of("status", "can-failover")) {
+            assertThat(pipeline.call(1, command)).as(command).contains(stall.title());
+        }
+        assertThat(PipelineChecks.failovers(pipeline.fleet()))
+                .anyMatch(finding -> String.valueOf(finding.text()).contains(stall.title()));
+
+        pipeline.publish(InMemoryPipeline.TOPICS.problems(), RunProblems.moving(RunProblems.ALERT));
+        assertThat(pipeline.fleet().decision().obstacles()).isEmpty();
+    }
+
+    @Test
+    void aHealthThatStandsStillIsNamedAlthoughDecisionRuns() {
+        until(fleet -> !fleet.age().isOld());
+        pipeline.pause();
+        pipeline.pass(Duration.ofSeconds(15));
+        pipeline.resume();
+        pipeline.publish(InMemoryPipeline.TOPICS.decisionInputs(), new Tick("run-2", 1));
+
+        assertThat(pipeline.call(1, "can-failover")).contains("HEALTH has not checked all clusters");
     }
 
     private void assertCommandsName(String named, String incident) {

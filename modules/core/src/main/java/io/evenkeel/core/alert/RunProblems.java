@@ -4,6 +4,7 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
@@ -95,6 +96,12 @@ public final class RunProblems {
     public static ProblemReported ended(String part, String host, String reason) {
         return stall(part, PAGED_DIRECTLY, upper(part) + " has failed, so 'evenkeel run' on " + host + " ends",
                 "Check that it starts again", "Reason: " + reason);
+    }
+
+    public static ProblemReported leftBehind(String part, String host, Instant processedUpTo) {
+        return stall(part, PAGED_DIRECTLY, upper(part) + " was far behind when 'evenkeel run' last ended",
+                "It starts on " + host + ". If it ends again and again, its log says why, such as OutOfMemoryError",
+                "Processed up to: " + processedUpTo);
     }
 
     public static ProblemReported moving(String part) {

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
@@ -66,8 +67,8 @@ public final class TopicReview {
         }
         wanted.configs().entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(setting -> {
             var actual = config.get(setting.getKey());
-            // The length of segments affects only speed, and some managed services set it themselves.
-            boolean required = !setting.getKey().equals(Topics.SEGMENT_MS);
+            // Evenkeel works without these, and some managed services set them themselves.
+            boolean required = !Set.of(Topics.SEGMENT_MS, Topics.MAX_RECORD_BYTES).contains(setting.getKey());
             if (required && actual != null && !setting.getValue().equals(actual.value())) {
                 differences.add(setting.getKey() + "=" + actual.value());
             }

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
+import io.evenkeel.events.rights.Rights;
+import io.evenkeel.events.rights.Role;
 import io.evenkeel.testkit.kafka.KafkaBroker;
 import io.evenkeel.testkit.process.LabProcesses;
 import java.nio.file.Path;
@@ -23,6 +25,8 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -70,6 +74,27 @@ final class TopicBootstrapFaultIT {
                         .forEach((key, value) -> assertThat(config.get(key).value()).as(topic + " " + key)
                                 .isEqualTo(value));
             }
+        }
+    }
+
+    @Test
+    void aCompressionBombIsRefusedOnEachTopicThatAgentsWrite() throws Exception {
+        var topics = new Topics("bombs.");
+        var written = Rights.of(Role.AGENT, topics)
+                .stream()
+                .filter(right -> right.operations().contains(AclOperation.WRITE))
+                .flatMap(right -> right.names().stream())
+                .toList();
+        var settings = kafka.producer("test");
+        settings.putAll(Map.of("compression.type", "zstd", "max.request.size", "16777216"));
+        try (var admin = Admin.create(kafka.admin("test"));
+                var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            TopicBootstrap.ensure(admin, topics.all(), (short) 1);
+            assertThat(written).isNotEmpty().allSatisfy(topic -> {
+                producer.send(new ProducerRecord<>(topic, "small")).get();
+                assertThatThrownBy(() -> producer.send(new ProducerRecord<>(topic, "0".repeat(8_000_000))).get())
+                        .hasCauseInstanceOf(InvalidRecordException.class);
+            });
         }
     }
 

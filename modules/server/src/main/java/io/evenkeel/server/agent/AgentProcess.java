@@ -3,6 +3,7 @@ package io.evenkeel.server.agent;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.Codecs;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicBootstrap;
 import io.evenkeel.events.rights.Rights;
@@ -40,6 +41,7 @@ public final class AgentProcess {
         var topics = new Topics(config.kafka().topicPrefix());
         var kafka = new KafkaSettings(config.kafka().clientSettings());
         var used = List.of(topics.targets(), topics.probeResults(), topics.dataComparisons(), topics.clusterFacts());
+        Codecs.load();
         var readiness = new Readiness();
         try (var signal = new ShutdownSignal();
                 var serdes = new EventSerdes(config.registry().settings(), config.signingKeys().ofVantage(own.name()));

@@ -8,6 +8,7 @@ import io.evenkeel.dashboard.api.ApiServer;
 import io.evenkeel.dashboard.api.Token;
 import io.evenkeel.dashboard.api.Tokens;
 import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.Codecs;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.rights.Rights;
 import io.evenkeel.events.rights.Role;
@@ -44,6 +45,7 @@ public final class ApiProcess {
         var topics = new Topics(config.kafka().topicPrefix());
         var kafka = new KafkaSettings(config.kafka().clientSettings());
 
+        Codecs.load();
         var readiness = new Readiness();
         // It serves at once, and each answer says what is unknown.
         readiness.started();

@@ -2,34 +2,22 @@ package io.evenkeel.server.run;
 
 import io.evenkeel.actions.ActionConsumer;
 import io.evenkeel.actions.ActionHandlers;
-import io.evenkeel.actions.ClusterTasks;
-import io.evenkeel.actions.FailoverRehearsal;
 import io.evenkeel.actions.MetricPublishers;
-import io.evenkeel.actions.PreflightCheck;
 import io.evenkeel.actions.RehearsalLoop;
-import io.evenkeel.actions.TrafficSwitch;
-import io.evenkeel.actions.aws.AwsAdapters;
-import io.evenkeel.actions.elasticsearch.AdminAccess;
-import io.evenkeel.actions.elasticsearch.ElasticsearchTasks;
 import io.evenkeel.channels.delivery.Deliverer;
 import io.evenkeel.core.alert.RunProblems;
-import io.evenkeel.core.cluster.AwsPlace;
-import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.gate.StopSignals;
-import io.evenkeel.core.facts.PreflightProbe;
 import io.evenkeel.core.facts.QueueProbe;
-import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.Codecs;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.RestartingWorker;
 import io.evenkeel.events.kafka.TopicBootstrap;
-import io.evenkeel.events.kafka.TopicWatch;
 import io.evenkeel.events.rights.Rights;
 import io.evenkeel.events.rights.Role;
 import io.evenkeel.events.serde.EventSerdes;
@@ -39,8 +27,6 @@ import io.evenkeel.probe.Discovery;
 import io.evenkeel.probe.ElasticsearchPreflight;
 import io.evenkeel.probe.discovery.TargetBook;
 import io.evenkeel.probe.discovery.TargetTopic;
-import io.evenkeel.probe.http.TlsTrust;
-import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AccessWatch;
 import io.evenkeel.server.process.AdminSessions;
@@ -70,7 +56,6 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -124,9 +109,9 @@ public final class Pipeline implements AutoCloseable {
     }
 
     public void start() throws InterruptedException {
-        var aws = openAws(config.actions().times().callTimeout());
-        serveMetrics();
         var timeout = config.actions().times().callTimeout();
+        var aws = ActionSetup.openAws(timeout);
+        serveMetrics();
         var groups = started(Groups.over(aws, timeout));
         var probe = started(new ElasticsearchPreflight(clusters, groups, targets));
         var rehearsals =
@@ -135,7 +120,8 @@ public final class Pipeline implements AutoCloseable {
         var rules = startRules();
         metrics.follow(kafka, topics, serdes, "evenkeel-services-" + instance);
         discoverTargets(groups);
-        startActions(rules.policies(), aws, probe, watchQueues(rules.publisher()), rehearsals);
+        startActions(new ActionSetup(config, aws, probe).handlers(rules.policies(), watchQueues(rules.publisher()),
+                rehearsals));
         if (!rehearsals.isEmpty()) {
             started(new RestartingWorker("traffic-checks",
                     () -> new RehearsalLoop(kafka, topics, rules.publisher(), serdes.deserializer(), rehearsals)))
@@ -156,18 +142,23 @@ public final class Pipeline implements AutoCloseable {
             Watchdog watchdog) {}
 
     private Rules startRules() throws InterruptedException {
+        Codecs.load();
         var access = watchAccess();
         createTopics();
         Schemas.await(config, serdes, topics, topics.all(), readiness);
         var publisher = started(new EventPublisher(kafka, "evenkeel-run-" + instance, serdes.serializer()));
+        // Before the first read, which an open transaction would block.
+        var supervisor = started(new Supervisor(config, publisher, serdes.registry(), readiness, this::exit));
         var policies =
                 started(PolicyTable.start(kafka, "evenkeel-policies-" + instance, topics, serdes, config.policies()));
         var own = policies(publisher, policies);
         var watchdog = started(new Watchdog(config, publisher, Host.name(), checks.refusals()));
         this.watchdog = watchdog;
         watchdog.restore(policies.initial());
-        runWatched(applications(policies, own), publisher,
-                new TickWriter(publisher, topics.ticks(), "run-" + instance, policies::newest));
+        supervisor.pageIfLeftBehind();
+        supervisor.run(started(new TickWriter(publisher, topics.ticks(), "run-" + instance, policies::newest)));
+        applications(policies, own).forEach(
+                application -> started(supervisor.run(application, () -> runner(application, supervisor, watchdog))));
         return new Rules(access, publisher, policies, own, watchdog);
     }
 
@@ -270,59 +261,22 @@ public final class Pipeline implements AutoCloseable {
                 groups.stream().map(name -> topics.prefix() + name).toList(), readiness)).start();
     }
 
-    /** Starts the ticks and the applications. The watch starts last, so that it stops first. */
-    private void runWatched(List<Application> applications, EventPublisher publisher, TickWriter ticks) {
-        var watch = started(new TopicWatch(kafka, "evenkeel-stalls"));
-        var stalls = new StallWatch(started(AdminSessions.open(config)).fleet()::stalls,
-                problem -> publisher.send(topics.problems(), problem), DirectPager.of(config.alerts(), topics.prefix()),
-                readiness, this::exit);
-        started(ticks).start();
-        stalls.add(new RunningTicks(ticks, List.copyOf(topics.ticks()), watch), StallWatch.PART_LIMIT);
-        stalls.add(OpenTransactions.on(topics, watch), StallWatch.TRANSACTION_LIMIT);
-        for (var application : applications) {
-            var running = started(new RunningApplication(application.name(), application.steadyInputs(topics),
-                    () -> runner(application, stalls), watch, serdes.registry()));
-            readiness.check(application.name(), running::problem);
-            stalls.add(running, StallWatch.PART_LIMIT);
-        }
-        started(stalls).start();
-    }
-
-    private StreamsRunner runner(Application application, StallWatch stalls) {
+    private StreamsRunner runner(Application application, Supervisor supervisor, Watchdog topicCheck) {
         var settings = new StreamsSettings(topics.prefix() + application.name(),
                 config.kafka().stateFolder().resolve(instance).toString(), config.kafka().replicationFactor(),
                 config.kafka().clientSettings(), topics.deadLetters(), meters);
         var runner = new StreamsRunner(application.topology(), settings, error -> {
-            var watching = watchdog;
-            if (watching == null || !watching.findsOutdated()) {
-                stalls.end(application.name(), error.toString());
+            if (!topicCheck.findsOutdated()) {
+                supervisor.end(application.name(), error.toString());
             }
         });
         return config.metrics().enabled() ? runner.measuredBy(registry) : runner;
     }
 
-    /** Called before anything else, so that a missing Region is reported at once. */
-    private static AwsAdapters openAws(Duration callTimeout) {
-        try {
-            return AwsAdapters.open(callTimeout);
-        } catch (RuntimeException failed) {
-            throw new ConfigException(List.of(AwsAdapters.text(failed)));
-        }
-    }
-
-    private void startActions(PolicyTable policies, AwsAdapters aws, PreflightProbe probe, QueueProbe queues,
-            List<FailoverRehearsal> rehearsals) {
-        var times = config.actions().times();
-        var traffic = new HashMap<ServiceId, TrafficSwitch>();
-        rehearsals.forEach(rehearsal -> traffic.put(rehearsal.service().id(), rehearsal.traffic()));
-        var preflight = new PreflightCheck(probe, queues,
-                revision -> policies.revision(revision).map(policy -> policy.decision().safety().facts()));
+    private void startActions(ActionHandlers handlers) {
         var signals = new StopSignals(System::nanoTime, config.policies().decision().armed());
-        var consumer =
-                started(new ActionConsumer(
-                        kafka, topics, serdes, new ActionHandlers(cluster -> aws.in(place(cluster)).instanceHealth(),
-                                traffic, preflight, clusterTasks(policies, queues)),
-                        times, config.actions().home(), signals));
+        var consumer = started(new ActionConsumer(kafka, topics, serdes, handlers, config.actions().times(),
+                config.actions().home(), signals));
         consumer.start();
         readiness.check("actions",
                 () -> signals.nowForClaims().isPresent()
@@ -334,16 +288,6 @@ public final class Pipeline implements AutoCloseable {
         return config.writes().indices().isEmpty()
                 ? QueueProbe.NONE
                 : started(new QueueWatch(WriterSetup.forReading(config), publisher)).probe();
-    }
-
-    private ClusterTasks clusterTasks(PolicyTable policies, QueueProbe queues) {
-        var admins = config.clusters().stream().map(cluster -> {
-            var credentials = cluster.credentials(cluster.admin());
-            return new AdminAccess(cluster.id(), cluster.urls(), cluster.admin()::header,
-                    TlsTrust.context(credentials));
-        }).toList();
-        return new ElasticsearchTasks(admins, queues, revision -> policies.revision(revision).map(PolicySet::decision),
-                config.actions().times().callTimeout());
     }
 
     private void startChannels() {
@@ -358,15 +302,6 @@ public final class Pipeline implements AutoCloseable {
         var topic = started(new TargetTopic(kafka, serdes, topics, "evenkeel-targets-" + instance, targets));
         awaitRead(topics.targets(), () -> topic.awaitCaughtUp(KAFKA_WITHIN));
         started(new Discovery(clusters, config.discoveryInterval(), groups, targets, topic)).start();
-    }
-
-    private AwsPlace place(ClusterId id) {
-        return config.clusters()
-                .stream()
-                .filter(cluster -> cluster.id().equals(id))
-                .findFirst()
-                .map(EvenkeelConfig.Cluster::aws)
-                .orElse(AwsPlace.OWN);
     }
 
     /** Whether topics or schema ids have changed under its clients. A new pipeline then restores what was lost. */

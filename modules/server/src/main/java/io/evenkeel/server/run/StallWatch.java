@@ -105,6 +105,20 @@ final class StallWatch implements AutoCloseable {
         due.forEach(this::restart);
     }
 
+    /**
+     * Pages if the last process ended while a part was far behind. A record that exhausts the memory ends each process
+     * at once, long before a stall could show.
+     *
+     * @param lastInput when any process last wrote a tick
+     */
+    void checkLastRun(String part, Instant processedUpTo, Instant lastInput, Instant now) {
+        boolean runsElsewhere = lastInput.plus(EVERY).isAfter(now);
+        if (!runsElsewhere && processedUpTo.plus(PART_LIMIT).isBefore(lastInput)) {
+            report(RunProblems.leftBehind(part, Host.name(), processedUpTo));
+            pager.flush();
+        }
+    }
+
     private void restart(WatchedPart part) {
         try {
             if (!part.restart() && !clock.isShutdown()) {

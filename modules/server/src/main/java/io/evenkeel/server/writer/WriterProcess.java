@@ -1,6 +1,7 @@
 package io.evenkeel.server.writer;
 
 import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.kafka.Codecs;
 import io.evenkeel.events.kafka.TopicBootstrap;
 import io.evenkeel.events.kafka.TopicMismatchException;
 import io.evenkeel.events.rights.Rights;
@@ -32,6 +33,7 @@ public final class WriterProcess {
         var topics = new ArrayList<>(config.writes().topics(settings.topics()));
         topics.addAll(List.of(settings.topics().deadLetters(), settings.topics().problems()));
         var copies = settings.ownCopies().stream().map(copy -> new CopyStatus(copy, InstantSource.system())).toList();
+        Codecs.load();
         var readiness = new Readiness();
         copies.forEach(status -> readiness.check(status.copy().id(), status::whyNotReady));
         try (var signal = new ShutdownSignal();

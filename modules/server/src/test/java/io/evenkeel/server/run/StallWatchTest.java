@@ -9,6 +9,7 @@ import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.notification.NotificationPolicy;
 import io.evenkeel.server.process.Readiness;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -156,6 +157,19 @@ final class StallWatchTest {
         pass(20, 1, process);
 
         assertThat(happened).containsExactly("restart", PAGE, RESOLVED);
+    }
+
+    @Test
+    void aProcessThatDiesAtEachStartPagesOnceItsPartIsAMinuteBehind() {
+        var stuck = Instant.parse("2026-11-22T10:00:00Z");
+        var process = new Process("health", true);
+
+        process.watch.checkLastRun("health", stuck, stuck.plusSeconds(1), stuck.plusSeconds(3600));
+        process.watch.checkLastRun("health", stuck, stuck.plusSeconds(3599), stuck.plusSeconds(3600));
+        assertThat(happened).as("after a clean stop, and while another process catches up").isEmpty();
+
+        process.watch.checkLastRun("health", stuck, stuck.plusSeconds(65), stuck.plusSeconds(75));
+        assertThat(happened).containsExactly("FIRING PAGE evenkeel.PipelineStalled/health");
     }
 
     @Test

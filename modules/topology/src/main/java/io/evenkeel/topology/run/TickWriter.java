@@ -53,7 +53,9 @@ public final class TickWriter implements AutoCloseable {
         if (schedule != null) {
             schedule.cancel(true);
         }
-        schedule = clock.scheduleAtFixedRate(this::tick, 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        if (!clock.isShutdown()) {
+            schedule = clock.scheduleAtFixedRate(this::tick, 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        }
     }
 
     /** Of the last tick that Kafka has acknowledged; -1 before the first. */
@@ -86,7 +88,7 @@ public final class TickWriter implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         clock.shutdownNow();
     }
 }

@@ -1,0 +1,41 @@
+package io.evenkeel.events.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each case needs its own JVM. A test cannot mount a folder noexec, so one that takes no files stands for it. */
+final class CodecsFaultIT {
+
+    private static final String USELESS = "/dev/null";
+
+    static final class Start {
+        public static void main(String[] arguments) {
+            Codecs.load();
+            System.out.println("all codecs work");
+        }
+    }
+
+    private static String start(String temporary, String home) throws Exception {
+        var process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + temporary, "-Duser.home=" + home,
+                "-Duser.dir=" + temporary, "-cp", System.getProperty("java.class.path"), Start.class.getName())
+                .redirectErrorStream(true)
+                .start();
+        return new String(process.getInputStream().readAllBytes(), UTF_8);
+    }
+
+    @Test
+    void theLibrariesAreUnpackedElsewhereIfTheTemporaryFolderIsUseless(@TempDir Path home) throws Exception {
+        assertThat(start(USELESS, home.toString())).contains("all codecs work");
+    }
+
+    @Test
+    void withoutAnyFolderTheStartSaysWhatToDo() throws Exception {
+        assertThat(start(USELESS, USELESS)).contains("not mounted noexec", "-Djava.io.tmpdir=FOLDER")
+                .doesNotContain("all codecs work");
+    }
+}

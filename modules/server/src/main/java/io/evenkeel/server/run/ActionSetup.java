@@ -1,0 +1,64 @@
+package io.evenkeel.server.run;
+
+import io.evenkeel.actions.ActionHandlers;
+import io.evenkeel.actions.ClusterTasks;
+import io.evenkeel.actions.FailoverRehearsal;
+import io.evenkeel.actions.PreflightCheck;
+import io.evenkeel.actions.TrafficSwitch;
+import io.evenkeel.actions.aws.AwsAdapters;
+import io.evenkeel.actions.elasticsearch.AdminAccess;
+import io.evenkeel.actions.elasticsearch.ElasticsearchTasks;
+import io.evenkeel.core.cluster.AwsPlace;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.PreflightProbe;
+import io.evenkeel.core.facts.QueueProbe;
+import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.probe.http.TlsTrust;
+import io.evenkeel.server.config.ConfigException;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.topology.policy.PolicyTable;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+
+/** Creates what ACTIONS calls, from the configuration. */
+record ActionSetup(EvenkeelConfig config, AwsAdapters aws, PreflightProbe probe) {
+
+    /** Call this before anything else, so that a missing Region is reported at once. */
+    static AwsAdapters openAws(Duration callTimeout) {
+        try {
+            return AwsAdapters.open(callTimeout);
+        } catch (RuntimeException failed) {
+            throw new ConfigException(List.of(AwsAdapters.text(failed)));
+        }
+    }
+
+    ActionHandlers handlers(PolicyTable policies, QueueProbe queues, List<FailoverRehearsal> rehearsals) {
+        var traffic = new HashMap<ServiceId, TrafficSwitch>();
+        rehearsals.forEach(rehearsal -> traffic.put(rehearsal.service().id(), rehearsal.traffic()));
+        var preflight = new PreflightCheck(probe, queues,
+                revision -> policies.revision(revision).map(policy -> policy.decision().safety().facts()));
+        return new ActionHandlers(cluster -> aws.in(place(cluster)).instanceHealth(), traffic, preflight,
+                clusterTasks(policies, queues));
+    }
+
+    private ClusterTasks clusterTasks(PolicyTable policies, QueueProbe queues) {
+        var admins = config.clusters().stream().map(cluster -> {
+            var credentials = cluster.credentials(cluster.admin());
+            return new AdminAccess(cluster.id(), cluster.urls(), cluster.admin()::header,
+                    TlsTrust.context(credentials));
+        }).toList();
+        return new ElasticsearchTasks(admins, queues, revision -> policies.revision(revision).map(PolicySet::decision),
+                config.actions().times().callTimeout());
+    }
+
+    private AwsPlace place(ClusterId id) {
+        return config.clusters()
+                .stream()
+                .filter(cluster -> cluster.id().equals(id))
+                .findFirst()
+                .map(EvenkeelConfig.Cluster::aws)
+                .orElse(AwsPlace.OWN);
+    }
+}

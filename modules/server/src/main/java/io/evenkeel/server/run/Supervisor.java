@@ -1,0 +1,81 @@
+package io.evenkeel.server.run;
+
+import io.evenkeel.admin.AdminSession;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.TopicWatch;
+import io.evenkeel.events.registry.RegistryClient;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.process.AdminSessions;
+import io.evenkeel.server.process.Readiness;
+import io.evenkeel.topology.decision.DecisionTopology;
+import io.evenkeel.topology.run.StreamsRunner;
+import io.evenkeel.topology.run.TickWriter;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Starts the ticks, HEALTH, DECISION and ALERT under a {@link StallWatch}. Open transactions are watched at once. */
+final class Supervisor implements AutoCloseable {
+
+    private final Topics topics;
+    private final RegistryClient registry;
+    private final Readiness readiness;
+    private final TopicWatch kafka;
+    private final AdminSession session;
+    private final StallWatch watch;
+
+    /** @param exit ends the process with exit code 1 */
+    Supervisor(EvenkeelConfig config, EventPublisher publisher, RegistryClient registry, Readiness readiness,
+            Runnable exit) {
+        this.registry = registry;
+        this.readiness = readiness;
+        topics = new Topics(config.kafka().topicPrefix());
+        kafka = new TopicWatch(new KafkaSettings(config.kafka().clientSettings()), "evenkeel-supervisor");
+        session = AdminSessions.open(config);
+        watch = new StallWatch(session.fleet()::stalls, problem -> publisher.send(topics.problems(), problem),
+                DirectPager.of(config.alerts(), topics.prefix()), readiness, exit);
+        watch.add(OpenTransactions.on(topics, kafka), StallWatch.TRANSACTION_LIMIT);
+        watch.start();
+    }
+
+    /** Call this before the first tick. */
+    void pageIfLeftBehind() {
+        Watchdog.attempt(() -> {
+            var fleet = session.fleet();
+            fleet.newestInputAt().ifPresent(lastInput -> {
+                var health = fleet.age().asOf();
+                if (health != null) {
+                    watch.checkLastRun("health", health, lastInput, fleet.now());
+                }
+                watch.checkLastRun(DecisionTopology.NAME, fleet.decision().asOf(), lastInput, fleet.now());
+            });
+        });
+    }
+
+    void run(TickWriter ticks) {
+        ticks.start();
+        watch.add(new RunningTicks(ticks, List.copyOf(topics.ticks()), kafka), StallWatch.PART_LIMIT);
+    }
+
+    /** The caller closes it. */
+    RunningApplication run(Application application, Supplier<StreamsRunner> runners) {
+        var running =
+                new RunningApplication(application.name(), application.steadyInputs(topics), runners, kafka, registry);
+        readiness.check(application.name(), running::problem);
+        watch.add(running, StallWatch.PART_LIMIT);
+        return running;
+    }
+
+    /** Pages, and then ends the process. */
+    void end(String part, String reason) {
+        watch.end(part, reason);
+    }
+
+    @Override
+    public void close() {
+        watch.close();
+        kafka.close();
+        session.close();
+    }
+}
