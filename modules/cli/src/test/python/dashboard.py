@@ -193,6 +193,22 @@ def markup_in_a_reason_stays_text(page):
     expect(region(page, "Last hour")).to_contain_text("ann released the hold on everything")
 
 
+def everything_can_be_stopped_without_the_stream_and_without_reads(page):
+    def unavailable(route):
+        if route.request.method == "GET" and "/session" not in route.request.url:
+            route.fulfill(status=503, json={"error": "too many reads are in progress"})
+        else:
+            route.continue_()
+
+    page.route("**/api/v1/**", unavailable)
+    page.reload()
+    expect(page.get_by_role("heading", level=1)).to_contain_text("UNKNOWN")
+    order(page.get_by_role("banner"), "Stop everything", "no stream")
+    page.unroute("**/api/v1/**")
+    expect(page.get_by_role("main")).to_contain_text("holds everything: no stream")
+    order(page.get_by_role("main"), "Release", "it is back")
+
+
 def the_last_picture_stays_while_kafka_is_away(page, active):
     headline = page.get_by_role("heading", level=1)
     cause("Kafka dies")
@@ -239,6 +255,7 @@ def pipeline_story(page):
     a_switch_stops_if_the_situation_changes(page)
     a_dead_node_is_explained_and_its_replacement_approved(page)
     markup_in_a_reason_stays_text(page)
+    everything_can_be_stopped_without_the_stream_and_without_reads(page)
     old_data_turns_grey_and_recovers(page)
 
 

@@ -94,6 +94,16 @@ class ArchitectureTest {
             .resideInAPackage("software.amazon..");
 
     @ArchTest
+    static final ArchRule ONLY_THE_WEB_SERVER_LISTENS = noClasses().that()
+            .resideOutsideOfPackage("io.evenkeel.http..")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(
+                    "(org\\.eclipse\\.jetty|com\\.sun\\.net\\.httpserver|io\\.prometheus\\..*\\.httpserver)\\..*"
+                            + "|.*(ServerSocket|ServerBootstrap|ListeningIOReactor).*")
+            .because("each port needs the limits of WebServer, and a place in ExhaustionTest");
+
+    @ArchTest
     static final ArchRule AVRO_STAYS_IN_EVENTS = noClasses().that()
             .resideOutsideOfPackages("io.evenkeel.events..", "io.evenkeel.embedded.registry..")
             .should()

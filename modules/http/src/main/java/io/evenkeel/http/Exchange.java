@@ -25,6 +25,8 @@ record Exchange(Port port, Connections.Caller caller, org.eclipse.jetty.server.R
     static final String JSON = "application/json";
 
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
+    /** A header of a few bytes takes a hundred times as many in the heap, while its request waits. */
+    private static final int MAX_HEADERS = 100;
 
     /** In the format of the API's errors. */
     static String errorText(String error) {
@@ -53,6 +55,9 @@ record Exchange(Port port, Connections.Caller caller, org.eclipse.jetty.server.R
     }
 
     private Response respond(Function<Request, Response> handler) throws IOException, InterruptedException {
+        if (in.getHeaders().size() > MAX_HEADERS) {
+            return error(431, "there are too many headers: send at most " + MAX_HEADERS);
+        }
         caller.awaitBody(in.getBeginNanoTime());
         int max = port.maxBodyBytes();
         byte[] body = in.getLength() > max ? new byte[0] : Content.Source.asInputStream(in).readNBytes(max + 1);
@@ -70,7 +75,8 @@ record Exchange(Port port, Connections.Caller caller, org.eclipse.jetty.server.R
         var headers = in.getHeaders()
                 .stream()
                 .collect(groupingBy(HttpField::getLowerCaseName, mapping(HttpField::getValue, toList())));
-        var request = new Request(in.getMethod(), uri, headers, ByteBuffer.wrap(body), caller.address(), in.isSecure());
+        var request = new Request(in.getMethod(), uri, headers, ByteBuffer.wrap(body), caller.address(), in.isSecure(),
+                System.nanoTime());
         return caller.answer(() -> answer(handler, request));
     }
 

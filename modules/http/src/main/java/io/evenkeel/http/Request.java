@@ -14,9 +14,10 @@ import java.util.Objects;
  * @param headers by their names in lower case
  * @param remote IP address of the caller
  * @param tls whether the connection to this server is encrypted
+ * @param arrivedNanos by {@link System#nanoTime}
  */
 public record Request(String method, URI uri, Map<String, List<String>> headers, ByteBuffer body, String remote,
-        boolean tls) {
+        boolean tls, long arrivedNanos) {
 
     /** Decoded. */
     public String path() {

@@ -39,6 +39,8 @@ public final class WebServer implements AutoCloseable {
     /** Connections that are accepted before others have made room. More wait in the backlog, outside the heap. */
     private static final int ARRIVING = 8;
     private static final int BACKLOG = 1024;
+    /** Otherwise the kernel keeps up to 4 MiB for each caller that does not read. */
+    private static final int SEND_BUFFER_BYTES = 64 * 1024;
 
     private final Server jetty;
     private final ServerConnector connector;
@@ -52,6 +54,7 @@ public final class WebServer implements AutoCloseable {
         connector = new ServerConnector(jetty, 1, 1,
                 AbstractConnectionFactory.getFactories(encryption(tls), protocol(port)));
         connector.setAcceptQueueSize(BACKLOG);
+        connector.setAcceptedSendBufferSize(SEND_BUFFER_BYTES);
         var connections = new Connections(port, PATIENCE, connector.getScheduler());
         connector.addEventListener(connections);
         jetty.addConnector(connector);

@@ -12,6 +12,8 @@ import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.dashboard.api.RequestInput.Given;
 import io.evenkeel.dashboard.api.RequestInput.Keys;
 import io.evenkeel.dashboard.api.RequestInput.Wrong;
+import io.evenkeel.http.Request;
+import io.evenkeel.http.SharedAnswer;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +38,8 @@ final class Endpoints {
 
     private final ApiPorts ports;
     private final Map<String, SortedMap<String, Endpoint>> paths = new LinkedHashMap<>();
+    private final Reads reads = new Reads();
+    private final SharedAnswer<ApiResponse> ready = new SharedAnswer<>(this::checkReady);
 
     /**
      * One method of one path.
@@ -66,7 +70,11 @@ final class Endpoints {
     }
 
     private void add(String method, String path, Endpoint endpoint) {
-        paths.computeIfAbsent("/api/v1/" + path, _ -> new TreeMap<>()).put(method, endpoint);
+        Handler handler = method.equals("GET")
+                ? call -> reads.run(call.caller().name(), () -> endpoint.handler().handle(call))
+                : endpoint.handler();
+        paths.computeIfAbsent("/api/v1/" + path, _ -> new TreeMap<>())
+                .put(method, new Endpoint(endpoint.access(), endpoint.takesBody(), handler));
     }
 
     /** The methods of a path; empty if there is no such path. */
@@ -78,13 +86,21 @@ final class Endpoints {
         return List.copyOf(paths.keySet());
     }
 
-    ApiResponse ready() {
+    ApiResponse ready(Request request) {
+        return ready.to(request);
+    }
+
+    private ApiResponse checkReady() {
         var problems = ports.problems().get();
         if (!problems.isEmpty()) {
             return ApiResponse.error(503, String.join("; ", problems));
         }
-        // Throws if the topics cannot be read.
-        var _ = ports.fleet().rankedAlerts();
+        try {
+            var _ = ports.fleet().rankedAlerts();
+        } catch (ReadFailedException failed) {
+            LOG.atWarn().addKeyValue("error", failed.getMessage()).log("failed to read the topics");
+            return ApiResponse.error(503, "Kafka cannot be read now", "see the log of 'evenkeel serve'");
+        }
         return ApiResponse.of(200, Map.of("status", "ready"));
     }
 

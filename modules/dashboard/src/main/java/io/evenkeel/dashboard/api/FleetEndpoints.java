@@ -47,12 +47,9 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
     }
 
     private ApiResponse events(ApiRequest call) {
-        if (feed.isFull()) {
-            return ApiResponse.error(503, "too many event streams are open", "start another 'evenkeel serve'");
-        }
         var hello = new Hello(PageFiles.API_VERSION, call.caller().name(), call.caller().access().label(),
                 call.caller().login().label());
-        Response.Stream events = out -> feed.stream(out, hello, call.caller().stillValid());
+        Response.Stream events = out -> feed.stream(out, call.caller().name(), hello, call.caller().stillValid());
         // Without this header, nginx holds the events back.
         return ApiResponse.of(200, events).with("X-Accel-Buffering", "no");
     }

@@ -11,7 +11,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -43,7 +46,17 @@ final class LiveFeed implements AutoCloseable {
     private final Thread reader = Thread.ofPlatform().daemon().name("live-feed").unstarted(this::follow);
     private volatile Reading newest = NOTHING;
     private volatile boolean closed;
-    private int streams;
+    /** The oldest is first. */
+    private final List<Subscriber> streams = new ArrayList<>();
+
+    private static final class Subscriber {
+        final String name;
+        volatile boolean displaced;
+
+        Subscriber(String name) {
+            this.name = name;
+        }
+    }
 
     /**
      * @param parts as JSON, of the last read that worked
@@ -65,17 +78,15 @@ final class LiveFeed implements AutoCloseable {
         return feed;
     }
 
-    synchronized boolean isFull() {
-        return streams >= MAX_STREAMS;
-    }
-
-    /** Writes events until the client leaves or loses its access. */
-    void stream(Response.Sink out, Object hello, BooleanSupplier allowed) throws IOException {
-        addStreams(1);
+    /** Writes events until the client leaves, loses its access, or must make room for another one. */
+    void stream(Response.Sink out, String caller, Object hello, BooleanSupplier allowed) throws IOException {
+        var subscriber = new Subscriber(caller);
+        add(subscriber);
         try {
             send(out, "hello", hello);
             var sent = NOTHING.parts();
-            for (var reading = newest; !closed && allowed.getAsBoolean(); reading = awaitOther(reading)) {
+            for (var reading = newest; !closed && !subscriber.displaced && allowed.getAsBoolean(); reading =
+                    awaitOther(subscriber, reading)) {
                 send(out, "heartbeat", new Heartbeat(clock.instant(), reading.problem()));
                 var changed = difference(sent, reading.parts());
                 if (!changed.isEmpty()) {
@@ -86,7 +97,7 @@ final class LiveFeed implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
-            addStreams(-1);
+            remove(subscriber);
         }
     }
 
@@ -137,9 +148,25 @@ final class LiveFeed implements AutoCloseable {
         }
     }
 
-    private synchronized void addStreams(int number) {
-        streams += number;
+    /** A new stream always gets a place. The caller who has most streams gives up the oldest. */
+    private synchronized void add(Subscriber subscriber) {
+        streams.add(subscriber);
+        if (streams.size() > MAX_STREAMS) {
+            var counts = new HashMap<String, Integer>();
+            streams.forEach(each -> counts.merge(each.name, 1, Integer::sum));
+            int most = Collections.max(counts.values());
+            var oldest = streams.stream()
+                    .filter(each -> counts.getOrDefault(each.name, 0) == most)
+                    .findFirst()
+                    .orElseThrow();
+            oldest.displaced = true;
+            streams.remove(oldest);
+        }
         notifyAll();
+    }
+
+    private synchronized void remove(Subscriber subscriber) {
+        streams.remove(subscriber);
     }
 
     private synchronized void publish(Reading reading) {
@@ -148,7 +175,7 @@ final class LiveFeed implements AutoCloseable {
     }
 
     private synchronized void awaitStream() throws InterruptedException {
-        while (streams == 0) {
+        while (streams.isEmpty()) {
             // The next stream may open days later.
             newest = NOTHING;
             wait();
@@ -156,9 +183,9 @@ final class LiveFeed implements AutoCloseable {
     }
 
     /** Returns the same reading when a heartbeat is due. */
-    private synchronized Reading awaitOther(Reading known) throws InterruptedException {
+    private synchronized Reading awaitOther(Subscriber subscriber, Reading known) throws InterruptedException {
         long deadline = System.nanoTime() + HEARTBEAT.toNanos();
-        while (!closed && newest.equals(known) && deadline - System.nanoTime() > 0) {
+        while (!closed && !subscriber.displaced && newest.equals(known) && deadline - System.nanoTime() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
         }
         return newest;

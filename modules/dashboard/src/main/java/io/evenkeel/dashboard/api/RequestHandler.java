@@ -67,7 +67,7 @@ final class RequestHandler {
     private Optional<ApiResponse> handlePublic(Request request) throws LoginRefusedException {
         String path = request.path();
         if (path.equals("/ready")) {
-            return Optional.of(endpoints.ready());
+            return Optional.of(endpoints.ready(request));
         }
         if (!request.method().equals("GET")) {
             return Optional.empty();

@@ -5,6 +5,7 @@ const RETRY_MS = 2_000;
 const SILENT_MS = 15_000;
 
 let source, timer, loadedVersion;
+let signOuts = 0;
 
 export function connect() {
   disconnect();
@@ -12,6 +13,7 @@ export function connect() {
   if (document.hidden) return;
   source = new EventSource('../api/v1/events');
   source.onerror = recover;
+  identify();
   expectEvent();
   on('hello', ({ version, ...user }) => {
     if (version !== (loadedVersion ??= version)) location.reload();
@@ -26,6 +28,7 @@ export function connect() {
 }
 
 export function forgetSession() {
+  signOuts++;
   disconnect();
   update({ user: null, parts: {}, detail: {}, problem: '' });
 }
@@ -52,6 +55,12 @@ function recover() {
   disconnect();
   update({ problem: 'The connection to the server is lost' });
   timer = setTimeout(connect, RETRY_MS);
-  // EventSource does not say why it has failed.
-  call('GET', 'session').catch((error) => error.status === 401 && forgetSession());
+}
+
+/** The button that stops everything needs only the user, so it must not wait for the stream. */
+function identify() {
+  const asked = signOuts;
+  call('GET', 'session').then(
+    (user) => asked === signOuts && update({ user }),
+    (error) => asked === signOuts && error.status === 401 && forgetSession());
 }

@@ -37,10 +37,15 @@ class LiveFeedTest {
     }
 
     private ByteArrayOutputStream open() {
+        return open("ann");
+    }
+
+    private ByteArrayOutputStream open(String caller) {
         var out = new ByteArrayOutputStream();
         Thread.startVirtualThread(() -> {
             try {
-                feed.stream(text -> out.writeBytes(text.getBytes(UTF_8)), "hi", () -> allowed);
+                feed.stream(text -> out.writeBytes(text.getBytes(UTF_8)), caller, "hi", () -> allowed);
+                out.writeBytes("ended".getBytes(UTF_8));
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
             }
@@ -78,13 +83,29 @@ class LiveFeedTest {
     }
 
     @Test
-    @Tag("real-time")
-    void streamsThatEndMakeRoomForOthers() {
-        IntStream.range(0, LiveFeed.MAX_STREAMS).forEach(_ -> open());
-        await().atMost(LIMIT).until(feed::isFull);
+    void aStreamEndsWithTheAccessOfItsCaller() {
+        var out = open();
+        awaitText(out, "event: snapshot");
 
         allowed = false;
 
-        await().atMost(LIMIT).until(() -> !feed.isFull());
+        awaitText(out, "ended");
+    }
+
+    @Test
+    void oneTokenCannotTakeTheStreamsOfOthers() {
+        var before = open("ann");
+        awaitText(before, "event: snapshot");
+        var greedy = IntStream.range(0, 2 * LiveFeed.MAX_STREAMS).mapToObj(_ -> open("eve")).toList();
+        greedy.forEach(out -> await().pollDelay(Duration.ZERO).atMost(LIMIT).until(() -> out.size() > 0));
+
+        var after = open("bob");
+        parts = Map.of("a", 2);
+
+        awaitText(before, "\"a\":2");
+        awaitText(after, "\"a\":2");
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(greedy).filteredOn(out -> !out.toString(UTF_8).endsWith("ended"))
+                        .hasSize(LiveFeed.MAX_STREAMS - 2));
     }
 }

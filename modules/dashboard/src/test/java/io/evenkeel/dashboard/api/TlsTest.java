@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.dashboard.api.ApiSettings.Tls;
+import io.evenkeel.http.Port;
+import io.evenkeel.http.WebServer;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -75,6 +79,25 @@ class TlsTest {
             assertThat(client.get("/api/v1/silences").status()).isEqualTo(200);
             var set = client.post("/api/v1/silences", "{\"subject\": \"primary\", \"reason\": \"r\"}");
             assertThat(set.status()).isEqualTo(201);
+        }
+    }
+
+    @Test
+    void unfinishedHandshakesLockNoCallerOut() throws Exception {
+        var sockets = new ArrayList<Socket>();
+        try (var server = start(files("own", "EC"));
+                var client = new Client(HttpClient.newBuilder().sslContext(trusting("own")).build(), "https",
+                        server.port())) {
+            for (int i = 0; i < 2 * Port.API.maxConnections(); i++) {
+                sockets.add(new Socket("127.0.0.1", server.port()));
+                sockets.getLast().getOutputStream().write(new byte[]{22, 3, 1, 2, 0, 1});
+            }
+            var request = client.request("/api/v1/silences").timeout(WebServer.PATIENCE.minusSeconds(2));
+            assertThat(client.send(request).status()).isEqualTo(200);
+        } finally {
+            for (var socket : sockets) {
+                socket.close();
+            }
         }
     }
 

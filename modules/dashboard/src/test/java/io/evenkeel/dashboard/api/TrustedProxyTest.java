@@ -92,7 +92,8 @@ class TrustedProxyTest {
         for (int i = 0; i < headers.length; i += 2) {
             byName.computeIfAbsent(headers[i].toLowerCase(Locale.ROOT), _ -> new ArrayList<>()).add(headers[i + 1]);
         }
-        return new Request("GET", URI.create("/"), byName, ByteBuffer.allocate(0), "127.0.0.1", false);
+        return new Request("GET", URI.create("/"), byName, ByteBuffer.allocate(0), "127.0.0.1", false,
+                System.nanoTime());
     }
 
     private static String answer(TrustedProxy proxy, Request request) {

@@ -15,7 +15,7 @@ public enum RegistryLimit {
         }
         // POST /subjects/NAME only looks a schema up.
         boolean registers =
-                call.method().equals("POST") && call.path().getFirst().equals("subjects") && call.path().size() == 3;
+                call.method().equals("POST") && call.path().size() == 3 && call.path().getFirst().equals("subjects");
         if (this == READ_ONLY && (sets || registers)) {
             throw RegistryError.readOnly();
         }

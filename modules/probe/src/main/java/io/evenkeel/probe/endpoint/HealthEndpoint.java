@@ -3,11 +3,13 @@ package io.evenkeel.probe.endpoint;
 import io.evenkeel.http.Port;
 import io.evenkeel.http.Request;
 import io.evenkeel.http.Response;
+import io.evenkeel.http.SharedAnswer;
 import io.evenkeel.http.WebServer;
 import io.evenkeel.probe.http.ProbeHttp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,11 +33,14 @@ public final class HealthEndpoint implements AutoCloseable {
 
     private final ProbeHttp http;
     private final LocalNode node;
+    private final Map<String, SharedAnswer<Response>> paths;
     private final WebServer server;
 
     private HealthEndpoint(HealthEndpointSettings settings) {
         http = new ProbeHttp(settings.credentials(), CONNECTIONS);
         node = new LocalNode(http, settings.nodeUrl(), settings.deadline());
+        paths = Map.of("/health", shared(node::health), "/health/live", shared(node::live), "/health/ready",
+                shared(node::ready), "/health/cluster", shared(node::cluster));
         try {
             server = WebServer.start(Port.HEALTH, settings.host(), settings.port(), null, this::reply);
         } catch (IOException e) {
@@ -68,7 +73,7 @@ public final class HealthEndpoint implements AutoCloseable {
 
     /** Whether {@code /health/ready} would return 200 now. */
     public boolean isNodeReady() {
-        return reply("/health/ready").status() == 200;
+        return check(node::ready).status() == 200;
     }
 
     @Override
@@ -78,22 +83,22 @@ public final class HealthEndpoint implements AutoCloseable {
     }
 
     private Response reply(Request request) {
-        return request.method().equals("GET") || request.method().equals("HEAD")
-                ? reply(request.path())
-                : Response.text(405, "Method Not Allowed").with(Map.of("Allow", "GET, HEAD"));
+        if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
+            return Response.text(405, "Method Not Allowed").with(Map.of("Allow", "GET, HEAD"));
+        }
+        var answer = paths.get(request.path());
+        return answer == null ? Response.text(404, "Not Found") : answer.to(request);
     }
 
-    private Response reply(String path) {
+    private static SharedAnswer<Response> shared(Supplier<Response> question) {
+        return new SharedAnswer<>(() -> check(question));
+    }
+
+    private static Response check(Supplier<Response> question) {
         try {
-            return switch (path) {
-                case "/health" -> node.health();
-                case "/health/live" -> node.live();
-                case "/health/ready" -> node.ready();
-                case "/health/cluster" -> node.cluster();
-                default -> Response.text(404, "Not Found");
-            };
+            return question.get();
         } catch (RuntimeException e) {
-            LOG.atError().setMessage("failed to answer the health request").setCause(e).addKeyValue("path", path).log();
+            LOG.atError().setCause(e).log("failed to answer the health request");
             return Response.text(503, "Service Unavailable");
         }
     }

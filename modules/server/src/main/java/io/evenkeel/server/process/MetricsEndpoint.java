@@ -3,6 +3,7 @@ package io.evenkeel.server.process;
 import io.evenkeel.http.Port;
 import io.evenkeel.http.Request;
 import io.evenkeel.http.Response;
+import io.evenkeel.http.SharedAnswer;
 import io.evenkeel.http.WebServer;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -31,10 +32,11 @@ public final class MetricsEndpoint implements AutoCloseable {
     /** Starts to listen. Empty if the port is taken, since several processes may share a machine. */
     public static Optional<MetricsEndpoint> open(EvenkeelConfig.Metrics settings, PrometheusMeterRegistry registry,
             Readiness readiness) {
+        var metrics = new SharedAnswer<>(() -> Response.of(200, TEXT, registry.scrape(TEXT)));
         WebServer server;
         try {
             server = WebServer.start(Port.METRICS, settings.host(), settings.port(), null,
-                    request -> answer(request, registry, readiness));
+                    request -> answer(request, metrics, readiness));
         } catch (IOException | IllegalArgumentException refused) {
             LOG.atWarn()
                     .addKeyValue("host", settings.host())
@@ -56,12 +58,12 @@ public final class MetricsEndpoint implements AutoCloseable {
         return server.port();
     }
 
-    private static Response answer(Request request, PrometheusMeterRegistry registry, Readiness readiness) {
+    private static Response answer(Request request, SharedAnswer<Response> metrics, Readiness readiness) {
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
             return Response.text(405, "Method Not Allowed").with(Map.of("Allow", "GET, HEAD"));
         }
         return switch (request.path()) {
-            case "/metrics" -> Response.of(200, TEXT, registry.scrape(TEXT));
+            case "/metrics" -> metrics.to(request);
             case "/ready" -> {
                 var reasons = readiness.reasons();
                 yield reasons.isEmpty()
