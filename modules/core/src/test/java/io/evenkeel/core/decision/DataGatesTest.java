@@ -18,6 +18,7 @@ import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -100,6 +101,22 @@ class DataGatesTest {
         compareFrom("a", side(PRIMARY, 9), side(STANDBY, 9));
         compareFrom("b", side(PRIMARY, 9), side(STANDBY, 9));
         compareFrom("c", side(PRIMARY, 9), side(STANDBY, 0, "orders"));
+        failPrimary();
+
+        assertThat(world.requests).hasSize(1);
+    }
+
+    /** A rule that throws would stop all actions on the cluster. */
+    @Test
+    void absurdNumbersOfOneVantageBreakNoRule() {
+        var least = new Documents(Long.MIN_VALUE, Instants.ofMicros(Long.MIN_VALUE));
+        var most = new Documents(Long.MAX_VALUE, Instants.ofMicros(Long.MAX_VALUE));
+        compareFrom("a", side(PRIMARY, 9), side(STANDBY, 9));
+        compareFrom("b", side(PRIMARY, 9), side(STANDBY, 9));
+        compareFrom("c",
+                new Side(PRIMARY, List.of(new IndexData("orders", true, most, most, most.newest())), List.of()),
+                new Side(STANDBY, List.of(new IndexData("orders", true, least, least, least.newest())), List.of()));
+
         failPrimary();
 
         assertThat(world.requests).hasSize(1);

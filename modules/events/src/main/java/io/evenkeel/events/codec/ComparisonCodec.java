@@ -1,7 +1,5 @@
 package io.evenkeel.events.codec;
 
-import static io.evenkeel.events.codec.AvroValues.cutOrNull;
-
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.facts.DataComparison;
@@ -37,7 +35,8 @@ final class ComparisonCodec {
 
     static DataComparison decode(io.evenkeel.events.avro.DataComparison avro) {
         return new DataComparison(new ServiceId(avro.getService()), AvroValues.duration(avro.getAgeAtSendMicros()),
-                avro.getSides().stream().map(ComparisonCodec::decode).toList(), cutOrNull(avro.getProblem()));
+                avro.getSides().stream().map(ComparisonCodec::decode).toList(),
+                AvroValues.cutOrNull(avro.getProblem()));
     }
 
     private static Side decode(ComparedSide avro) {
@@ -47,7 +46,7 @@ final class ComparisonCodec {
     }
 
     private static IndexData decode(ComparedIndex avro) {
-        return new IndexData(avro.getName(), avro.getExists(),
+        return new IndexData(AvroValues.cut(avro.getName()), avro.getExists(),
                 new Documents(avro.getDocuments(), AvroValues.instantOrNull(avro.getNewestMicros())),
                 new Documents(avro.getDueDocuments(), AvroValues.instantOrNull(avro.getNewestDueMicros())),
                 AvroValues.instantOrNull(avro.getNewestUncopiedMicros()));

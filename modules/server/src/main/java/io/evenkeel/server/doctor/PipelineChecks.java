@@ -186,7 +186,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
         var findings = new ArrayList<Finding>();
         try (var admin = Admin.create(kafka.admin("evenkeel-doctor"))) {
             for (var vantage : config.vantages()) {
-                boolean silent = members(admin, topics.prefix() + "agents." + vantage.name()).isEmpty();
+                boolean silent = members(admin, topics.agentGroup(vantage.name())).isEmpty();
                 findings.add(Finding.failed("no agent of vantage " + vantage.name() + " is running",
                         "in zone " + vantage.zone() + ": evenkeel agent --config FILE --vantage " + vantage.name())
                         .when(silent));

@@ -1,0 +1,34 @@
+package io.evenkeel.server.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.server.config.ConfigFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class SignaturesCheckTest {
+
+    @TempDir
+    private Path folder;
+
+    private Finding check(String key) throws IOException {
+        var config = ConfigFile.read(Files.writeString(folder.resolve("evenkeel.yaml"), """
+                kafka: {bootstrapServers: "kafka:9092"%s}
+                schemaRegistry: {url: "http://registry:8081"}
+                vantages: [{name: a, zone: a%s}]
+                clusters: [{id: primary, seeds: ["http://es-1:9200"]}]
+                """.formatted(key, key)));
+        return new KafkaChecks(config, new Topics(), new KafkaSettings(config.kafka().clientSettings())).signatures();
+    }
+
+    @Test
+    void doctorWarnsWhileVotesAreNotProtected() throws IOException {
+        assertThat(check("").text()).startsWith("votes are not protected");
+        assertThat(check(", signingKey: {env: KEY}")).isEqualTo(Finding.OK);
+    }
+}
