@@ -1,6 +1,7 @@
 package io.evenkeel.embedded.kafka;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -10,7 +11,7 @@ import java.util.stream.IntStream;
  * The settings of a small broker on 127.0.0.1 that is a KRaft controller too.
  *
  * @param id from 1
- * @param port for clients without a login
+ * @param port for clients
  * @param controllerPorts of all brokers, in the order of their ids
  * @param moreListeners besides the one on that port, each as {@code NAME://HOST:PORT}
  * @param folder for its data
@@ -54,5 +55,18 @@ public record BrokerSettings(int id, int port, List<Integer> controllerPorts, Li
                 Map.entry("offsets.load.buffer.size", "65536"),
                 // 128 MiB by default, too much for a small heap.
                 Map.entry("log.cleaner.dedupe.buffer.size", "2097152"));
+    }
+
+    /** The same, but both listeners require a login with SASL/PLAIN. The controller's could change any setting. */
+    Map<String, String> withLogin(String user, String password) {
+        String login = "org.apache.kafka.common.security.plain.PlainLoginModule required"
+                + " username=\"%1$s\" password=\"%2$s\" user_%1$s=\"%2$s\";".formatted(user, password);
+        var settings = new HashMap<>(asMap());
+        settings.putAll(Map.of("listener.security.protocol.map", "CONTROLLER:SASL_PLAINTEXT,PLAINTEXT:SASL_PLAINTEXT",
+                "inter.broker.listener.name", "PLAINTEXT", "sasl.enabled.mechanisms", "PLAIN",
+                "sasl.mechanism.inter.broker.protocol", "PLAIN", "sasl.mechanism.controller.protocol", "PLAIN",
+                "listener.name.plaintext.plain.sasl.jaas.config", login,
+                "listener.name.controller.plain.sasl.jaas.config", login));
+        return settings;
     }
 }

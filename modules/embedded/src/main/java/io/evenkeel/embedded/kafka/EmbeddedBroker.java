@@ -29,15 +29,15 @@ public final class EmbeddedBroker implements AutoCloseable {
         this.bootstrapServers = bootstrapServers;
     }
 
-    /** Starts the only broker of a cluster, on free ports. */
-    public static EmbeddedBroker startAlone(Path folder) throws IOException {
+    /** Starts the only broker of a cluster, on free ports. Each of them requires this login, with SASL/PLAIN. */
+    public static EmbeddedBroker startAlone(Path folder, String user, String password) throws IOException {
         BrokerSettings settings;
         var loopback = InetAddress.getLoopbackAddress();
         try (var clients = new ServerSocket(0, 0, loopback); var controller = new ServerSocket(0, 0, loopback)) {
             settings = new BrokerSettings(1, clients.getLocalPort(), List.of(controller.getLocalPort()), List.of(),
                     folder);
         }
-        return start(settings.asMap());
+        return start(settings.withLogin(user, password));
     }
 
     /**

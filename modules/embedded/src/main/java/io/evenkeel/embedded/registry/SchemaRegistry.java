@@ -11,6 +11,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -49,12 +50,12 @@ public final class SchemaRegistry implements AutoCloseable {
     }
 
     /**
-     * As above, over HTTPS and with basic authentication.
+     * As above, with basic authentication.
      *
-     * @param tls is called at each start
+     * @param tls is called at each start; null for plain HTTP
      * @param login {@code user:password}
      */
-    public SchemaRegistry(Path file, Supplier<SSLContext> tls, String login) {
+    public SchemaRegistry(Path file, @Nullable Supplier<SSLContext> tls, String login) {
         this.file = file;
         this.tls = tls;
         authorization = "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
@@ -120,7 +121,7 @@ public final class SchemaRegistry implements AutoCloseable {
 
     private Response serve(RegistryApi api, Request request) {
         try {
-            if (authorization != null && !authorization.equals(request.header("Authorization"))) {
+            if (!isLoggedIn(request)) {
                 throw RegistryError.notLoggedIn();
             }
             var call = RegistryCall.of(request.method(), request.uri(),
@@ -133,6 +134,13 @@ public final class SchemaRegistry implements AutoCloseable {
             LOG.atError().setCause(e).addKeyValue("request", request).log("registry request failed");
             return response(500, error(50001, "Error in the backend data store"));
         }
+    }
+
+    private boolean isLoggedIn(Request request) {
+        // In constant time, so that a guess does not show how much of it was right.
+        return authorization == null || MessageDigest.isEqual(
+                String.valueOf(request.header("Authorization")).getBytes(StandardCharsets.UTF_8),
+                authorization.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Map<String, Object> error(int code, String message) {

@@ -12,6 +12,11 @@ import java.util.stream.Collectors;
 /** Writes configurations. They name where each secret is, and contain none. */
 public final class ConfigText {
 
+    /** The login to the broker and the registry of {@code watch}. */
+    static final String USER = "watch";
+    /** Stands for its password, and is never set in the real environment. */
+    static final String PASSWORD_VARIABLE = "EVENKEEL_WATCH_PASSWORD";
+
     /** A pattern that matches no index is no error. So the nodes are still asked, and the cluster is not DEGRADED. */
     private static final String NO_INDEX = NamedCluster.CANARY + "*";
     private static final List<String> EXAMPLE_ZONES = List.of("us-east-1a", "us-east-1b", "us-east-1c");
@@ -19,7 +24,12 @@ public final class ConfigText {
     private ConfigText() {}
 
     static String forOneRequest(NamedCluster cluster) {
-        return forWatch(List.of(cluster), "127.0.0.1:1", URI.create("http://127.0.0.1:1"), Path.of("."));
+        return """
+                kafka: {bootstrapServers: "127.0.0.1:1"}
+                schemaRegistry: {url: "http://127.0.0.1:1"}
+                vantages: [{name: this-machine, zone: this-machine}]
+                clusters:
+                """ + cluster(cluster, false);
     }
 
     /** With one vantage and short times, because a person waits. */
@@ -32,12 +42,25 @@ public final class ConfigText {
                         """.formatted(quoted(Objects.requireNonNullElse(cluster.index(), NO_INDEX))).indent(4))
                 .collect(Collectors.joining());
         return """
-                kafka: {bootstrapServers: "%s", replicationFactor: 1, stateFolder: %s}
-                schemaRegistry: {url: "%s", autoRegister: true}
+                kafka:
+                  bootstrapServers: "%1$s"
+                  replicationFactor: 1
+                  stateFolder: %2$s
+                  properties:
+                    security.protocol: SASL_PLAINTEXT
+                    sasl.mechanism: PLAIN
+                    sasl.jaas.config: >-
+                      org.apache.kafka.common.security.plain.PlainLoginModule required
+                      username="%4$s" password="${%5$s}";
+                schemaRegistry:
+                  url: "%3$s"
+                  autoRegister: true
+                  properties: {basic.auth.credentials.source: USER_INFO, basic.auth.user.info: "%4$s:${%5$s}"}
                 vantages: [{name: this-machine, zone: this-machine}]
                 metrics: {enabled: false}
                 clusters:
-                %s%s""".formatted(kafka, quoted(folder.resolve("state")), registry, items, service(clusters));
+                %6$s%7$s""".formatted(kafka, quoted(folder.resolve("state")), registry, USER, PASSWORD_VARIABLE, items,
+                service(clusters));
     }
 
     /** @param findings in the order of the clusters */

@@ -40,7 +40,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A broker, a schema registry, the pipeline without ACTIONS, one agent and the dashboard. All of them are threads of
- * this process, so none can outlive it. Their files are in a temporary folder, which {@link #close} removes.
+ * this process, so none can outlive it. Their files are in a temporary folder, which only this account can open, and
+ * which {@link #close} removes. Other accounts can reach loopback, so each port requires a random secret, which is in
+ * no file.
  */
 public final class LocalEvenkeel implements AutoCloseable {
 
@@ -48,7 +50,7 @@ public final class LocalEvenkeel implements AutoCloseable {
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
     private @Nullable Running running;
 
-    private record Running(EvenkeelConfig config, Pipeline pipeline, AdminSession session) {}
+    record Running(EvenkeelConfig config, Pipeline pipeline, AdminSession session) {}
 
     /** @param signal is raised if the pipeline fails */
     public LocalEvenkeel(ShutdownSignal signal) {
@@ -59,12 +61,15 @@ public final class LocalEvenkeel implements AutoCloseable {
             throws IOException, InterruptedException {
         var folder = Files.createTempDirectory("evenkeel-watch-");
         started.push(() -> delete(folder));
-        var broker = started(EmbeddedBroker.startAlone(folder.resolve("kafka")));
-        var registry = started(new SchemaRegistry(folder.resolve("schemas.json")));
+        String password = UUID.randomUUID().toString();
+        var broker = started(EmbeddedBroker.startAlone(folder.resolve("kafka"), ConfigText.USER, password));
+        var registry =
+                started(new SchemaRegistry(folder.resolve("schemas.json"), null, ConfigText.USER + ":" + password));
         registry.start();
         String text = ConfigText.forWatch(clusters, broker.bootstrapServers(), registry.url(), folder);
         var file = Files.writeString(folder.resolve("evenkeel.yaml"), text);
-        var config = ConfigFile.parse(file.toString(), text, environment);
+        var config = ConfigFile.parse(file.toString(), text,
+                name -> name.equals(ConfigText.PASSWORD_VARIABLE) ? Optional.of(password) : environment.apply(name));
         var pipeline = started(new Pipeline(config, file, signal));
         pipeline.startWithoutActions();
         var kafka = new KafkaSettings(config.kafka().clientSettings());
@@ -84,7 +89,7 @@ public final class LocalEvenkeel implements AutoCloseable {
         return part;
     }
 
-    private Running running() {
+    Running running() {
         return Objects.requireNonNull(running, "it was not started");
     }
 

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds out from Linux's /proc whether certain processes are the client of a loopback connection. Thread-safe. */
 public final class SocketOwners {
@@ -18,6 +19,8 @@ public final class SocketOwners {
     private static final int LOCAL = 1;
     private static final int REMOTE = 2;
     private static final int INODE = 9;
+    /** The state that follows the remote address. */
+    private static final String LISTENING = "0A";
 
     private final List<Long> pids;
     private final String serverPort;
@@ -58,16 +61,33 @@ public final class SocketOwners {
                 .collect(Collectors.toSet());
     }
 
+    /** The TCP ports on which a process of the same user listens. */
+    public static Set<Integer> listeningPorts(long pid) {
+        var open = Set.copyOf(openFiles(pid));
+        return Stream.of("tcp", "tcp6")
+                .flatMap(table -> rows(table, ":0000 " + LISTENING).stream())
+                .filter(row -> open.contains("socket:[" + row[INODE] + "]"))
+                .map(SocketOwners::localPort)
+                .collect(Collectors.toSet());
+    }
+
     private record Client(int port, String inode) {}
 
     /** Leaves out sockets that their process has closed. They have the inode 0. */
     private List<Client> clients(String table) {
+        return rows(table, serverPort).stream()
+                .filter(row -> row[REMOTE].endsWith(serverPort) && !row[INODE].equals("0"))
+                .map(row -> new Client(localPort(row), row[INODE]))
+                .toList();
+    }
+
+    private static int localPort(String[] row) {
+        return Integer.parseInt(row[LOCAL].split(":", -1)[1], 16);
+    }
+
+    private static List<String[]> rows(String table, String containing) {
         try (var lines = Files.lines(Path.of("/proc/net", table))) {
-            return lines.filter(line -> line.contains(serverPort))
-                    .map(line -> line.strip().split(" +", -1))
-                    .filter(row -> row[REMOTE].endsWith(serverPort) && !row[INODE].equals("0"))
-                    .map(row -> new Client(Integer.parseInt(row[LOCAL].split(":", -1)[1], 16), row[INODE]))
-                    .toList();
+            return lines.filter(line -> line.contains(containing)).map(line -> line.strip().split(" +", -1)).toList();
         } catch (IOException _) {
             // A kernel without IPv6 has no such table.
             return List.of();
