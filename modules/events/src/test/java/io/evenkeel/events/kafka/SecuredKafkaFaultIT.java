@@ -154,6 +154,29 @@ final class SecuredKafkaFaultIT {
     }
 
     @Test
+    void onlyRunAndOperatorsCanWriteTargets() throws Exception {
+        var topics = new Topics("chosen.");
+        createTopics(new KafkaSettings(Map.of("bootstrap.servers", kafka.bootstrapServers())), topics);
+        for (var role : Role.values()) {
+            String user = "chosen-" + role;
+            kafka.users().addUser(user, "secret", Rights.acls(user, role, topics));
+            try (var publisher = new EventPublisher(new KafkaSettings(kafka.as(user, "secret")), "test", TEXT)) {
+                var sent = publisher.send(topics.targets().carrying(String.class), "primary/n1", 0, "mine")
+                        .toCompletableFuture();
+                if (role == Role.RUN || role == Role.OPERATOR) {
+                    assertThat(sent).as(user).succeedsWithin(SOON);
+                } else {
+                    assertThat(sent).as(user)
+                            .failsWithin(SOON)
+                            .withThrowableThat()
+                            .havingRootCause()
+                            .isInstanceOf(AuthorizationException.class);
+                }
+            }
+        }
+    }
+
+    @Test
     void aNewPasswordAndANewCertificateNeedNoRestart() throws Exception {
         var topics = new Topics("renewed.");
         kafka.users().addUser("renewed", "old", Rights.acls("renewed", Role.RUN, topics));

@@ -15,6 +15,7 @@ import io.evenkeel.testkit.aws.InstancesWithoutProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -74,6 +75,7 @@ class ClusterChecksTest {
                     ? privileges(exchange)
                     : Map.of("master_node", "m", "timed_out", false);
             byte[] bytes = Json.bytes(body);
+            exchange.getResponseHeaders().add("Location", "/elsewhere");
             exchange.sendResponseHeaders(path.startsWith(refusedPath) ? refusal : 200, bytes.length);
             exchange.getResponseBody().write(bytes);
         }
@@ -108,6 +110,20 @@ class ClusterChecksTest {
                 .stream()
                 .filter(finding -> finding.level() != Finding.Level.OK && !finding.text().startsWith("b can't"))
                 .toList();
+    }
+
+    @Test
+    void aRedirectIsNotFollowed() throws Exception {
+        var followed = new CopyOnWriteArrayList<URI>();
+        cluster.createContext("/elsewhere", exchange -> {
+            followed.add(exchange.getRequestURI());
+            exchange.close();
+        });
+        refusedPath = "/";
+        refusal = 307;
+
+        assertThat(problems(FILE)).anyMatch(finding -> String.valueOf(finding.text()).contains("307"));
+        assertThat(followed).isEmpty();
     }
 
     @Test
