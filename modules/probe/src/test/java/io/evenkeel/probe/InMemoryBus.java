@@ -12,6 +12,7 @@ import io.evenkeel.probe.discovery.TargetBook;
 import io.evenkeel.probe.discovery.TargetWriter;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +57,8 @@ final class InMemoryBus implements AgentBus, TargetWriter {
 
     /** Discovers the targets of these clusters once the agent has started, as {@code run} does. */
     InMemoryBus discovering(AgentSettings settings) {
-        discovery = new Discovery(settings.clusters(), Duration.ofSeconds(1), AutoScalingGroups.NONE, book, this);
+        discovery = new Discovery(settings.clusters(), Duration.ofSeconds(1), AutoScalingGroups.NONE, book, this,
+                written::add, InstantSource.system());
         return this;
     }
 
@@ -75,7 +77,7 @@ final class InMemoryBus implements AgentBus, TargetWriter {
         return results.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    /** What discovery has written to {@code targets}. */
+    /** What discovery has published, and comparisons. */
     List<Object> written() {
         return List.copyOf(written);
     }

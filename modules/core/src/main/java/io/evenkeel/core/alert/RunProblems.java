@@ -1,12 +1,16 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.alert.Alert.Severity;
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.time.Durations;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** The problems that a {@code run} process reports about itself. */
 public final class RunProblems {
@@ -130,6 +134,22 @@ public final class RunProblems {
         return ProblemReported.firing(AlertName.RECORDS_REFUSED, host, Severity.WARN,
                 "Evenkeel on " + host + " refuses records: an agent has a wrong key, or forges records", publishers,
                 new Remedy.Diagnose());
+    }
+
+    /** @param failsFor how long this process has been unable to list the members; null if it is able to */
+    public static ProblemReported discovery(ClusterId cluster, @Nullable Duration failsFor) {
+        String source = "nodes of " + cluster;
+        if (failsFor == null) {
+            return ProblemReported.resolved(AlertName.FACTS_MISSING, source,
+                    "Discovery works, or its process has stopped");
+        }
+        return ProblemReported
+                .firing(AlertName.FACTS_MISSING, source, Severity.WARN,
+                        "new nodes of " + cluster + " are not watched: run cannot list its members",
+                        List.of("No seed or node has listed them for " + Durations.text(failsFor)
+                                + ". Check the seeds, the login and the firewall on the machines of run"),
+                        new Remedy.Diagnose())
+                .withLabel(Labels.CLUSTER, cluster.value());
     }
 
     /** @param evidence why Evenkeel thinks so */

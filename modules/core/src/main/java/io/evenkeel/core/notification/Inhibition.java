@@ -31,7 +31,8 @@ record Inhibition(Set<String> sources, Set<String> targets, List<String> equal) 
             new Inhibition(names(AlertName.CLUSTER_FAILED, AlertName.CLUSTER_OVERLOADED, AlertName.CLUSTER_QUORUM_LOST,
                     AlertName.STORM), NODE, List.of(Labels.CLUSTER)),
             new Inhibition(names(AlertName.CLUSTER_FAILED, AlertName.CLUSTER_QUORUM_LOST),
-                    names(AlertName.STORM, AlertName.ZONE_IMPAIRED, AlertName.SERVICE_UNPROTECTED),
+                    names(AlertName.STORM, AlertName.ZONE_IMPAIRED, AlertName.SERVICE_UNPROTECTED,
+                            AlertName.FACTS_MISSING),
                     List.of(Labels.CLUSTER)),
             new Inhibition(names(AlertName.CLUSTER_UNKNOWN), names(AlertName.NODE_UNKNOWN), List.of(Labels.CLUSTER)),
             new Inhibition(names(AlertName.ZONE_IMPAIRED), NODE, List.of(Labels.ZONE)));

@@ -74,8 +74,8 @@ public final class TargetDiscovery {
         this.clock = clock;
     }
 
-    /** Discovers once. Blocks for a few timeouts at most. */
-    public void round() throws InterruptedException {
+    /** Discovers once, and returns whether the cluster has listed its members. Blocks for a few timeouts at most. */
+    public boolean round() throws InterruptedException {
         var uuids = seeds.read(book.uuids(subject.cluster()));
         var listing = members();
         var instances = instances();
@@ -96,6 +96,7 @@ public final class TargetDiscovery {
         }
         changes.forEach(change -> apply(change, many ? Level.DEBUG : Level.INFO));
         log.report(book.nodes(subject.cluster()));
+        return listing.isPresent();
     }
 
     private void apply(TargetChange change, Level level) {

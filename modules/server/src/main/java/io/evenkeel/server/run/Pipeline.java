@@ -119,7 +119,7 @@ public final class Pipeline implements AutoCloseable {
         var metrics = started(new MetricPublishers(rehearsals, config.policies().decision().armed()));
         var rules = startRules();
         metrics.follow(kafka, topics, serdes, "evenkeel-services-" + instance);
-        discoverTargets(groups);
+        discoverTargets(groups, rules.watchdog());
         startActions(new ActionSetup(config, aws, probe).handlers(rules.policies(), watchQueues(rules.publisher()),
                 rehearsals));
         if (!rehearsals.isEmpty()) {
@@ -133,7 +133,7 @@ public final class Pipeline implements AutoCloseable {
     /** Discovers, evaluates, decides and alerts. It has nothing that could carry out a request. */
     public void startWithoutActions() throws InterruptedException {
         var rules = startRules();
-        discoverTargets(started(Groups.of(config)));
+        discoverTargets(started(Groups.of(config)), rules.watchdog());
         finishStart(rules);
     }
 
@@ -298,10 +298,11 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /** Pre-flight checks need the addresses of nodes, so this waits for them. */
-    private void discoverTargets(Groups groups) throws InterruptedException {
+    private void discoverTargets(Groups groups, Watchdog watchdog) throws InterruptedException {
         var topic = started(new TargetTopic(kafka, serdes, topics, "evenkeel-targets-" + instance, targets));
         awaitRead(topics.targets(), () -> topic.awaitCaughtUp(KAFKA_WITHIN));
-        started(new Discovery(clusters, config.discoveryInterval(), groups, targets, topic)).start();
+        started(new Discovery(clusters, config.discoveryInterval(), groups, targets, topic, watchdog::report,
+                InstantSource.system())).start();
     }
 
     /** Whether topics or schema ids have changed under its clients. A new pipeline then restores what was lost. */

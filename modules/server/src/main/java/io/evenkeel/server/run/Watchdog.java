@@ -124,7 +124,7 @@ final class Watchdog implements AutoCloseable {
     }
 
     /** Publishes each change, and again if Kafka did not take it. */
-    private void report(ProblemReported problem) {
+    void report(ProblemReported problem) {
         if (!problem.equals(reported.put(problem.key(), problem))) {
             var _ = publisher.send(topics.problems(), problem).whenComplete((_, failure) -> {
                 if (failure != null) {
