@@ -253,6 +253,7 @@ final class PipelineBench implements AutoCloseable {
         return printed.toString();
     }
 
+    /** Discovery runs only at the start, so that it leaves the targets alone that a test publishes. */
     private String configuration(String vantages, String clusterItems, String decision) {
         return """
                 kafka: {bootstrapServers: "%s", topicPrefix: "%s", replicationFactor: 1, stateFolder: %s}
@@ -261,6 +262,7 @@ final class PipelineBench implements AutoCloseable {
                 clusters:
                 %s
                 %s
+                discoveryInterval: 1h
                 actions: {home: %s}
                 metrics: {port: %d}
                 """.formatted(kafka.bootstrapServers(), topics.prefix(), processes.folder().resolve("state"),
