@@ -93,9 +93,12 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("software.amazon..");
 
+    /** The embedded broker opens sockets only to find free ports for Kafka. */
     @ArchTest
     static final ArchRule ONLY_THE_WEB_SERVER_LISTENS = noClasses().that()
             .resideOutsideOfPackage("io.evenkeel.http..")
+            .and()
+            .doNotHaveSimpleName("EmbeddedBroker")
             .should()
             .dependOnClassesThat()
             .haveNameMatching(

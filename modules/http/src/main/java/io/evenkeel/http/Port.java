@@ -7,7 +7,7 @@ package io.evenkeel.http;
 public enum Port {
     /** The API and the page. A proxy that signs people in adds large headers. */
     API(256, 16, 64),
-    /** {@code /health} of an agent or of {@code node-health}, whose heap has 26 MiB. */
+    /** {@code /health} of an agent or of {@code node-health}, whose heap has 20 MiB. */
     HEALTH(64, 2, 1),
     /** {@code /metrics} and {@code /ready} of a process. */
     METRICS(64, 4, 1),

@@ -1,5 +1,6 @@
 package io.evenkeel.cli.agent;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +13,7 @@ import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
 import io.evenkeel.testkit.process.FreePorts;
 import io.evenkeel.testkit.process.LabProcesses;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -68,12 +71,32 @@ final class NodeHealthFaultIT {
                 for (int round = 0; round < 100; round++) {
                     assertThat(PATHS).allMatch(path -> get(http, path).startsWith("200 "));
                 }
+                answersDuringUnfinishedRequests();
 
                 node.kill9();
                 assertThat(PATHS).allMatch(path -> get(http, path).startsWith("503 "));
                 assertThat(peakMemoryKib(process)).isLessThanOrEqualTo(100 * 1024);
             } finally {
                 process.destroyForcibly();
+            }
+        }
+    }
+
+    private void answersDuringUnfinishedRequests() throws IOException {
+        var sockets = new ArrayList<Socket>();
+        try {
+            for (int i = 1; i <= 5_000; i++) {
+                sockets.add(new Socket("127.0.0.1", port));
+                sockets.getLast().getOutputStream().write("GET /health HTTP/1.1\r\nHost: a\r\n".getBytes(UTF_8));
+                if (i % 500 == 0) {
+                    try (var http = HttpClient.newHttpClient()) {
+                        assertThat(get(http, "/health")).isEqualTo("200 OK");
+                    }
+                }
+            }
+        } finally {
+            for (var socket : sockets) {
+                socket.close();
             }
         }
     }
