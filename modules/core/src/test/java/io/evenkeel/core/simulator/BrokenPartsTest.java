@@ -20,6 +20,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.Freeze;
+import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.health.HealthOutput;
 import io.evenkeel.core.health.event.NodeState;
@@ -67,13 +68,14 @@ class BrokenPartsTest {
 
     /** Worlds in which the broken part is used, so that few seeds are enough. */
     enum Worlds {
-        MUCH_HAPPENS, FACTS_REQUIRED, NO_FACTS, NEVER_ARMED, ARMED_BY_OPERATORS, APPROVED;
+        MUCH_HAPPENS, FACTS_REQUIRED, NO_FACTS, NEVER_ARMED, ARMED_BY_OPERATORS, APPROVED, CLOCKS_JUMP;
 
         private boolean include(WorldMode mode) {
             boolean free = mode.arming() == Arming.BY_CONFIGURATION && !mode.approval();
             return switch (this) {
                 case MUCH_HAPPENS -> free;
                 case FACTS_REQUIRED -> free && mode.facts() == FactUse.REQUIRED;
+                case CLOCKS_JUMP -> free && mode.clocksJump();
                 case NO_FACTS -> free && mode.facts() == FactUse.OFF;
                 case NEVER_ARMED -> mode.arming() == Arming.NEVER;
                 case ARMED_BY_OPERATORS -> mode.arming() == Arming.BY_OPERATORS && !mode.approval();
@@ -119,7 +121,8 @@ class BrokenPartsTest {
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "sends each notification twice", notifiesTwice()),
                 arguments(Set.of(11), Worlds.MUCH_HAPPENS, 0, "forgets its write blocks",
                         decidesBy(state -> state.writeBlocks().removeIf(_ -> true))),
-                arguments(Set.of(11), Worlds.MUCH_HAPPENS, 0, "never removes an exclusion", keepsExclusions()));
+                arguments(Set.of(11), Worlds.MUCH_HAPPENS, 0, "never removes an exclusion", keepsExclusions()),
+                arguments(Set.of(12), Worlds.CLOCKS_JUMP, 0, "believes every append time", believesAppendTimes()));
     }
 
     @ParameterizedTest(name = "rule {0}: {3}")
@@ -175,6 +178,15 @@ class BrokenPartsTest {
             @Override
             DecisionInput input(DecisionInput real) {
                 return change.apply(real);
+            }
+        };
+    }
+
+    private static PartsUnderTest believesAppendTimes() {
+        return new PartsUnderTest() {
+            @Override
+            public Instant time(RuleClock clock, DecisionInput input, Instant appendedAt) {
+                return appendedAt;
             }
         };
     }

@@ -36,6 +36,7 @@ final class HealthPartition implements PipelineTask {
     private final Map<ClusterId, Map<String, Map<String, Object>>> rows = new HashMap<>();
     private long committed;
     private long clockSkew;
+    private long clockJump;
     private boolean frozen;
     private @Nullable HealthTask owner;
     private @Nullable HealthTask zombie;
@@ -77,9 +78,14 @@ final class HealthPartition implements PipelineTask {
         clockSkew = millis;
     }
 
+    /** @param millis in addition to the skew */
+    void clockJump(long millis) {
+        clockJump = millis;
+    }
+
     /** Time of the broker that leads the partition. */
     Instant brokerTime() {
-        return Instant.ofEpochMilli(timeline.now() + clockSkew);
+        return Instant.ofEpochMilli(timeline.now() + clockSkew + clockJump);
     }
 
     void append(ProbeResult result) {
@@ -91,7 +97,7 @@ final class HealthPartition implements PipelineTask {
     }
 
     void append(HealthInput input) {
-        log.append(timeline.now() + clockSkew, input, committed);
+        log.append(brokerTime().toEpochMilli(), input, committed);
         var task = owner;
         if (task != null && !frozen) {
             task.readOn();

@@ -5,7 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One partition of a topic. Append times never decrease. Records that no reader needs any more are dropped.
+ * One partition of a topic. Append times go back if the broker's clock does. Records that no reader needs any more are
+ * dropped.
  *
  * @param <T> the value of its records
  */
@@ -22,7 +23,6 @@ final class Log<T> {
     private long newest;
     private int dropAt = DROP_AT;
 
-    /** Appends at the given time, or at the newest append time if that is later. */
     void append(long at, T value, long oldestNeeded) {
         newest = Math.max(newest, at);
         if (values.size() >= dropAt) {
@@ -32,7 +32,7 @@ final class Log<T> {
         if (values.size() == appended.length) {
             appended = Arrays.copyOf(appended, appended.length * 2);
         }
-        appended[values.size()] = newest;
+        appended[values.size()] = at;
         values.add(value);
     }
 

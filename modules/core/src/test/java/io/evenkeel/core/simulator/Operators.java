@@ -108,7 +108,7 @@ final class Operators {
         var sentAt = onAWrongClock();
         var start = inIncident.apply(new IncidentId(subject, sentAt).toString());
         var order = OneTimeOrder.operation("order-" + ++given, start, Author.verified(NAME), REASON, sentAt)
-                .appendedAt(world.timeline().instant());
+                .appendedAt(world.clocks().ofInputs());
         world.timeline().note(NAME + " orders " + start);
         orders.accept(order);
         if (chance.happens(0.2)) {
@@ -200,7 +200,7 @@ final class Operators {
     private void order(Instruction instruction) {
         var sentAt = onAWrongClock();
         var order = new OneTimeOrder("order-" + ++given, instruction, Author.verified(NAME), REASON, sentAt,
-                sentAt.plusMillis(chance.between(MINUTE, 30 * MINUTE))).appendedAt(world.timeline().instant());
+                sentAt.plusMillis(chance.between(MINUTE, 30 * MINUTE))).appendedAt(world.clocks().ofInputs());
         world.timeline().note(NAME + " gives " + instruction + ", until " + order.expiresAt());
         orders.accept(order);
         if (chance.happens(0.1)) {

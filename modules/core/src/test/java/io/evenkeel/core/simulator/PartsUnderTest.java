@@ -13,6 +13,7 @@ import io.evenkeel.core.decision.DecisionRules;
 import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.health.HealthOutput;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.notification.NotificationInput;
@@ -33,6 +34,11 @@ public interface PartsUnderTest {
     /** Only real parts. */
     PartsUnderTest REAL = new PartsUnderTest() {
     };
+
+    /** The time of DECISION at a record. */
+    default Instant time(RuleClock clock, DecisionInput input, Instant appendedAt) {
+        return clock.advance(input, appendedAt);
+    }
 
     default List<DecisionOutput> decide(DecisionState state, DecisionPolicy policy, DecisionInput input, Instant now) {
         return DecisionRules.apply(state, policy, input, now);

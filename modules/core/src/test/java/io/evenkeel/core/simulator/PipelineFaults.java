@@ -1,5 +1,6 @@
 package io.evenkeel.core.simulator;
 
+import io.evenkeel.core.simulator.world.BrokerClocks;
 import io.evenkeel.core.simulator.world.Chance;
 import io.evenkeel.core.simulator.world.World;
 
@@ -23,7 +24,7 @@ final class PipelineFaults {
         this.chance = world.chance();
     }
 
-    void plan() {
+    void plan(WorldMode mode) {
         var pipeline = simulation.pipeline();
         world.recurring(0.5, () -> pipeline.crash(chance.below(pipeline.instances())));
         world.recurring(1.0, () -> pipeline.crashBeforeCommit(chance.below(pipeline.tasks().size())));
@@ -38,6 +39,9 @@ final class PipelineFaults {
             simulation.decision().repeat(50);
         });
         planActions();
+        if (mode.clocksJump()) {
+            world.recurring(3, this::jumpClocks);
+        }
     }
 
     private void planActions() {
@@ -81,6 +85,28 @@ final class PipelineFaults {
     private void stepClocks() {
         chance.oneOf(simulation.partitions()).clockSkew(chance.between(-BROKER_SKEW, BROKER_SKEW));
         simulation.decision().clockSkew(chance.between(-BROKER_SKEW, BROKER_SKEW));
+    }
+
+    /** The clocks of all brokers, or of some, jump ahead or back. The correction is a jump in the other direction. */
+    private void jumpClocks() {
+        if (world.clocks().areWrong()) {
+            return;
+        }
+        long millis = (chance.happens(0.5) ? 1 : -1)
+                * chance.between(SECOND, chance.happens(0.3) ? 20 * SECOND : BrokerClocks.LONGEST_JUMP);
+        boolean all = chance.happens(0.5);
+        var health = simulation.partitions().stream().filter(_ -> all || chance.happens(0.5)).toList();
+        long inputs = all || chance.happens(0.5) ? millis : 0;
+        world.timeline()
+                .note("FAULT the clocks of " + health.size() + " partitions of HEALTH jump by " + millis
+                        + " ms, that of DECISION by " + inputs + " ms");
+        world.clocks().jump(inputs);
+        health.forEach(partition -> partition.clockJump(millis));
+        world.timeline().in(chance.between(5 * SECOND, 10 * MINUTE), () -> {
+            world.timeline().note("the clocks are corrected");
+            world.clocks().correct();
+            health.forEach(partition -> partition.clockJump(0));
+        });
     }
 
     private void troubleAws() {

@@ -114,7 +114,7 @@ final class SimulatedActions {
 
     /** The broker sets the time of the record. */
     void give(StandingOrder given) {
-        var order = given.appendedAt(world.timeline().instant());
+        var order = given.appendedAt(world.clocks().ofInputs());
         world.timeline()
                 .note(order.by() + " sets " + order.key() + order.expiresAt().map(end -> " until " + end).orElse(""));
         standingOrders.put(order.key(), order);

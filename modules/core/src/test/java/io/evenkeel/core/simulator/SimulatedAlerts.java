@@ -54,8 +54,8 @@ final class SimulatedAlerts implements PipelineTask {
     void readOn() {
         while (running && position < log.end()) {
             var appended = Instant.ofEpochMilli(log.appendedAt(position));
-            now = appended.isAfter(now) ? appended : now;
             var input = log.value(position++);
+            now = state.clock().advance(input, appended);
             apply(new AlertInput.Shared(input));
             events.accept(new PipelineEvent.AlertsUpdated(Optional.of(input), now));
         }

@@ -60,18 +60,18 @@ final class SimulatedDecisions implements PipelineTask {
         private final List<DecisionOutput> uncommitted = new ArrayList<>();
         private final DecisionState state = committedState.copy();
         private long position = committed;
-        private Instant now = Instant.EPOCH;
+
         private boolean over;
 
         private void readOn() {
             while (!over && position < log.end()) {
                 var appended = Instant.ofEpochMilli(log.appendedAt(position));
-                now = appended.isAfter(now) ? appended : now;
-                take(log.value(position++));
+                var input = log.value(position++);
+                take(input, parts.time(state.clock(), input, appended));
             }
         }
 
-        private void take(DecisionInput input) {
+        private void take(DecisionInput input, Instant now) {
             if (this == owner) {
                 events.accept(new PipelineEvent.InputRead(input));
             }
@@ -113,7 +113,7 @@ final class SimulatedDecisions implements PipelineTask {
 
     /** Appends a tick or a copy. */
     void append(DecisionInput input) {
-        log.append(world.now() + clockSkew, input, committed);
+        log.append(world.clocks().ofInputs().toEpochMilli() + clockSkew, input, committed);
         outputs.appended();
         readOn();
     }

@@ -64,7 +64,7 @@ final class SimulatedTraffic {
                 .toList();
         var comparison = new DataComparison(service.id(), Duration.ZERO, sides, null);
         simulation.decision()
-                .copy("comparisons", new DecisionInput.DataCompared(comparison, world.timeline().instant()));
+                .copy("comparisons", new DecisionInput.DataCompared(comparison, world.clocks().ofInputs()));
     }
 
     private void moveByHand(World.Service service) {

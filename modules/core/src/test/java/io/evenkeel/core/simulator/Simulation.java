@@ -20,7 +20,6 @@ import io.evenkeel.core.simulator.world.EventQueue;
 import io.evenkeel.core.simulator.world.Node;
 import io.evenkeel.core.simulator.world.World;
 import io.evenkeel.core.simulator.world.Zones;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -168,7 +167,7 @@ public final class Simulation {
         startProbes();
         world.timeline().in(0, this::tick);
         new InjectedFaults(this, world).plan();
-        new PipelineFaults(this, world).plan();
+        new PipelineFaults(this, world).plan(mode);
         operators.plan();
         new SimulatedTraffic(this, world).plan();
     }
@@ -247,7 +246,7 @@ public final class Simulation {
             partition.append(new HealthInput.Ticked());
         }
         decision.append(new DecisionInput.Ticked());
-        actions.ticked(Instant.ofEpochMilli(world.now()));
+        actions.ticked(world.clocks().ofInputs());
     }
 
     private void happened(PipelineEvent event) {

@@ -8,8 +8,9 @@ import io.evenkeel.core.decision.policy.FactUse;
  * @param arming how actions are armed
  * @param facts whether missing or old facts block an action
  * @param approval whether an operator must approve each action
+ * @param clocksJump only in some worlds, because a jump stops actions for minutes and makes other rules less exact
  */
-record WorldMode(Arming arming, FactUse facts, boolean approval) {
+record WorldMode(Arming arming, FactUse facts, boolean approval, boolean clocksJump) {
 
     private static final int RESIDUES = 8;
 
@@ -28,6 +29,6 @@ record WorldMode(Arming arming, FactUse facts, boolean approval) {
         };
         var uses = FactUse.values();
         return new WorldMode(arming, uses[Math.floorMod(seed, uses.length)],
-                Math.floorMod(seed, RESIDUES) == 2 || Math.floorMod(seed, RESIDUES) == 5);
+                Math.floorMod(seed, RESIDUES) == 2 || Math.floorMod(seed, RESIDUES) == 5, Math.floorMod(seed, 5) == 3);
     }
 }

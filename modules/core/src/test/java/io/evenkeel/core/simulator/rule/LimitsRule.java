@@ -112,7 +112,7 @@ final class LimitsRule extends Rule {
             case DecisionInput.OneTimeOrderGiven(var order) when order
                     .instruction() instanceof Instruction.Resume(var subject) -> {
                 resumed(subject.toString());
-                forgetOverdue(subject.toString(), now);
+                forgetOverdue(subject.toString(), now + context.world().clocks().error());
             }
             default -> {
                 // Not about limits.
@@ -204,7 +204,8 @@ final class LimitsRule extends Rule {
         long needed = machine.process() == Node.Condition.HOST_GONE ? Math.min(actAfter, MACHINE_LOST) : actAfter;
         require(failing >= needed, request.id() + " was requested " + failing + " ms after the first failure");
         long due = request.issuedAt().toEpochMilli() - needed;
-        require(machine.gone().within(due - BEFORE, due + LOST_PROBE),
+        long error = context.world().clocks().error();
+        require(machine.gone().within(due - BEFORE - error, due + LOST_PROBE + error),
                 request.id() + " was requested, but the node was healthy " + needed + " ms before");
         require(history.state == ClusterState.HEALTHY || history.state == ClusterState.DEGRADED,
                 request.id() + " was requested while the cluster is " + history.state);

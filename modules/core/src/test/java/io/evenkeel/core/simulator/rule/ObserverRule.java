@@ -37,7 +37,8 @@ final class ObserverRule extends Rule {
     }
 
     private void untroubled(long at, String what) {
-        int troubled = context.world().network().troubledWithin(at - VOTES_HOLD, at);
+        long error = context.world().clocks().error();
+        int troubled = context.world().network().troubledWithin(at - VOTES_HOLD - error, at + error);
         require(troubled > 1, what + "; vantages with a fault: " + troubled);
     }
 

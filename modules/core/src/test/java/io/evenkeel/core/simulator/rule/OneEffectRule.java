@@ -27,8 +27,11 @@ final class OneEffectRule extends Rule {
         private String subject = "";
     }
 
-    OneEffectRule() {
+    private final RuleContext context;
+
+    OneEffectRule(RuleContext context) {
         super(2, "exactly one effect, or a recorded reason");
+        this.context = context;
     }
 
     @Override
@@ -85,7 +88,7 @@ final class OneEffectRule extends Rule {
                 claim.owner() + " called AWS for attempt " + claim.attempt() + " of " + claim.request().id()
                         + ", but attempt " + history.newestAttempt + " is " + history.owner + "'s");
         require(!history.done, "AWS was called for " + claim.request().id() + " after its end");
-        require(now <= claim.leaseExpiresAt().toEpochMilli(),
+        require(now <= claim.leaseExpiresAt().toEpochMilli() + context.world().clocks().error(),
                 "AWS was called for " + claim.request().id() + " after the lease");
     }
 

@@ -39,7 +39,10 @@ final class OrderRule extends Rule {
                     .stream()
                     .filter(order -> OrderCoverage.stops(order.order(), claim.request().command())
                             && now - order.at() > WITHIN
-                            && order.order().expiresAt().map(end -> now < end.toEpochMilli() - WITHIN).orElse(true))
+                            && order.order()
+                                    .lasting()
+                                    .map(lasting -> now < order.at() + lasting.toMillis() - WITHIN)
+                                    .orElse(true))
                     .findFirst()
                     .ifPresent(order -> violated("AWS was called for " + claim.request().id() + " " + (now - order.at())
                             + " ms after " + order.order().key()));

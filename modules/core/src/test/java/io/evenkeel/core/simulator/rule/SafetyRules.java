@@ -15,10 +15,11 @@ public final class SafetyRules {
     public SafetyRules(RuleContext context) {
         this.context = context;
         var automatic = List.of(new EvidenceRule(context), new MasterRule(context), new LimitsRule(context),
-                new FactsRule(context), new LastCopyRule(context), new ApprovalRule(context),
-                new ObserverRule(context));
-        general = List.of(new OneEffectRule(), new StandbyRule(context), new DeliveryRule(), new ExpiryRule(),
-                new OrderRule(), new EarlyAlertRule(), new PageRule(context), new OperationRule(context));
+                new FactsRule(context), new LastCopyRule(context), new ApprovalRule(context), new ObserverRule(context),
+                new TrueTimeRule(context));
+        general = List.of(new OneEffectRule(context), new StandbyRule(context), new DeliveryRule(),
+                new ExpiryRule(context), new OrderRule(), new EarlyAlertRule(), new PageRule(context),
+                new OperationRule(context));
         rules = Stream.concat(automatic.stream(), general.stream()).toList();
     }
 

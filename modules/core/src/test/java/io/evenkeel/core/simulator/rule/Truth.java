@@ -7,6 +7,7 @@ import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.simulator.world.Node;
+import io.evenkeel.core.simulator.world.Periods;
 import io.evenkeel.core.simulator.world.World;
 
 /** Compares transitions and requests with the true state of the world. */
@@ -41,8 +42,14 @@ public final class Truth {
         return wasHealthy(node, world.now());
     }
 
-    private static boolean wasHealthy(Node node, long at) {
-        return !node.gone().within(at - EVIDENCE, at) && !node.strained().within(at - STRAIN, at);
+    private boolean wasHealthy(Node node, long at) {
+        return !was(node.gone(), EVIDENCE, at) && !was(node.strained(), STRAIN, at);
+    }
+
+    /** Whether the condition held in a span before a time that a broker has set. */
+    private boolean was(Periods condition, long span, long at) {
+        long error = world.clocks().error();
+        return condition.within(at - span - error, at + error);
     }
 
     /** Whether it has been running for longer than any evidence lasts. It may be overloaded. */
@@ -54,16 +61,16 @@ public final class Truth {
     public boolean isFalse(ClusterTransition transition) {
         long at = transition.at().toEpochMilli();
         return transition.to() == ClusterState.FAILED
-                && !world.cluster(transition.cluster()).unusable().within(at - EVIDENCE, at);
+                && !was(world.cluster(transition.cluster()).unusable(), EVIDENCE, at);
     }
 
     /** Whether the target had been healthy for so long that the request was a mistake. */
     public boolean isWrong(ActionRequest request) {
         long at = request.issuedAt().toEpochMilli();
         return switch (request.command()) {
-            case Command.ReplaceInstance replace -> !world.node(replace.node()).gone().within(at - EVIDENCE, at);
+            case Command.ReplaceInstance replace -> !was(world.node(replace.node()).gone(), EVIDENCE, at);
             case Command.ClusterTask _ -> false;
-            case Command.FailOver over -> !world.cluster(over.from()).unusable().within(at - CLUSTER_EVIDENCE, at);
+            case Command.FailOver over -> !was(world.cluster(over.from()).unusable(), CLUSTER_EVIDENCE, at);
         };
     }
 

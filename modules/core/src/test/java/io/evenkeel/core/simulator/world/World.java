@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class World {
 
     private final EventQueue timeline = new EventQueue();
+    private final BrokerClocks clocks = new BrokerClocks(timeline);
     private final Chance chance;
     private final Network network;
     private final List<Cluster> clusters = new ArrayList<>();
@@ -51,6 +52,10 @@ public final class World {
 
     public EventQueue timeline() {
         return timeline;
+    }
+
+    public BrokerClocks clocks() {
+        return clocks;
     }
 
     public long now() {
