@@ -58,6 +58,12 @@ final class NotificationReader implements AutoCloseable {
     private @Nullable Set<String> finished;
     private long committed = -1;
 
+    /** The offset after the last record that was read since the assignment. */
+    private long next;
+
+    /** When that record was appended, in milliseconds. It is committed with the offset, as its metadata. */
+    private String readUpTo = "";
+
     NotificationReader(DeliveryLoop.Parts parts, Receipts receipts) {
         var topics = parts.topics();
         this.parts = parts;
@@ -86,6 +92,10 @@ final class NotificationReader implements AutoCloseable {
             consumer.resume(consumer.assignment());
         }
         for (var record : consumer.poll(timeout).records(partition)) {
+            if (record.offset() < next) {
+                // The log was truncated, and the consumer has gone back.
+                startOver();
+            }
             try {
                 read(record);
             } catch (RegistryUnavailableException e) {
@@ -99,7 +109,16 @@ final class NotificationReader implements AutoCloseable {
             } catch (SerializationException e) {
                 writeDeadLetter(record, e);
             }
+            next = record.offset() + 1;
+            readUpTo = Long.toString(record.timestamp());
         }
+    }
+
+    /** The receipts show which of the notifications that follow were sent already. */
+    private void startOver() {
+        next = 0;
+        finished = null;
+        queue = parts.emptyQueue();
     }
 
     private void read(ConsumerRecord<byte[], byte[]> record) {
@@ -124,10 +143,10 @@ final class NotificationReader implements AutoCloseable {
     }
 
     private void commit(OptionalLong oldest) {
-        long next = oldest.orElseGet(() -> consumer.position(partition));
-        if (next != committed) {
-            consumer.commitSync(Map.of(partition, new OffsetAndMetadata(next)));
-            committed = next;
+        long offset = oldest.orElseGet(() -> consumer.position(partition));
+        if (offset != committed) {
+            consumer.commitSync(Map.of(partition, new OffsetAndMetadata(offset, readUpTo)));
+            committed = offset;
         }
     }
 
@@ -161,12 +180,22 @@ final class NotificationReader implements AutoCloseable {
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
             if (partitions.contains(partition)) {
                 var before = consumer.committed(Set.of(partition)).get(partition);
+                readUpTo = before == null ? "" : before.metadata();
                 if (before == null) {
                     seekToRecent();
+                } else if (readUpTo.matches("\\d{1,18}")) {
+                    seekToUnread(before.offset(), Long.parseLong(readUpTo));
                 }
                 committed = before == null ? -1 : before.offset();
-                finished = null;
-                queue = parts.emptyQueue();
+                startOver();
+            }
+        }
+
+        /** A log that was truncated and has grown again has unread records before the committed offset. */
+        private void seekToUnread(long offset, long readUpToMillis) {
+            var newer = consumer.offsetsForTimes(Map.of(partition, readUpToMillis + 1)).get(partition);
+            if (newer != null && newer.offset() < offset) {
+                consumer.seek(partition, newer.offset());
             }
         }
 

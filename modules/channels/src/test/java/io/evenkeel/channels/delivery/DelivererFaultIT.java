@@ -16,13 +16,17 @@ import io.evenkeel.events.testing.RealParts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -32,6 +36,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups, receipts and restarts on a real broker and registry; only the receivers are stand-ins. */
 final class DelivererFaultIT {
@@ -114,6 +120,30 @@ final class DelivererFaultIT {
         }
         assertThat(pager.sent()).containsExactly("a#1", "a#2", "a#3");
         assertThat(deliveries().getFirst().receipt()).isEqualTo("id of a#1");
+    }
+
+    /** A committed offset that is too high is what a log leaves that was truncated and has grown again. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 2, 9})
+    void aWrongCommittedOffsetNeitherRepeatsNorSkipsANotification(long wrong) throws Exception {
+        write("a", 1, "pager");
+        try (var _ = usual()) {
+            awaitOutcomes("pager a#1 DELIVERED");
+        }
+        write("a", 2, "pager");
+        String group = topics.prefix() + "channel-pager";
+        try (var admin = Admin.create(parts.kafka().admin("test"))) {
+            var offsets = new HashMap<>(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get());
+            offsets.replaceAll((_, committed) -> new OffsetAndMetadata(wrong, committed.metadata()));
+            await().atMost(LIMIT)
+                    .ignoreExceptionsInstanceOf(ExecutionException.class)
+                    .until(() -> admin.alterConsumerGroupOffsets(group, offsets).all().get() == null);
+        }
+
+        try (var _ = usual()) {
+            awaitOutcomes("pager a#1 DELIVERED", "pager a#2 DELIVERED");
+        }
+        assertThat(pager.sent()).containsExactly("a#1", "a#2");
     }
 
     @Test

@@ -24,6 +24,7 @@ final class CheckpointRulesTest {
         var checkpoint = atTen(2, 1);
 
         assertThat(checkpoint.resumeAt(0, checkpoint.commitAt(50))).isEqualTo(50);
+        assertThat(checkpoint.resumeAt(0, checkpoint.commitAt(3))).as("a commit that went back").isEqualTo(10);
         assertThat(checkpoint.resumeAt(0, atTen(1, 1).commitAt(50))).isEqualTo(10);
         assertThat(checkpoint.resumeAt(0, new OffsetAndMetadata(50))).isEqualTo(10);
         assertThat(checkpoint.resumeAt(0, null)).isEqualTo(10);
