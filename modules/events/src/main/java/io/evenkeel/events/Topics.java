@@ -59,6 +59,9 @@ public record Topics(String prefix) {
     public static final String SHORT_SEGMENT = "600000";
 
     private static final int KIB = 1024;
+    /** How long a compacted topic keeps tombstones, and the marker of each transaction. By default a day. */
+    public static final String DELETE_RETENTION_MS = "delete.retention.ms";
+
     private static final String SUFFIX = ".v1";
     private static final String PROBE_RESULTS = "probe-results";
     private static final String DECISIONS = "decisions";

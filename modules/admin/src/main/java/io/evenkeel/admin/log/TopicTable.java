@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 public final class TopicTable<V> {
     /** How many offsets are searched for the newest record. Markers and aborted transactions have offsets too. */
     static final long TAIL = 1_000;
-    /** Kafka deletes tombstones after a day. A table that was not read for long starts again, or it could miss one. */
-    private static final Duration IDLE_LIMIT = Duration.ofHours(1);
+    /** Changelogs keep tombstones for an hour. A table that was idle for long starts again, or it could miss one. */
+    private static final Duration IDLE_LIMIT = Duration.ofMinutes(30);
 
     private final EventLog log;
     private final TopicSpec<V> topic;

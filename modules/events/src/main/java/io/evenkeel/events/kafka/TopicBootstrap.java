@@ -46,8 +46,9 @@ public final class TopicBootstrap {
     /** After a refusal, which only a person can end. */
     private static final Duration LONG_PAUSE = Duration.ofSeconds(1);
     /** Settings that older brokers or managed services refuse, in the order in which they are given up. */
-    private static final List<Set<String>> OPTIONAL = List.of(Set.of(Topics.MAX_RECORD_BYTES),
-            Set.of(Topics.SEGMENT_MS), Set.of("min.insync.replicas", "min.compaction.lag.ms"));
+    private static final List<Set<String>> OPTIONAL =
+            List.of(Set.of(Topics.MAX_RECORD_BYTES), Set.of(Topics.SEGMENT_MS, Topics.DELETE_RETENTION_MS),
+                    Set.of("min.insync.replicas", "min.compaction.lag.ms"));
     /** For processes that wait for Kafka as long as it takes. */
     public static final Duration NO_LIMIT = Duration.ofDays(3_650);
 

@@ -68,7 +68,8 @@ public final class TopicReview {
         wanted.configs().entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(setting -> {
             var actual = config.get(setting.getKey());
             // Evenkeel works without these, and some managed services set them themselves.
-            boolean required = !Set.of(Topics.SEGMENT_MS, Topics.MAX_RECORD_BYTES).contains(setting.getKey());
+            boolean required = !Set.of(Topics.SEGMENT_MS, Topics.DELETE_RETENTION_MS, Topics.MAX_RECORD_BYTES)
+                    .contains(setting.getKey());
             if (required && actual != null && !setting.getValue().equals(actual.value())) {
                 differences.add(setting.getKey() + "=" + actual.value());
             }

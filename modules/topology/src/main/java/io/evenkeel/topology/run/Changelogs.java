@@ -15,6 +15,9 @@ public final class Changelogs {
     /** 8 MiB, compressed. A row joins several records of agents, and a row that Kafka refuses stops its part. */
     private static final String LARGEST_ROW = "8388608";
 
+    /** An hour. Each commit stores a position and leaves a marker, and a process that takes over reads them all. */
+    private static final String KEEP_MARKERS_MS = "3600000";
+
     private Changelogs() {}
 
     public static List<TopicSpec<?>> of(Topics topics) {
@@ -49,6 +52,7 @@ public final class Changelogs {
     private static TopicSpec<byte[]> changelog(Topics topics, String store, int partitions) {
         return new TopicSpec<>(topics.prefix() + store + "-changelog", byte[].class, partitions,
                 Map.of("cleanup.policy", "compact", "message.timestamp.type", "CreateTime", Topics.SEGMENT_MS,
-                        Topics.SHORT_SEGMENT, "max.message.bytes", LARGEST_ROW));
+                        Topics.SHORT_SEGMENT, "max.message.bytes", LARGEST_ROW, Topics.DELETE_RETENTION_MS,
+                        KEEP_MARKERS_MS));
     }
 }
