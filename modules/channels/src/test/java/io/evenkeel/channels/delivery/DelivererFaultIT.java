@@ -34,6 +34,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,6 +126,7 @@ final class DelivererFaultIT {
     /** A committed offset that is too high is what a log leaves that was truncated and has grown again. */
     @ParameterizedTest
     @ValueSource(longs = {0, 2, 9})
+    @Tag("long")
     void aWrongCommittedOffsetNeitherRepeatsNorSkipsANotification(long wrong) throws Exception {
         write("a", 1, "pager");
         try (var _ = usual()) {
