@@ -35,6 +35,8 @@ final class ImageClientIT {
                 var bench = new PipelineBench(folder.resolve("bench"), TOPICS, List.of("unused"));
                 var results = new RecordedEvents<>(bench.kafka(), TOPICS.probeResults(), bench.serdes().deserializer());
                 var agent = agent(configuration(bench, nodes))) {
+            bench.run("run", "{name: a, zone: a}",
+                    "  - {id: one, nodes: %s}".formatted(nodes.configuration(nodes.names())));
             agent.start();
             await().atMost(LIMIT)
                     .untilAsserted(() -> assertThat(results.seen()).as(agent.getLogs())
