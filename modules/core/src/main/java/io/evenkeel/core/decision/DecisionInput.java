@@ -2,6 +2,7 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.QueueReading;
@@ -58,6 +59,22 @@ public sealed interface DecisionInput {
     record HealthProgressed(HealthProgress progress) implements DecisionInput {}
 
     record Ticked() implements DecisionInput {}
+
+    /** Call this for each record, before the rules. Returns the time to pass to them. */
+    default Instant advance(RuleClock clock, Instant appendedAt) {
+        clock.advance(appendedAt);
+        switch (this) {
+            case Ticked _ -> clock.store();
+            case HealthProgressed(var progress) -> clock.follow(progress);
+            case NodeChanged(var transition) -> clock.follow(transition.node().cluster(), transition.at());
+            case ClusterChanged(var transition) -> clock.follow(transition.cluster(), transition.at());
+            case VantageChanged(var transition) -> clock.follow(transition.cluster(), transition.at());
+            case DecisionInput _ -> {
+                // It has no time of HEALTH.
+            }
+        }
+        return clock.now().orElseThrow();
+    }
 
     /** The cluster that it concerns; empty when it may concern any. */
     default Optional<ClusterId> about() {

@@ -37,7 +37,7 @@ public interface PartsUnderTest {
 
     /** The time of DECISION at a record. */
     default Instant time(RuleClock clock, DecisionInput input, Instant appendedAt) {
-        return clock.advance(input, appendedAt);
+        return input.advance(clock, appendedAt);
     }
 
     default List<DecisionOutput> decide(DecisionState state, DecisionPolicy policy, DecisionInput input, Instant now) {

@@ -55,7 +55,7 @@ final class SimulatedAlerts implements PipelineTask {
         while (running && position < log.end()) {
             var appended = Instant.ofEpochMilli(log.appendedAt(position));
             var input = log.value(position++);
-            now = state.clock().advance(input, appended);
+            now = input.advance(state.clock(), appended);
             apply(new AlertInput.Shared(input));
             events.accept(new PipelineEvent.AlertsUpdated(Optional.of(input), now));
         }

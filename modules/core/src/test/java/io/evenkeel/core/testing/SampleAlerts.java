@@ -293,8 +293,8 @@ public final class SampleAlerts {
 
     private SampleAlerts clockWentBack() {
         var tick = new DecisionInput.Ticked();
-        state.clock().advance(tick, now);
-        state.clock().advance(tick, now.minusSeconds(180));
+        tick.advance(state.clock(), now);
+        tick.advance(state.clock(), now.minusSeconds(180));
         return on(tick);
     }
 

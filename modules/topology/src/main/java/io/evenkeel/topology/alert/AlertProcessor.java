@@ -79,7 +79,7 @@ final class AlertProcessor extends ContextualProcessor<String, Object, String, O
     /** Only {@code decision-inputs} moves the clock. Other topics may be read earlier, or have another leader. */
     private Instant now(AlertInput input, Instant appendedAt) {
         return input instanceof AlertInput.Shared(var shared)
-                ? state.clock().advance(shared, appendedAt)
+                ? shared.advance(state.clock(), appendedAt)
                 : state.clock().now().orElse(appendedAt);
     }
 

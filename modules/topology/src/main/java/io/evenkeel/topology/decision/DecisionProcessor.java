@@ -83,7 +83,7 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
             policies.adopt(tick, store);
         }
         DecisionInputs.of(record).ifPresent(input -> {
-            var now = state.clock().advance(input, Instant.ofEpochMilli(record.timestamp()));
+            var now = input.advance(state.clock(), Instant.ofEpochMilli(record.timestamp()));
             if (repeatAt == null || !now.isBefore(repeatAt)) {
                 repeatAt = now.plus(REPEAT_EVERY);
                 published.clear();

@@ -1,7 +1,7 @@
 package io.evenkeel.core.decision.state;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
 import io.evenkeel.core.time.Gaps;
@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -66,41 +67,37 @@ public final class RuleClock {
         this.partitions = partitions;
     }
 
-    /** Call this for each record of {@code decision-inputs}, before the rules. Returns the time to pass to them. */
-    public Instant advance(DecisionInput input, Instant appendedAt) {
+    public void advance(Instant appendedAt) {
         var before = readings.get(OWN);
-        var own = Reading.after(before, appendedAt);
-        boolean hasGap = before != null && noteGap(OWN, before.newest(), appendedAt);
-        if (hasGap || input instanceof DecisionInput.Ticked) {
-            // Without the removal, a reading that equals an unsaved one would not be stored.
-            readings.remove(OWN);
-            readings.put(OWN, own);
-        } else {
-            readings.putUnsaved(OWN, own);
+        readings.putUnsaved(OWN, Reading.after(before, appendedAt));
+        if (before != null && noteGap(OWN, before.newest(), appendedAt)) {
+            store();
         }
-        switch (input) {
-            case DecisionInput.HealthProgressed(var progress) ->
-                follow(health(progress.partition()), progress.evaluatedUpTo(), own.newest());
-            case DecisionInput.NodeChanged(var moved) -> follow(moved.node().cluster(), moved.at(), own.newest());
-            case DecisionInput.ClusterChanged(var moved) -> follow(moved.cluster(), moved.at(), own.newest());
-            case DecisionInput.VantageChanged(var moved) -> follow(moved.cluster(), moved.at(), own.newest());
-            case DecisionInput _ -> {
-                // It has no time of HEALTH.
-            }
-        }
-        return own.newest();
+    }
+
+    /** Makes the present time survive a restart. Once for each tick is enough. */
+    public void store() {
+        var own = Objects.requireNonNull(readings.get(OWN));
+        // A table does not store a value that equals the one it has.
+        readings.remove(OWN);
+        readings.put(OWN, own);
+    }
+
+    public void follow(HealthProgress progress) {
+        follow(health(progress.partition()), progress.evaluatedUpTo());
     }
 
     /** A transition may arrive before the progress that shows a gap. An old one may be a repetition. */
-    private void follow(ClusterId cluster, Instant time, Instant now) {
+    public void follow(ClusterId cluster, Instant transitionAt) {
         String source = health(partitions.applyAsInt(cluster));
         var before = reading(source);
-        if (before != null && time.isAfter(before.last())) {
-            follow(source, time, now);
+        if (before != null && transitionAt.isAfter(before.last())) {
+            follow(source, transitionAt);
         }
     }
 
-    private void follow(String source, Instant time, Instant now) {
+    private void follow(String source, Instant time) {
+        var now = now().orElseThrow();
         var before = reading(source);
         if (before != null) {
             noteGap(source, before.last(), time);

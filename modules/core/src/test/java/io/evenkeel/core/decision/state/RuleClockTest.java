@@ -24,13 +24,12 @@ class RuleClockTest {
     }
 
     private Instant tick(long second) {
-        return state.clock().advance(new DecisionInput.Ticked(), at(second));
+        return new DecisionInput.Ticked().advance(state.clock(), at(second));
     }
 
     private void progress(int partition, long healthSecond, long second) {
-        state.clock()
-                .advance(new DecisionInput.HealthProgressed(new HealthProgress(partition, at(healthSecond))),
-                        at(second));
+        new DecisionInput.HealthProgressed(new HealthProgress(partition, at(healthSecond))).advance(state.clock(),
+                at(second));
     }
 
     /** Keeps only what was stored. */
