@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
-import io.evenkeel.events.rights.Rights;
-import io.evenkeel.events.rights.Role;
 import io.evenkeel.testkit.kafka.KafkaBroker;
 import io.evenkeel.testkit.process.LabProcesses;
 import java.nio.file.Path;
@@ -26,7 +24,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.InvalidRecordException;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -80,11 +77,7 @@ final class TopicBootstrapFaultIT {
     @Test
     void aCompressionBombIsRefusedOnEachTopicThatAgentsWrite() throws Exception {
         var topics = new Topics("bombs.");
-        var written = Rights.of(Role.AGENT, topics)
-                .stream()
-                .filter(right -> right.operations().contains(AclOperation.WRITE))
-                .flatMap(right -> right.names().stream())
-                .toList();
+        var written = topics.writtenByAgents().stream().map(TopicSpec::name).toList();
         var settings = kafka.producer("test");
         settings.putAll(Map.of("compression.type", "zstd", "max.request.size", "16777216"));
         try (var admin = Admin.create(kafka.admin("test"));
