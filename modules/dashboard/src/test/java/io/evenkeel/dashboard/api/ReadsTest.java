@@ -20,7 +20,7 @@ class ReadsTest {
     private static final String EVE = "the-token-of-eve-0";
 
     @Test
-    void readsThatHangStarveNeitherOrdersNorReadiness() throws Exception {
+    void readsThatHangStarveNeitherOrdersNorReadinessNorOtherCallers() throws Exception {
         var world = new World().ports();
         var past = new InMemoryLog(() -> World.NOW);
         var ports = new ApiPorts(world.fleet(), new History(new Topics(), past, () -> World.NOW), world.orders(),
@@ -41,13 +41,13 @@ class ReadsTest {
                         .until(() -> reads.stream().filter(read -> !read.isDone()).count() <= Reads.MAX_OF_ONE_CALLER);
 
                 assertThat(client.get("/ready").status()).isEqualTo(200);
+                assertThat(client.get("/api/v1/silences").status()).isEqualTo(200);
                 assertThat(client.post("/api/v1/holds", "{\"subject\": \"*\", \"for\": \"forever\", \"reason\": \"r\"}")
                         .status()).isEqualTo(201);
                 assertThat(reads).filteredOn(Future::isDone)
                         .isNotEmpty()
                         .allSatisfy(read -> assertThat(read.get().error()).isEqualTo("too many reads are in progress"));
             }
-            assertThat(client.get("/api/v1/silences").status()).isEqualTo(200);
         }
     }
 }
