@@ -70,7 +70,7 @@ final class PipelineBench implements AutoCloseable {
 
     /** The same with an AWS endpoint that starts instances. */
     PipelineBench(Path folder, Topics topics, List<String> clusters, InstanceLauncher launcher) throws IOException {
-        this(folder, topics, clusters, true, launcher);
+        this(folder, topics, clusters, null, launcher);
     }
 
     /** The same with a broker of its own, which {@link #startBroker} starts. */
@@ -81,16 +81,22 @@ final class PipelineBench implements AutoCloseable {
     /** The same with an AWS endpoint that starts instances. */
     static PipelineBench withoutBroker(Path folder, List<String> clusters, InstanceLauncher launcher)
             throws IOException {
-        return new PipelineBench(folder, new Topics(), clusters, false, launcher);
+        return new PipelineBench(folder, new Topics(), clusters, Map.of(), launcher);
     }
 
-    private PipelineBench(Path folder, Topics topics, List<String> clusters, boolean isBrokerShared,
-            InstanceLauncher launcher) throws IOException {
+    /** The same with settings that override those of the lab's broker. */
+    static PipelineBench withoutBroker(Path folder, Map<String, String> brokerSettings) throws IOException {
+        return new PipelineBench(folder, new Topics(), List.of(), brokerSettings, InstanceLauncher.NONE);
+    }
+
+    /** @param brokerSettings null for the shared broker */
+    private PipelineBench(Path folder, Topics topics, List<String> clusters,
+            @Nullable Map<String, String> brokerSettings, InstanceLauncher launcher) throws IOException {
         Files.createDirectories(folder);
         this.topics = topics;
         this.clusters = clusters;
         processes = LabProcesses.over(folder);
-        ownBroker = isBrokerShared ? null : new KafkaBroker(processes);
+        ownBroker = brokerSettings == null ? null : new KafkaBroker(processes, brokerSettings);
         registry = new SchemaRegistry(folder.resolve("registry.json"));
         registry.start();
         aws = AwsEndpoint.start(AwsEndpointSettings.defaults(), launcher);
