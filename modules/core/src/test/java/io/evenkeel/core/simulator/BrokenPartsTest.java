@@ -122,7 +122,7 @@ class BrokenPartsTest {
                 arguments(Set.of(11), Worlds.MUCH_HAPPENS, 0, "forgets its write blocks",
                         decidesBy(state -> state.writeBlocks().removeIf(_ -> true))),
                 arguments(Set.of(11), Worlds.MUCH_HAPPENS, 0, "never removes an exclusion", keepsExclusions()),
-                arguments(Set.of(12), Worlds.CLOCKS_JUMP, 0, "believes every append time", believesAppendTimes()));
+                arguments(Set.of(12), Worlds.CLOCKS_JUMP, 8, "believes every append time", believesAppendTimes()));
     }
 
     @ParameterizedTest(name = "rule {0}: {3}")

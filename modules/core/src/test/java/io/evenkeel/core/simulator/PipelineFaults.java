@@ -24,7 +24,7 @@ final class PipelineFaults {
         this.chance = world.chance();
     }
 
-    void plan(WorldMode mode) {
+    void plan() {
         var pipeline = simulation.pipeline();
         world.recurring(0.5, () -> pipeline.crash(chance.below(pipeline.instances())));
         world.recurring(1.0, () -> pipeline.crashBeforeCommit(chance.below(pipeline.tasks().size())));
@@ -39,9 +39,7 @@ final class PipelineFaults {
             simulation.decision().repeat(50);
         });
         planActions();
-        if (mode.clocksJump()) {
-            world.recurring(3, this::jumpClocks);
-        }
+
     }
 
     private void planActions() {
@@ -85,6 +83,17 @@ final class PipelineFaults {
     private void stepClocks() {
         chance.oneOf(simulation.partitions()).clockSkew(chance.between(-BROKER_SKEW, BROKER_SKEW));
         simulation.decision().clockSkew(chance.between(-BROKER_SKEW, BROKER_SKEW));
+    }
+
+    /** A jump matters most while a wait runs, which a jump at a random time seldom hits. */
+    void jumpClocksSoon() {
+        if (chance.happens(0.5)) {
+            world.timeline().in(chance.between(0, 30 * SECOND), this::jumpClocks);
+        }
+    }
+
+    void planClockJumps() {
+        world.recurring(1, this::jumpClocks);
     }
 
     /** The clocks of all brokers, or of some, jump ahead or back. The correction is a jump in the other direction. */

@@ -1,9 +1,11 @@
 package io.evenkeel.core.simulator;
 
 import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.AlertInput;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.FactUse;
@@ -55,6 +57,7 @@ public final class Simulation {
     private final Operators operators;
     private final SimulatedPipeline pipeline;
     private final Cloud cloud;
+    private final PipelineFaults faults;
     private final List<Agent> agents = new ArrayList<>();
     private final Map<Node, List<NodeProbing>> probes = new HashMap<>();
     private boolean ticksStopped;
@@ -87,6 +90,7 @@ public final class Simulation {
         tasks.add(decision);
         tasks.add(alerts);
         pipeline = new SimulatedPipeline(world, tasks);
+        faults = new PipelineFaults(this, world);
     }
 
     /** Forwards the outputs of DECISION to their readers. */
@@ -167,7 +171,10 @@ public final class Simulation {
         startProbes();
         world.timeline().in(0, this::tick);
         new InjectedFaults(this, world).plan();
-        new PipelineFaults(this, world).plan(mode);
+        faults.plan();
+        if (mode.clocksJump()) {
+            faults.planClockJumps();
+        }
         operators.plan();
         new SimulatedTraffic(this, world).plan();
     }
@@ -255,9 +262,17 @@ public final class Simulation {
             world.timeline().note(transition.node() + " is DOWN although it was healthy: a false DOWN");
         }
         rules.on(event);
+        if (mode.clocksJump() && beginsAWait(event)) {
+            faults.jumpClocksSoon();
+        }
         if (event instanceof PipelineEvent.Notified(var notification)) {
             operators.notified(notification);
         }
+    }
+
+    private static boolean beginsAWait(PipelineEvent event) {
+        return event instanceof PipelineEvent.Decided(ActionVerdict verdict)
+                && (verdict.isDecidedBy(GateName.ACT_AFTER) || verdict.isDecidedBy(GateName.FAIL_OVER_AFTER));
     }
 
     HealthPartition partition(ClusterId cluster) {

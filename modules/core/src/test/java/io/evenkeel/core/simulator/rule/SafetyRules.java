@@ -15,12 +15,13 @@ public final class SafetyRules {
     public SafetyRules(RuleContext context) {
         this.context = context;
         var automatic = List.of(new EvidenceRule(context), new MasterRule(context), new LimitsRule(context),
-                new FactsRule(context), new LastCopyRule(context), new ApprovalRule(context), new ObserverRule(context),
-                new TrueTimeRule(context));
+                new FactsRule(context), new LastCopyRule(context), new ApprovalRule(context),
+                new ObserverRule(context));
         general = List.of(new OneEffectRule(context), new StandbyRule(context), new DeliveryRule(),
                 new ExpiryRule(context), new OrderRule(), new EarlyAlertRule(), new PageRule(context),
                 new OperationRule(context));
-        rules = Stream.concat(automatic.stream(), general.stream()).toList();
+        // Last, so that a fault that is not about time is reported by its own rule.
+        rules = Stream.of(automatic, general, List.of(new TrueTimeRule(context))).<Rule>flatMap(List::stream).toList();
     }
 
     public void on(PipelineEvent event) {
