@@ -56,6 +56,12 @@ public final class Evenkeel implements Runnable {
     public static void main(String[] arguments) {
         // The JDK otherwise sends no password to a proxy for HTTPS.
         System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
+        // The JDK would print the message of the exception without the escaping of the log.
+        Thread.setDefaultUncaughtExceptionHandler((thread, error) -> LoggerFactory.getLogger(Evenkeel.class)
+                .atError()
+                .setCause(error)
+                .addKeyValue("thread", thread.getName())
+                .log("thread failed"));
         System.exit(commandLine(arguments, AdminSessions::open).execute(arguments));
     }
 

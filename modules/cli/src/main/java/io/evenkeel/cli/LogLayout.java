@@ -30,7 +30,7 @@ public final class LogLayout extends LayoutBase<ILoggingEvent> {
         if (event.getThrowableProxy() != null) {
             ThrowableProxyUtil.asString(event.getThrowableProxy())
                     .lines()
-                    .forEach(each -> line.append("\n\t").append(escaped(each.replace("\t", "    "))));
+                    .forEach(each -> line.append("\n\t").append(escaped(each.stripLeading())));
         }
         return line.append('\n').toString();
     }

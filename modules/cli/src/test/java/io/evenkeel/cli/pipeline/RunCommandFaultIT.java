@@ -113,7 +113,7 @@ final class RunCommandFaultIT {
     }
 
     private static void assertNoStackTrace(ChildProcess run) {
-        assertThat(run.log()).content().doesNotContain("\tat ").doesNotContain("Exception in thread");
+        assertThat(run.log()).content().doesNotContain("\tat ").doesNotContain("thread failed");
     }
 
     private List<String> processesNaming(String file) {
