@@ -50,7 +50,7 @@ if ! "$python/bin/python" -c 'import confluent_kafka.schema_registry.avro' 2>/de
   "$python/bin/pip" install -q 'confluent-kafka[avro,schemaregistry]==2.16.2'
 fi
 
-# For DashboardClientIT. Playwright drives Debian's Chromium, and downloads no browser.
+# For DashboardClientIT and NginxClientIT. Playwright drives Debian's Chromium, and downloads no browser.
 python=$HOME/.cache/evenkeel/browser
 [ -x "$python/bin/pip" ] || python3 -m venv "$python"
 "$python/bin/pip" install -q playwright==1.66.1 axe-playwright-python==0.1.8 schemathesis==4.32.5

@@ -16,6 +16,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,9 +29,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The recipe of the documentation in a real nginx. This class plays oauth2-proxy and the browser. */
+/** The recipe of the documentation in a real nginx. This class plays oauth2-proxy. */
 class NginxClientIT {
 
+    /** Where .ci/install.sh installs Playwright. */
+    private static final Path PYTHON = Path.of(System.getProperty("user.home"), ".cache/evenkeel/browser/bin/python");
     private static final String SECRET = "the-secret-of-the-proxy";
     private static final String PAGE = "X-Evenkeel-Page";
     private static final String HOLD = "POST /evenkeel/api/v1/holds";
@@ -41,8 +44,7 @@ class NginxClientIT {
     private final World world = new World();
     private final int port = FreePorts.find();
     private final CookieManager cookies = new CookieManager();
-    private final HttpClient http =
-            HttpClient.newBuilder().cookieHandler(cookies).followRedirects(HttpClient.Redirect.NORMAL).build();
+    private final HttpClient http = HttpClient.newBuilder().cookieHandler(cookies).build();
     private final ApiServer server = ApiServer.start(
             new ApiSettings("127.0.0.1", 0, Optional.empty(),
                     Optional.of(new ProxySettings(new ProxySettings.SharedSecret("a test", () -> SECRET),
@@ -90,7 +92,7 @@ class NginxClientIT {
     private HttpResponse<Stream<String>> send(String call, String... headers) throws Exception {
         String[] words = call.split(" ", 2);
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + words[1]))
-                .headers("Content-Type", "application/json", "Accept", "text/html")
+                .headers("Content-Type", "application/json")
                 .method(words[0], BodyPublishers.ofString(
                         call.endsWith("holds") ? "{\"subject\": \"*\", \"reason\": \"r\", \"for\": \"1h\"}" : ""));
         return http.send((headers.length == 0 ? request : request.headers(headers)).build(), BodyHandlers.ofLines());
@@ -98,20 +100,14 @@ class NginxClientIT {
 
     @Test
     void thePageItsEventsAndAnOrderWorkUnderAPrefix() throws Exception {
-        var page = send("GET /evenkeel/");
-        assertThat(page.uri()).hasPath("/evenkeel/ui/");
-        assertThat(page.body()).anyMatch(line -> line.contains("src=\"app.js\""));
-        for (String script : List.of("api.js", "stream.js")) {
-            assertThat(send("GET /evenkeel/ui/" + script).body().filter(line -> line.contains("api/v1")))
-                    .singleElement()
-                    .asString()
-                    .contains("../api/v1/");
-        }
+        var browser = new ProcessBuilder(PYTHON.toString(), "src/test/python/behind_proxy.py",
+                "http://127.0.0.1:" + port + "/evenkeel/").redirectErrorStream(true).start();
+        String output = new String(browser.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(browser.waitFor()).as("%s", output).isZero();
         assertThat(send("GET /evenkeel/api/v1/events").body().limit(2)).last()
                 .asString()
                 .contains("ann@example.com", "\"act\"", "\"proxy\"");
-
-        assertThat(send(HOLD, PAGE, "1").statusCode()).isEqualTo(201);
         assertThat(world.log.view().orders().all()).extracting(StandingOrder::by)
                 .containsExactly(Author.verified("ann@example.com"));
     }
