@@ -67,6 +67,7 @@ public final class Admission {
     }
 
     /** A record as it is on its topic. */
+    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
     public record Received(String topic, int partition, byte @Nullable [] key, byte @Nullable [] value,
             Headers headers) {}
 

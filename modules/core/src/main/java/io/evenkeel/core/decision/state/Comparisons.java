@@ -226,7 +226,7 @@ public final class Comparisons {
             return Optional.empty();
         }
         return median(service, source -> side(source, cluster).map(Side::followers).orElse(List.of()),
-                Comparator.comparing(List::size))
+                Comparator.comparingInt(List::size))
                 .filter(followers -> !followers.isEmpty())
                 .map(followers -> cluster + " rejects writes to its CCR followers: " + followers.getFirst()
                         + (followers.size() > 1 ? " and " + (followers.size() - 1) + " more" : "")
@@ -236,8 +236,8 @@ public final class Comparisons {
 
     /** Indices of the cluster with writes after this time that the other cluster still lacks after {@code maxLag}. */
     public List<String> findUncopiedWrites(Service service, ClusterId cluster, Instant after) {
-        return median(service, source -> findUncopiedWrites(source, cluster, after), Comparator.comparing(List::size))
-                .orElse(List.of());
+        return median(service, source -> findUncopiedWrites(source, cluster, after),
+                Comparator.comparingInt(List::size)).orElse(List.of());
     }
 
     private List<String> findUncopiedWrites(String source, ClusterId cluster, Instant after) {
