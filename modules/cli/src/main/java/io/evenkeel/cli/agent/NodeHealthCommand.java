@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         Serves /health, /health/live, /health/ready and /health/cluster for load balancers and Route 53. \
         It needs no Kafka, no schema registry and no configuration file.""", footer = """
         evenkeel node-health --health-listen 0.0.0.0:8080
-        evenkeel node-health --login-file /etc/evenkeel/api-key
+        evenkeel node-health --local-node https://10.0.1.5:9200 --login-file api-key
         evenkeel node-health --cloudwatch primary/i-0abc   also publish NodeHealthy""")
 public final class NodeHealthCommand implements Callable<Integer> {
 
@@ -56,9 +56,14 @@ public final class NodeHealthCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        var login = login();
+        if (!login.equals(Login.NONE) && health.localNode().isEmpty()) {
+            throw new ParameterException(spec.commandLine(),
+                    "a login needs --local-node: any local account could listen on the default address");
+        }
         var node = health.localNode().orElse(URI.create(HealthEndpointSettings.NODE_URL));
         var settings = health.settings(HealthEndpointSettings.HOST, HealthEndpointSettings.PORT, node,
-                new Credentials(login(), caCertificate).sentTo(List.of(node)));
+                new Credentials(login, caCertificate).sentTo(List.of(node)));
         try (var signal = new ShutdownSignal(); var metric = metric(); var endpoint = HealthEndpoint.start(settings)) {
             do {
                 if (metric != null) {
