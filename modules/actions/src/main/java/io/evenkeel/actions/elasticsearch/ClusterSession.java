@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterSession implements AutoCloseable {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    private static final int MAX_BYTES = 32 * 1024 * 1024;
 
     private final AdminAccess access;
     private final HttpClient http;
@@ -97,7 +98,7 @@ final class ClusterSession implements AutoCloseable {
         try {
             var content = body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(Json.bytes(body));
             var request = request(path).method(method, content).build();
-            return read(http.sendAsync(request, BodyHandlers.ofString())
+            return read(http.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(), MAX_BYTES))
                     .get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
         } catch (ExecutionException failed) {
             var cause = failed.getCause();

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class RegistryHttp implements AutoCloseable {
 
     private static final String MEDIA_TYPE = "application/vnd.schemaregistry.v1+json";
+    private static final int MAX_BYTES = 4 * 1024 * 1024;
     private static final JsonMapper JSON = new JsonMapper();
 
     private final RegistrySettings settings;
@@ -90,7 +91,9 @@ final class RegistryHttp implements AutoCloseable {
             var publisher =
                     body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body));
             // The timeout of HttpRequest ends with the headers. This one includes the body.
-            var running = client.get().sendAsync(request.method(method, publisher).build(), BodyHandlers.ofByteArray());
+            var running = client.get()
+                    .sendAsync(request.method(method, publisher).build(),
+                            BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_BYTES));
             try {
                 return read(base, running.get(settings.readTimeout().toMillis(), TimeUnit.MILLISECONDS));
             } finally {

@@ -95,7 +95,7 @@ final class LocalNode {
     }
 
     private ProbeResponse get(String path, Duration timeout) {
-        return http.get(url, path, timeout);
+        return http.getBrief(url, path, timeout);
     }
 
     private Colour colour(ProbeResponse response) {

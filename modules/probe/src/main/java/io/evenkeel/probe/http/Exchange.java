@@ -26,29 +26,28 @@ import org.apache.hc.core5.reactor.IOSession;
 /** One GET request over a connection, and its response. HttpCore calls the overridden methods on its own thread. */
 final class Exchange implements AsyncClientExchangeHandler {
 
-    /** The rest of a longer body is discarded. The expected ones are far smaller. */
-    private static final int MAX_BODY_BYTES = 32 * 1024 * 1024;
-
     private final IOSession connection;
     private final HttpRequest request;
+    private final int maxBytes;
     private final CompletableFuture<ProbeResponse.Response> response = new CompletableFuture<>();
     private final ByteArrayOutputStream body = new ByteArrayOutputStream(256);
     private int status;
     private volatile boolean reusable;
 
-    private Exchange(IOSession connection, HttpRequest request) {
+    private Exchange(IOSession connection, HttpRequest request, int maxBytes) {
         this.connection = connection;
         this.request = request;
+        this.maxBytes = maxBytes;
     }
 
     /** Sends the request. */
-    static Exchange start(IOSession connection, HttpRequest request) {
-        var exchange = new Exchange(connection, request);
+    static Exchange start(IOSession connection, HttpRequest request, int maxBytes) {
+        var exchange = new Exchange(connection, request, maxBytes);
         connection.enqueue(new RequestExecutionCommand(exchange, null), Command.Priority.NORMAL);
         return exchange;
     }
 
-    /** Completes with the last byte of the body. */
+    /** Completes with the last byte of the body, or with the last one that is allowed. */
     Future<ProbeResponse.Response> response() {
         return response;
     }
@@ -93,9 +92,12 @@ final class Exchange implements AsyncClientExchangeHandler {
 
     @Override
     public void consume(ByteBuffer bytes) {
-        int count = Math.min(bytes.remaining(), MAX_BODY_BYTES - body.size());
+        int count = Math.min(bytes.remaining(), maxBytes - body.size());
         body.write(bytes.array(), bytes.arrayOffset() + bytes.position(), count);
         bytes.position(bytes.limit());
+        if (count > 0 && body.size() == maxBytes) {
+            response.complete(new ProbeResponse.Response(status, body.toString(UTF_8)));
+        }
     }
 
     @Override

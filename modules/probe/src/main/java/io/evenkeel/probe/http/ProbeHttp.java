@@ -31,6 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProbeHttp implements AutoCloseable {
 
+    /** A longer body is cut. The state of a large cluster is far smaller. */
+    private static final int MAX_BYTES = 32 * 1024 * 1024;
+    private static final int MAX_BRIEF_BYTES = 32 * 1024;
+
     private final Credentials credentials;
     private final Tls tls;
     private final Connections connections;
@@ -132,15 +136,20 @@ public final class ProbeHttp implements AutoCloseable {
      * @throws IllegalStateException when the agent itself fails, or the thread is interrupted
      */
     public ProbeResponse get(String url, String path, Duration timeout) {
-        return get(Elasticsearch.uri(url, path), credentials.areWithheldFrom(url), timeout);
+        return get(Elasticsearch.uri(url, path), credentials.areWithheldFrom(url), timeout, MAX_BYTES);
+    }
+
+    /** The same for a response that does not grow with the cluster. Thousands of these may be read at once. */
+    public ProbeResponse getBrief(String url, String path, Duration timeout) {
+        return get(Elasticsearch.uri(url, path), credentials.areWithheldFrom(url), timeout, MAX_BRIEF_BYTES);
     }
 
     /** The same for a server outside the cluster, which gets no login. */
     public ProbeResponse get(URI url, Duration timeout) {
-        return get(url, credentials.hasSecret(), timeout);
+        return get(url, credentials.hasSecret(), timeout, MAX_BRIEF_BYTES);
     }
 
-    private ProbeResponse get(URI url, boolean withheld, Duration timeout) {
+    private ProbeResponse get(URI url, boolean withheld, Duration timeout, int maxBytes) {
         var target = Target.of(url);
         if (target.isEmpty()) {
             return new ProbeResponse.Failed(FailureReason.OTHER, OneLine.line("no host in " + url));
@@ -148,7 +157,7 @@ public final class ProbeHttp implements AutoCloseable {
         // This may read a password from a slow store, which is no fault of the server.
         var request = request(url, target.get(), withheld ? Login.NONE : credentials.login());
         long deadline = System.nanoTime() + timeout.toNanos();
-        var attempt = new Attempt(target.get(), request, withheld, timeout, deadline);
+        var attempt = new Attempt(target.get(), request, withheld, timeout, deadline, maxBytes);
         connections.requireOpen();
         var idle = alwaysConnects || attempt.hidesCertificate()
                 ? Optional.<IOSession>empty()
@@ -212,15 +221,18 @@ public final class ProbeHttp implements AutoCloseable {
         private final boolean withheld;
         private final Duration timeout;
         private final long deadline;
+        private final int maxBytes;
         /** Of the newest connection that this attempt has opened, if that is encrypted. */
         private volatile @Nullable SSLEngine engine;
 
-        private Attempt(Target target, HttpRequest request, boolean withheld, Duration timeout, long deadline) {
+        private Attempt(Target target, HttpRequest request, boolean withheld, Duration timeout, long deadline,
+                int maxBytes) {
             this.target = target;
             this.request = request;
             this.withheld = withheld;
             this.timeout = timeout;
             this.deadline = deadline;
+            this.maxBytes = maxBytes;
         }
 
         /** Such a request needs a connection of its own, because a connection keeps the identity of its handshake. */
@@ -236,7 +248,7 @@ public final class ProbeHttp implements AutoCloseable {
                     Connector.startTls(connection, (withheld ? tls.anonymous() : tls.identified()).get(),
                             new HttpHost(target.host(), target.port()), deadline, created -> engine = created);
                 }
-                var exchange = Exchange.start(connection, request);
+                var exchange = Exchange.start(connection, request, maxBytes);
                 var response = Connector.await(exchange.response(), deadline);
                 if (exchange.isReusable() && !hidesCertificate()) {
                     connections.keep(target.name(), connection);
@@ -262,7 +274,7 @@ public final class ProbeHttp implements AutoCloseable {
                 return false;
             }
             var secured = new Target(true, target.host(), target.port(), target.authority());
-            var anonymous = new Attempt(secured, request(url, secured, Login.NONE), true, timeout, deadline);
+            var anonymous = new Attempt(secured, request(url, secured, Login.NONE), true, timeout, deadline, maxBytes);
             return switch (anonymous.send(Optional.empty())) {
                 case ProbeResponse.Response _ -> true;
                 case ProbeResponse.Failed failed ->

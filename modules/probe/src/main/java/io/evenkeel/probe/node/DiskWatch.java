@@ -6,6 +6,7 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.OneLine;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
@@ -76,7 +77,7 @@ public final class DiskWatch {
         nodes.put(target.node(), requested);
         // Without a master the server gives up first, so the connection stays usable.
         long serverMillis = Math.max(1, timeout.toMillis() * 3 / 4);
-        if (http.get(target.watchedUrl(), PATH + serverMillis + "ms",
+        if (http.getBrief(target.watchedUrl(), PATH + serverMillis + "ms",
                 timeout) instanceof ProbeResponse.Response(int status, String body) && status == 200) {
             responded(target, now, Json.tree(body).path("nodes"));
         }

@@ -76,7 +76,7 @@ public final class NodeProbe {
     public Identity identify(String url, Duration timeout) {
         ProbeResponse answer;
         try {
-            answer = http.get(url, PATH, timeout);
+            answer = http.getBrief(url, PATH, timeout);
         } catch (IllegalArgumentException e) {
             return unknown(FailureReason.OTHER, OneLine.of(e));
         }

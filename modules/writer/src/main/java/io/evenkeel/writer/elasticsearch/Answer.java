@@ -30,8 +30,10 @@ public record Answer(int status, JsonNode body) {
         if (errorType().isEmpty()) {
             return "HTTP " + status;
         }
-        String reason = VALUE_PREVIEW.matcher(body.at("/error/reason").asText()).replaceFirst("");
-        return status + " " + errorType() + ": " + reason.substring(0, Math.min(reason.length(), LONGEST_REASON));
+        String whole = body.at("/error/reason").asText();
+        // First, because the reason quotes the document, and the pattern takes quadratic time on spaces.
+        String reason = whole.substring(0, Math.min(whole.length(), LONGEST_REASON));
+        return status + " " + errorType() + ": " + VALUE_PREVIEW.matcher(reason).replaceFirst("");
     }
 
     /** What this failure means for the writer. */

@@ -2,6 +2,7 @@ package io.evenkeel.writer.elasticsearch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import co.elastic.clients.transport.rest5_client.low_level.HttpAsyncResponseConsumerFactory.BasicAsyncResponseConsumerFactory;
 import co.elastic.clients.transport.rest5_client.low_level.Request;
 import co.elastic.clients.transport.rest5_client.low_level.RequestOptions;
 import co.elastic.clients.transport.rest5_client.low_level.Response;
@@ -32,6 +33,8 @@ public final class ClusterClient implements AutoCloseable {
     private static final Timeout RESPONSE_TIMEOUT = Timeout.ofSeconds(30);
     /** Each index uses one at a time, and must not wait for another index. */
     private static final int MAX_CONNECTIONS = 1_000;
+    /** The default, 100 MiB, does not fit into the heap of the writer while it is parsed. */
+    private static final int MAX_RESPONSE_BYTES = 32 * 1024 * 1024;
 
     private final ClusterAccess access;
     private SSLContext tls;
@@ -77,10 +80,10 @@ public final class ClusterClient implements AutoCloseable {
         if (json.length > 0) {
             request.setEntity(new ByteArrayEntity(json, ContentType.APPLICATION_JSON));
         }
-        access.authorization()
-                .get()
-                .ifPresent(login -> request
-                        .setOptions(RequestOptions.DEFAULT.toBuilder().addHeader("Authorization", login)));
+        var options = RequestOptions.DEFAULT.toBuilder()
+                .setHttpAsyncResponseConsumerFactory(new BasicAsyncResponseConsumerFactory(MAX_RESPONSE_BYTES));
+        access.authorization().get().ifPresent(login -> options.addHeader("Authorization", login));
+        request.setOptions(options);
         try {
             var response = perform(request);
             byte[] body = response.getEntity() == null ? new byte[0] : EntityUtils.toByteArray(response.getEntity());
