@@ -5,9 +5,9 @@ import static io.evenkeel.actions.Requests.T0;
 import static io.evenkeel.actions.Requests.replace;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.gate.StopSignals;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.evenkeel.admin;
 
-import io.evenkeel.core.order.Author;
+import io.evenkeel.core.action.Author;
 
 /** Who gives an order, and why. Colleagues see both, so an empty reason causes an {@link OrderRefusedException}. */
 public record Attribution(Author by, String reason) {

@@ -1,6 +1,7 @@
 package io.evenkeel.admin;
 
 import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.ClusterId;
@@ -15,7 +16,6 @@ import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.IncidentId;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;

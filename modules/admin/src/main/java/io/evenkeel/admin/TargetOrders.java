@@ -1,5 +1,6 @@
 package io.evenkeel.admin;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ClusterUuids;
 import io.evenkeel.core.cluster.NodeId;
@@ -10,7 +11,6 @@ import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeStatus;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.events.kafka.EventPublisher;

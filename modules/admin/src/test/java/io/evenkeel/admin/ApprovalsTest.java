@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.admin.testing.InMemoryLog;
 import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.IncidentId;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.events.Topics;
 import java.time.Duration;
 import java.time.Instant;

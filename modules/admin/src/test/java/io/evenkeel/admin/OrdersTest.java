@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.admin.testing.InMemoryLog;
 import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Verdict;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;

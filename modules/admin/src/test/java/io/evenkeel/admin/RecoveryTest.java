@@ -3,6 +3,7 @@ package io.evenkeel.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.admin.testing.InMemoryLog;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.ClusterId;
@@ -15,7 +16,6 @@ import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.HealthPolicy;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.OrderRelease;

@@ -1,6 +1,6 @@
 package io.evenkeel.cli;
 
-import io.evenkeel.core.order.Author;
+import io.evenkeel.core.action.Author;
 import picocli.CommandLine.Option;
 
 /** {@code --by}. A command cannot verify a name: any user can set the option or the variable. */

@@ -2,8 +2,8 @@ package io.evenkeel.cli;
 
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.OrderRefusedException;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.config.ConfigException;

@@ -3,10 +3,10 @@ package io.evenkeel.drills;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.drill.DrillRun;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.drills.stage.StageFailure;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package io.evenkeel.drills;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.admin.testing.InMemoryLog;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
@@ -11,7 +12,6 @@ import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.testing.SampleAlerts;

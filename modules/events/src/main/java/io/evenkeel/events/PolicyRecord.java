@@ -1,6 +1,6 @@
 package io.evenkeel.events;
 
-import io.evenkeel.core.order.Author;
+import io.evenkeel.core.action.Author;
 
 /**
  * A part of a policy: the thresholds and limits that all rules use. A fleet of hundreds of clusters does not fit in one

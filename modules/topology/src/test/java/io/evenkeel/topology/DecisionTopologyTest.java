@@ -10,6 +10,7 @@ import static io.evenkeel.topology.Samples.moved;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
@@ -33,7 +34,6 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;

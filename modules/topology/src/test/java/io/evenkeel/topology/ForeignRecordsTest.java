@@ -3,13 +3,13 @@ package io.evenkeel.topology;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.VantageTransition;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;

@@ -1,7 +1,7 @@
 package io.evenkeel.admin.status;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;

@@ -3,6 +3,7 @@ package io.evenkeel.cli.pipeline;
 import static io.evenkeel.cli.pipeline.InMemoryPipeline.TOPICS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
@@ -13,7 +14,6 @@ import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.health.IncidentId;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.evenkeel.core.action;
 
-import io.evenkeel.core.order.Author;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.evenkeel.core.drill;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.evenkeel.core.order;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.text.Printable;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.evenkeel.core.order;
 
 import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.cluster.Subject;

@@ -3,12 +3,12 @@ package io.evenkeel.core.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionWorld;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.event.NodeState;
-import io.evenkeel.core.order.Author;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome.Status;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;

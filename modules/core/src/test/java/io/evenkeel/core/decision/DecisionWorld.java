@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
@@ -32,7 +33,6 @@ import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.evenkeel.core.action.ActionOutcome.Status;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.cluster.ClusterId;
@@ -21,7 +22,6 @@ import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;

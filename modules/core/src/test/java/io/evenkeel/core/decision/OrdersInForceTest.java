@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.core.action.ActionOutcome.Status;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;

@@ -14,6 +14,7 @@ import static io.evenkeel.core.decision.RegionWorld.Trouble.STANDBY_RED;
 import static io.evenkeel.core.decision.RegionWorld.Trouble.STANDBY_REGION_DEAD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
@@ -22,7 +23,6 @@ import io.evenkeel.core.decision.event.Steering;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;

@@ -2,6 +2,7 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertInput;
@@ -30,7 +31,6 @@ import io.evenkeel.core.health.HealthOutput;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.policy.HealthPolicy;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;

@@ -3,6 +3,7 @@ package io.evenkeel.core.decision;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.Command.FailOver;
 import io.evenkeel.core.action.Command.ReplaceInstance;
@@ -11,7 +12,6 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.gate.StopSignals;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder;

@@ -2,12 +2,12 @@ package io.evenkeel.core.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.Alert.Status;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Instant;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertInput;
 import io.evenkeel.core.alert.AlertPolicy;
@@ -36,7 +37,6 @@ import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.StandingOrder;

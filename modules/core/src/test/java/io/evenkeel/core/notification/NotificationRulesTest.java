@@ -3,6 +3,7 @@ package io.evenkeel.core.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionOutcome.Status;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.AlertName;
@@ -12,7 +13,6 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.notification.Notification.Kind;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;

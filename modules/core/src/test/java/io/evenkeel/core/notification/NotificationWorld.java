@@ -2,6 +2,7 @@ package io.evenkeel.core.notification;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
@@ -10,7 +11,6 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.OrderKeys;

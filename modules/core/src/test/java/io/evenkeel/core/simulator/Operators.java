@@ -1,6 +1,7 @@
 package io.evenkeel.core.simulator;
 
 import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.Subject;
@@ -12,7 +13,6 @@ import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.notification.Notification;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;

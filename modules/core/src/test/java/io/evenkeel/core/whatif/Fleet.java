@@ -1,5 +1,6 @@
 package io.evenkeel.core.whatif;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
@@ -33,7 +34,6 @@ import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
 import io.evenkeel.core.health.policy.HealthPolicy;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.policy.PolicySet;

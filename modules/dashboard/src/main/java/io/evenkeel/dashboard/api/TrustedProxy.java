@@ -1,6 +1,6 @@
 package io.evenkeel.dashboard.api;
 
-import io.evenkeel.core.order.Author;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.http.Request;
 import java.security.MessageDigest;
 import java.time.Duration;

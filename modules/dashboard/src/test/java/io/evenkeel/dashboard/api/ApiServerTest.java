@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;

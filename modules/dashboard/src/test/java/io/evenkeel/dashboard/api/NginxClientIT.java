@@ -3,7 +3,7 @@ package io.evenkeel.dashboard.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.evenkeel.core.order.Author;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.http.Port;
 import io.evenkeel.http.Response;

@@ -2,13 +2,13 @@ package io.evenkeel.events.codec;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.events.avro.ClusterTask;
 import io.evenkeel.events.avro.CommandKind;
 import io.evenkeel.events.avro.FailOver;

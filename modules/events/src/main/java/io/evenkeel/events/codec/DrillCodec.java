@@ -1,9 +1,9 @@
 package io.evenkeel.events.codec;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.drill.DrillRun;
-import io.evenkeel.core.order.Author;
 
 /** Runs of drills. */
 final class DrillCodec {

@@ -2,6 +2,7 @@ package io.evenkeel.events.codec;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.alert.ProblemReported;
@@ -24,7 +25,6 @@ import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.notification.Notification;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.PolicyRecord;
 import io.evenkeel.events.Tick;

@@ -3,8 +3,8 @@ package io.evenkeel.events.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.OrderRelease;

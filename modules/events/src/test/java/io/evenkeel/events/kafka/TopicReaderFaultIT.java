@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.events.Topics;

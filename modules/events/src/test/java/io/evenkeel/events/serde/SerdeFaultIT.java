@@ -3,8 +3,8 @@ package io.evenkeel.events.serde;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.health.event.HealthProgress;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.embedded.registry.SchemaRegistry;
 import io.evenkeel.events.PolicyRecord;
 import io.evenkeel.events.Tick;

@@ -1,9 +1,9 @@
 package io.evenkeel.server.run;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.RunProblems;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.code_intelligence.jazzer.mutation.annotation.NotNull;
-import io.evenkeel.core.order.Author;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.server.config.DocumentedConfigs;

@@ -2,9 +2,9 @@ package io.evenkeel.topology.policy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.policy.HealthPolicy;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.PolicyRecord;
 import io.evenkeel.topology.state.StateJson;

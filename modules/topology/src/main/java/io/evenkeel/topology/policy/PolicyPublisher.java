@@ -1,6 +1,6 @@
 package io.evenkeel.topology.policy;
 
-import io.evenkeel.core.order.Author;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;

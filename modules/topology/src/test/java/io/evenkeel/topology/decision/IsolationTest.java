@@ -2,6 +2,7 @@ package io.evenkeel.topology.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
@@ -13,7 +14,6 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.HealthPolicy;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.topology.DrivenProcessor;

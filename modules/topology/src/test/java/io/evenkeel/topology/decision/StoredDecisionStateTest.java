@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.action.Mandate;
@@ -46,7 +47,6 @@ import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.Vote;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;

@@ -3,12 +3,12 @@ package io.evenkeel.topology.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.health.policy.HealthPolicy;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.policy.PolicySet;
 import java.time.Duration;
 import java.util.List;

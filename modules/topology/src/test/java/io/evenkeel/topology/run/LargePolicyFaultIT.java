@@ -2,11 +2,11 @@ package io.evenkeel.topology.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.policy.ClusterPolicy;
 import io.evenkeel.core.health.policy.HealthPolicy;
-import io.evenkeel.core.order.Author;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;

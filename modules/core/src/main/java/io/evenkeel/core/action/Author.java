@@ -1,4 +1,4 @@
-package io.evenkeel.core.order;
+package io.evenkeel.core.action;
 
 import java.util.regex.Pattern;
 

@@ -1,4 +1,4 @@
-package io.evenkeel.core.order;
+package io.evenkeel.core.action;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
