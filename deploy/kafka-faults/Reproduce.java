@@ -28,7 +28,7 @@ public final class Reproduce {
     private static final String GROUP = "test";
     private static final TopicPartition FIRST = new TopicPartition(TOPIC, 0);
     private static final int PARTITIONS = 50;
-    private static final int COMMITS = Integer.getInteger("commits", 8_000);
+    private static final int COMMITS = Integer.getInteger("commits", 20_000);
     private static final int RESTARTS = Integer.getInteger("restarts", 3);
 
     private final Path folder = Files.createTempDirectory("kafka-faults");
@@ -82,7 +82,8 @@ public final class Reproduce {
             producer.close(Duration.ZERO);
             start(1);
             try (var admin = admin()) {
-                long offset = admin.listConsumerGroupOffsets(GROUP).partitionsToOffsetAndMetadata().get().get(FIRST).offset();
+                var committed = admin.listConsumerGroupOffsets(GROUP).partitionsToOffsetAndMetadata().get().get(FIRST);
+                long offset = committed == null ? -1 : committed.offset();
                 System.out.printf("restart %d: committed offset %d, expected %d%n", restart, offset, COMMITS);
                 correct = hasMarker(admin, "test-" + restart) && offset == COMMITS;
             }
