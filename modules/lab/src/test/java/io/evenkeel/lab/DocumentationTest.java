@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** The README and docs/ match the code. */
@@ -40,7 +41,7 @@ class DocumentationTest {
     static List<Path> pages() throws IOException {
         try (var docs = Files.walk(ROOT.resolve("docs"))) {
             return Stream
-                    .concat(Stream.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md").map(ROOT::resolve),
+                    .concat(Stream.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md").map(ROOT::resolve),
                             docs.filter(file -> file.toString().endsWith(".md")))
                     .sorted()
                     .toList();
@@ -124,22 +125,28 @@ class DocumentationTest {
     }
 
     @Test
-    void everyPromiseHasATest() throws IOException {
+    void everyPromiseHasATest() {
         var rows = text(ROOT.resolve("docs/understand/promises.md")).lines()
                 .filter(line -> line.startsWith("| ") && !line.matches("\\| (Promise|---).*"))
                 .map(line -> line.split("\\|", -1)[2])
                 .toList();
+        assertThat(rows).isNotEmpty().allSatisfy(row -> {
+            assertThat(TEST.matcher(row).results().count() + SCENARIO.matcher(row).results().count()).isPositive();
+            assertThat(SCENARIO.matcher(row).results().map(scenario -> scenario.group(1)))
+                    .isSubsetOf(Scenario.titles());
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"docs/understand/promises.md", "SECURITY.md"})
+    void everyTestThatIsNamedExists(String page) throws IOException {
         try (var sources = Files.walk(ROOT.resolve("modules"))) {
             var tests = sources.filter(file -> file.toString().matches(".*(IT|Test)\\.java"))
                     .collect(Collectors.toMap(file -> file.getFileName().toString(), DocumentationTest::text,
                             String::concat));
-            assertThat(rows).isNotEmpty().allSatisfy(row -> {
-                assertThat(TEST.matcher(row).results().count() + SCENARIO.matcher(row).results().count()).isPositive();
-                assertThat(TEST.matcher(row).results()).allSatisfy(
-                        test -> assertThat(tests.get(test.group(1) + ".java")).contains(" " + test.group(2) + "("));
-                assertThat(SCENARIO.matcher(row).results().map(scenario -> scenario.group(1)))
-                        .isSubsetOf(Scenario.titles());
-            });
+            assertThat(TEST.matcher(text(ROOT.resolve(page))).results()).isNotEmpty()
+                    .allSatisfy(
+                            test -> assertThat(tests.get(test.group(1) + ".java")).contains(" " + test.group(2) + "("));
         }
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.rights.Right;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
@@ -124,8 +126,7 @@ final class SecuredKafkaFaultIT {
         var settings = new KafkaSettings(kafka.as("least", "secret"));
         await().atMost(SOON).untilAsserted(() -> assertThat(missing(settings, Role.AGENT, topics)).isEmpty());
 
-        assertThat(topics.all().stream().filter(topic -> mayWrite(settings, topic)).toList())
-                .containsExactlyInAnyOrderElementsOf(topics.writtenByAgents());
+        assertThat(writable(settings, topics.all())).containsExactlyInAnyOrderElementsOf(topics.writtenByAgents());
         try (var admin = Admin.create(settings.admin("test"))) {
             var check = new RightsCheck(admin, topics.all().stream().map(TopicSpec::name).toList(),
                     List.of(topics.agentGroup("b"), topics.agentGroup("ab"), "least.health"));
@@ -144,6 +145,10 @@ final class SecuredKafkaFaultIT {
         }
     }
 
+    private static List<TopicSpec<?>> writable(KafkaSettings settings, List<TopicSpec<?>> topics) {
+        return topics.stream().filter(topic -> mayWrite(settings, topic)).toList();
+    }
+
     private static boolean mayWrite(KafkaSettings settings, TopicSpec<?> topic) {
         try (var publisher = new EventPublisher(settings, "test", TEXT)) {
             return publisher.send(topic.carrying(String.class), "k", 0, "text").handle((_, failure) -> {
@@ -154,25 +159,30 @@ final class SecuredKafkaFaultIT {
     }
 
     @Test
-    void onlyRunAndOperatorsCanWriteTargets() throws Exception {
+    void eachRoleWritesOnlyItsOwnTopics() throws Exception {
         var topics = new Topics("chosen.");
-        createTopics(new KafkaSettings(Map.of("bootstrap.servers", kafka.bootstrapServers())), topics);
+        var queue = topics.writes(new ServiceId("search"), "products", 1, Duration.ofDays(1));
+        var all = Stream.concat(topics.all().stream(), Stream.of(topics.writeCheckpoints(), queue)).toList();
+        try (var admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrapServers()))) {
+            TopicBootstrap.ensure(admin, all, (short) 1);
+        }
         for (var role : Role.values()) {
             String user = "chosen-" + role;
             kafka.users().addUser(user, "secret", Rights.acls(user, role, topics));
-            try (var publisher = new EventPublisher(new KafkaSettings(kafka.as(user, "secret")), "test", TEXT)) {
-                var sent = publisher.send(topics.targets().carrying(String.class), "primary/n1", 0, "mine")
-                        .toCompletableFuture();
-                if (role == Role.RUN || role == Role.OPERATOR) {
-                    assertThat(sent).as(user).succeedsWithin(SOON);
-                } else {
-                    assertThat(sent).as(user)
-                            .failsWithin(SOON)
-                            .withThrowableThat()
-                            .havingRootCause()
-                            .isInstanceOf(AuthorizationException.class);
-                }
-            }
+            var settings = new KafkaSettings(kafka.as(user, "secret"));
+            List<TopicSpec<?>> own = switch (role) {
+                case RUN -> all;
+                case AGENT -> List.of(topics.probeResults(), topics.clusterFacts(), topics.dataComparisons());
+                case SERVE -> List.of(topics.standingOrders(), topics.oneTimeOrders());
+                case WRITER -> List.of(topics.writeCheckpoints(), topics.deadLetters(), topics.problems());
+                case PRODUCER -> List.of(queue);
+                case OPERATOR -> List.of(topics.standingOrders(), topics.oneTimeOrders(), topics.policies(),
+                        topics.targets(), topics.writeCheckpoints(), topics.drills());
+                case READER -> List.of();
+            };
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(writable(settings, all)).as(user)
+                            .containsExactlyInAnyOrderElementsOf(own));
         }
     }
 
