@@ -3,14 +3,17 @@ package io.evenkeel.core.health;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.SharedParts;
+import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.FailureClass;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.health.policy.Threshold;
+import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeResult.ClusterProbed;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.core.probe.ProbeResult.NodeReported;
+import io.evenkeel.core.probe.Proof;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
 import io.evenkeel.core.time.Instants;
@@ -175,14 +178,33 @@ public final class ClusterHealth {
     Instant dataNodesDeadSince() {
         Instant since = null;
         for (var node : nodes.rows().values()) {
-            if (node.target().phase() == NodeTarget.Phase.EXPECTED && node.target().holdsData()) {
-                if (!node.isDead()) {
+            if (holdsData(node)) {
+                if (node.state() != NodeState.DOWN || !node.isVotedDead()) {
                     return null;
                 }
                 since = Instants.later(since, node.current().since());
             }
         }
         return since;
+    }
+
+    /**
+     * A refused search is an outage if a quorum votes all data nodes dead, and the cluster confirms their loss to this
+     * vantage. Signs of life are ignored here, because a single vantage can forge them.
+     */
+    ClusterView interpret(ClusterView view) {
+        if (view.canary() != Proof.ALIVE) {
+            return view;
+        }
+        var data = nodes().stream().filter(ClusterHealth::holdsData).toList();
+        return !data.isEmpty() && data.stream()
+                .allMatch(node -> node.isVotedDead() && view.confirmsLossOf(node.target().node().name()))
+                        ? view.withCanary(Proof.FAILED)
+                        : view;
+    }
+
+    private static boolean holdsData(NodeHealth node) {
+        return node.target().phase() == NodeTarget.Phase.EXPECTED && node.target().holdsData();
     }
 
     Table<NodeHealth> nodeTable() {

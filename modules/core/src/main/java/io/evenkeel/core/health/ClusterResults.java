@@ -16,8 +16,9 @@ final class ClusterResults {
     private ClusterResults() {}
 
     /** Adds a result, unless it is a duplicate, late, or from a vantage that is not expected. */
-    static ClusterLevelHealth counted(ClusterLevelHealth cluster, ClusterProbed result, HealthPolicy policy,
+    static ClusterLevelHealth counted(ClusterHealth health, ClusterProbed result, HealthPolicy policy,
             EvaluationTime moment) {
+        var cluster = health.clusterLevel();
         var source = result.source();
         if (!cluster.expects(source.vantage())) {
             return cluster;
@@ -27,7 +28,7 @@ final class ClusterResults {
         if (known != null && known.knows(source, observed)) {
             return cluster;
         }
-        var view = known == null ? result.view() : known.interpret(result.view());
+        var view = health.interpret(known == null ? result.view() : known.interpret(result.view()));
         var evidence = new Evidence(source, observed, result.purpose(), view.healthy(),
                 summary(view, known == null ? null : known.newest().summary()));
         var before = known == null ? ClusterTally.none(evidence) : known;

@@ -5,6 +5,7 @@ import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.Evidence;
+import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.Versions;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.policy.HealthDefaults;
@@ -87,7 +88,19 @@ final class ClusterRules {
     /** The gates {@code votes} and {@code witness} would answer differently with the current votes. */
     private boolean hasOtherVoters() {
         return (cluster.state() == ClusterState.FAILED || cluster.state() == ClusterState.OVERLOADED)
-                && (ballot.replacesOneOf(cluster.downVoters()) || ballot.differsInRegionsFrom(cluster.downVoters()));
+                && (ballot.replacesOneOf(cluster.downVoters()) || replacesAnUnreliableVoter()
+                        || ballot.differsInRegionsFrom(cluster.downVoters()));
+    }
+
+    /** A doubt about any target makes a vantage UNRELIABLE. Its vote here stays, but the gates leave it out. */
+    private boolean replacesAnUnreliableVoter() {
+        return ballot.decides(vote -> Ballot.DOWN.contains(vote.state()) && isReliable(vote))
+                && !ballot.decides(vote -> cluster.downVoters().contains(vote.vantage()) && isReliable(vote));
+    }
+
+    private boolean isReliable(Vote vote) {
+        var vantage = health.vantageTable().get(vote.vantage());
+        return vantage != null && vantage.state() != VantageState.UNRELIABLE;
     }
 
     /** A transition even if the state stays the same. */
@@ -279,7 +292,7 @@ final class ClusterRules {
                 .sorted()
                 .toList();
         var dataNodesDead = health.dataNodesDeadSince();
-        if (outage && begun.isEmpty() && dataNodesDead != null) {
+        if (outage && begun.size() < ballot.quorum() && dataNodesDead != null) {
             return dataNodesDead;
         }
         return ballot.sinceQuorum(begun).orElse(Objects.requireNonNullElse(cluster.lostSince(), moment.now()));

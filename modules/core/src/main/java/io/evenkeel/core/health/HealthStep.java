@@ -121,7 +121,7 @@ final class HealthStep {
     }
 
     private void clusterProbed(ClusterProbed result) {
-        update(ClusterResults.counted(cluster.clusterLevel(), result, policy, moment));
+        update(ClusterResults.counted(cluster, result, policy, moment));
         if (result.view().members() instanceof ClusterView.Members.Listed(var members)
                 && vantages.contains(result.source().vantage())) {
             membersSeen(members, moment.now().minus(result.timing().ageAtSend()));

@@ -4,8 +4,8 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.health.event.Cause;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.policy.Consequence;
 import io.evenkeel.core.health.policy.NodePolicy;
-import io.evenkeel.core.probe.Proof;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -96,9 +96,9 @@ public record NodeHealth(NodeTarget target, Instant expectedSince, CurrentState 
         return new NodeHealth(target, expectedSince, current, down, score, lifeSigns, tallies);
     }
 
-    /** DOWN, and no vantage saw a failure that a living process can cause. */
-    boolean isDead() {
-        return state() == NodeState.DOWN && current.cause().reasons().stream().map(Proof::of).allMatch(Proof::isDeath);
+    /** DOWN or UNREACHABLE, and a quorum gets no response at all. */
+    boolean isVotedDead() {
+        return current.cause().mayFollow() == Consequence.REPLACE;
     }
 
     boolean inTrouble() {

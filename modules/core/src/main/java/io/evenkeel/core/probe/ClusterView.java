@@ -81,7 +81,14 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colou
         return endpoint.canary().isOutage() && !explained ? withCanary(Proof.FAILED) : this;
     }
 
-    private ClusterView withCanary(Proof next) {
+    /** The master does not list this data node, or it cannot be asked because the security index is lost too. */
+    public boolean confirmsLossOf(String dataNode) {
+        return members instanceof Members.Listed(var nodes)
+                ? !nodes.contains(dataNode)
+                : login == LoginProblem.UNAVAILABLE;
+    }
+
+    public ClusterView withCanary(Proof next) {
         return new ClusterView(nodesTried, nodesAnswered, next, colour, master, members, login, detail, endpoint);
     }
 
