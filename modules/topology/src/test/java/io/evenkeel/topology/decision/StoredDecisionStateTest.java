@@ -143,8 +143,9 @@ class StoredDecisionStateTest {
                 Map.entry("write-block", new WriteBlock(MOVE.service(), CLUSTER, "inc-2")),
                 Map.entry("ended-stop", new EndedStop("primary", T0)),
                 Map.entry("missing-facts", new MissingFacts(CLUSTER, T0, "AccessDenied", true)),
-                Map.entry("clock", new RuleClock.Reading(T0, T0)),
-                Map.entry("differing-clock", new RuleClock.Reading(T0, T0.minusSeconds(9))),
+                Map.entry("clock",
+                        new RuleClock.Readings(
+                                new TreeMap<>(Map.of("inputs", new RuleClock.Reading(T0, T0.minusSeconds(9)))))),
                 Map.entry("gap", new Gaps.Gap(T0, T0.plusSeconds(9))),
                 Map.entry("dry-run", new DryRuns(3, T0, "inc-1")),
                 Map.entry("isolated", new Isolation(CLUSTER, "boom", T0)));

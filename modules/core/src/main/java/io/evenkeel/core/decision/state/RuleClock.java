@@ -8,10 +8,13 @@ import io.evenkeel.core.time.Gaps;
 import io.evenkeel.core.time.Gaps.Gap;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +39,9 @@ public final class RuleClock {
     /** For each clock. */
     private static final int GAPS_KEPT = 100;
     private static final String OWN = "inputs";
+    private static final String ALL = "all";
 
-    private final Table<Reading> readings;
-    /** Stored only while a partition differs, which saves 12 writes a second. */
-    private final Table<Reading> differing;
+    private final Table<Readings> readings;
     private final Table<Gap> gaps;
     private final ToIntFunction<ClusterId> partitions;
 
@@ -59,17 +61,19 @@ public final class RuleClock {
         }
     }
 
+    /** One row for all clocks, which saves 12 writes a second. */
+    public record Readings(SortedMap<String, Reading> byClock) {}
+
     /** @param partitions the partition of HEALTH that judges a cluster */
     public RuleClock(Tables tables, ToIntFunction<ClusterId> partitions) {
-        this.readings = tables.table("clock", Reading.class);
-        this.differing = tables.table("differing-clock", Reading.class);
+        this.readings = tables.table("clock", Readings.class);
         this.gaps = tables.table("gap", Gap.class);
         this.partitions = partitions;
     }
 
     public void advance(Instant appendedAt) {
-        var before = readings.get(OWN);
-        readings.putUnsaved(OWN, Reading.after(before, appendedAt));
+        var before = reading(OWN);
+        note(OWN, Reading.after(before, appendedAt));
         if (before != null && noteGap(OWN, before.newest(), appendedAt)) {
             store();
         }
@@ -77,10 +81,10 @@ public final class RuleClock {
 
     /** Makes the present time survive a restart. Once for each tick is enough. */
     public void store() {
-        var own = Objects.requireNonNull(readings.get(OWN));
+        var all = Objects.requireNonNull(readings.get(ALL));
         // A table does not store a value that equals the one it has.
-        readings.remove(OWN);
-        readings.put(OWN, own);
+        readings.remove(ALL);
+        readings.put(ALL, all);
     }
 
     public void follow(HealthProgress progress) {
@@ -97,22 +101,26 @@ public final class RuleClock {
     }
 
     private void follow(String source, Instant time) {
-        var now = now().orElseThrow();
         var before = reading(source);
-        if (before != null) {
-            noteGap(source, before.last(), time);
-        }
-        var next = Reading.after(before, time);
-        readings.putUnsaved(source, next);
-        if (next.isAheadOf(now) || time.isBefore(now.minus(TOLERANCE))) {
-            differing.put(source, next);
-        } else {
-            differing.remove(source);
+        note(source, Reading.after(before, time));
+        if (before == null || noteGap(source, before.last(), time)) {
+            store();
         }
     }
 
+    private SortedMap<String, Reading> byClock() {
+        var all = readings.get(ALL);
+        return all == null ? Collections.emptySortedMap() : all.byClock();
+    }
+
     private @Nullable Reading reading(String source) {
-        return readings.contains(source) ? readings.get(source) : differing.get(source);
+        return byClock().get(source);
+    }
+
+    private void note(String source, Reading reading) {
+        var next = new TreeMap<>(byClock());
+        next.put(source, reading);
+        readings.putUnsaved(ALL, new Readings(Collections.unmodifiableSortedMap(next)));
     }
 
     private boolean noteGap(String source, Instant before, Instant time) {
@@ -129,7 +137,7 @@ public final class RuleClock {
 
     /** Empty before the first record. */
     public Optional<Instant> now() {
-        return Optional.ofNullable(readings.get(OWN)).map(Reading::newest);
+        return Optional.ofNullable(reading(OWN)).map(Reading::newest);
     }
 
     /** For a wait that began at a time of the rules. */
@@ -145,14 +153,14 @@ public final class RuleClock {
 
     /** Empty while the clocks agree. A partition of HEALTH that is behind looks like lag, and is handled as lag. */
     public Optional<ClockFault> fault() {
-        var own = readings.get(OWN);
+        var own = reading(OWN);
         if (own == null) {
             return Optional.empty();
         }
         if (own.isAheadOf(own.last())) {
             return Optional.of(new ClockFault("Kafka's clock went back", own.newest(), own.last()));
         }
-        return differing.values()
+        return byClock().values()
                 .stream()
                 .filter(health -> health.isAheadOf(own.newest()))
                 .map(Reading::newest)

@@ -63,6 +63,17 @@ class RuleClockTest {
     }
 
     @Test
+    void anOutageOfOnePartitionOfHealthIsAGapEvenIfDecisionRestartsInIt() {
+        progress(0, 0, 0);
+        tick(1);
+        restart();
+        IntStream.rangeClosed(2, 180).forEach(this::tick);
+        progress(0, 180, 180);
+
+        assertThat(state.clock().gaps(CLUSTER).between(T0, at(180))).isEqualTo(ofSeconds(1));
+    }
+
+    @Test
     void theCorrectionOfALateBrokerDuringARestartIsAGapOfItsClustersOnly() {
         progress(0, -180, 0);
         restart();
