@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,5 +94,13 @@ final class BatchTest {
     @Test
     void anIncompleteAnswerFinishesNothing() {
         assertThat(evaluate(APPLIED, APPLIED).finished()).isZero();
+    }
+
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aReasonThatQuotesManySpacesIsReadInTime() {
+        var result = evaluate(failed(400, "mapper_parsing_exception", " ".repeat(1_000_000)), APPLIED, APPLIED);
+
+        assertThat(result.rejections()).hasSize(1);
     }
 }
