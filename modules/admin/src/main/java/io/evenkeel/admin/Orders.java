@@ -16,6 +16,7 @@ import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.IncidentId;
+import io.evenkeel.core.notification.Silences;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
@@ -37,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,13 +98,33 @@ public final class Orders {
     /** Adds a silence beside all others. */
     public StandingOrder silence(Subject subject, Duration lasting, Attribution attribution)
             throws InterruptedException {
-        return set(shortId(), Kind.SILENCE, subjects.checkSilenced(subject), lasting, attribution);
+        return silence(shortId(), subjects.checkSilenced(subject), lasting, attribution);
     }
 
     /** Keeps one silence for each author and subject, so that a program can safely repeat its request. */
     public StandingOrder putSilence(Subject subject, Duration lasting, Attribution attribution)
             throws InterruptedException {
-        return set(attribution.by().name(), Kind.SILENCE, subjects.checkSilenced(subject), lasting, attribution);
+        return silence(attribution.by().name(), subjects.checkSilenced(subject), lasting, attribution);
+    }
+
+    private StandingOrder silence(String id, Subject subject, Duration lasting, Attribution attribution)
+            throws InterruptedException {
+        String key = OrderKeys.of(Kind.SILENCE, subject, id);
+        var others = silencesOf(attribution.by()).filter(order -> !order.key().equals(key)).map(StandingOrder::subject);
+        if (!Silences.areAffordable(Stream.concat(others, Stream.of(subject)))) {
+            throw new OrderRefusedException("nothing is silenced: " + attribution.by().name()
+                    + " has too many silences, or their conditions are too large. Release some of them");
+        }
+        return set(id, Kind.SILENCE, subject, lasting, attribution);
+    }
+
+    /** Empty while they cannot be read, which must not keep a person from giving an order. */
+    private Stream<StandingOrder> silencesOf(Author author) {
+        try {
+            return fleet.orders().of(Kind.SILENCE).stream().filter(order -> order.by().name().equals(author.name()));
+        } catch (ReadFailedException _) {
+            return Stream.empty();
+        }
     }
 
     /**

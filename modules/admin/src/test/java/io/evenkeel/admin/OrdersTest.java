@@ -11,6 +11,7 @@ import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import io.evenkeel.core.testing.SampleAlerts;
 import io.evenkeel.events.PolicyRecord;
@@ -163,5 +164,30 @@ class OrdersTest {
         orders.approve(SampleAlerts.INCIDENT, null, HOUR, ANN);
 
         assertThat(log.recordsRead()).isOne();
+    }
+
+    @Test
+    void theSilencesOfOneAuthorCannotSlowTheAlertsDown() throws Exception {
+        String large = "name=~(.*.*.*.*.*.*.*.*){99}";
+        orders.putSilence(Subject.parse(large + 1), HOUR, ANN);
+        orders.putSilence(Subject.parse(large + 2), HOUR, ANN);
+
+        assertThatThrownBy(() -> orders.putSilence(Subject.parse(large + 3), HOUR, ANN))
+                .hasMessageContaining("too many silences");
+        assertThatThrownBy(() -> orders.silence(Subject.parse(large + 2), HOUR, ANN))
+                .hasMessageContaining("too many silences");
+        orders.putSilence(Subject.parse(large + 2), HOUR, ANN);
+        orders.putSilence(Subject.parse(large + 3), HOUR, new Attribution(Author.verified("bob"), "upgrade"));
+        assertThat(fleet.orders().all()).hasSize(3);
+    }
+
+    @Test
+    void aLongReasonIsCutBecauseDecisionsQuoteIt() throws Exception {
+        String reason = "x".repeat(100_000);
+
+        assertThat(List.of(orders.hold(Subject.everything(), null, false, new Attribution(ANN.by(), reason)).reason(),
+                OneTimeOrder.acknowledgement("1", "primary@1", ANN.by(), reason, now).reason(),
+                new OrderRelease("hold/*#1", ANN.by(), reason).reason())).extracting(String::length)
+                .containsOnly(1_000);
     }
 }

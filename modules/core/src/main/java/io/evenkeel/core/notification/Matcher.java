@@ -3,7 +3,7 @@ package io.evenkeel.core.notification;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.evenkeel.core.alert.Alert;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -16,7 +16,7 @@ public record Matcher(String label, Operator operator, String value, Pattern pat
 
     /** Characters of one condition, and of a list of them. */
     private static final int LONGEST = 1_000;
-    /** Instructions of a compiled pattern. A match costs up to that much for each character. */
+    /** Instructions of a pattern, and of a list of them. A match costs up to that much for each character. */
     private static final int LARGEST_PROGRAM = 2_000;
 
     private static final Pattern SYNTAX = Pattern.compile("\\s*([A-Za-z_]\\w*)\\s*(!=|=~|!~|=)\\s*(.*?)\\s*");
@@ -101,14 +101,24 @@ public record Matcher(String label, Operator operator, String value, Pattern pat
      * @throws IllegalArgumentException that names the wrong condition
      */
     public static List<Matcher> list(String text) {
+        var matchers = new ArrayList<Matcher>();
         // The comma in a{1,2} belongs to a regular expression.
-        return Arrays.stream(bounded(text).split(",(?!\\d*})", -1)).map(part -> {
+        for (String part : bounded(text).split(",(?!\\d*})", -1)) {
             try {
-                return parse(part);
+                matchers.add(parse(part));
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException("'" + part.strip() + "' " + e.getMessage(), e);
             }
-        }).toList();
+            if (cost(matchers) > LARGEST_PROGRAM) {
+                throw new IllegalArgumentException(
+                        "the conditions are too large together. Use + or * instead of counts in braces");
+            }
+        }
+        return List.copyOf(matchers);
+    }
+
+    static int cost(List<Matcher> matchers) {
+        return matchers.stream().mapToInt(matcher -> matcher.pattern().programSize()).sum();
     }
 
     public boolean matches(Alert alert) {

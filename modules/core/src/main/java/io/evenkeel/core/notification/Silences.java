@@ -15,6 +15,9 @@ public final class Silences {
 
     public static final String DEFAULT_DURATION = "2h";
 
+    /** Instructions of patterns. It allows over 100 silences with a few conditions each. */
+    private static final int MAX_COST = 5_000;
+
     private Silences() {}
 
     /**
@@ -30,6 +33,20 @@ public final class Silences {
             return subject;
         }
         return new Subjects(clusters, List.of(), nodes).checkWithNodes(subject);
+    }
+
+    /** Whether one author may have all these silences. Each is matched against each alert, again and again. */
+    public static boolean areAffordable(Stream<Subject> subjects) {
+        return subjects.mapToInt(Silences::cost).sum() <= MAX_COST;
+    }
+
+    private static int cost(Subject subject) {
+        try {
+            return subject instanceof Subject.Matching(var text) ? Matcher.cost(Matcher.list(text)) : 1;
+        } catch (IllegalArgumentException _) {
+            // Another program has written it, and it silences nothing.
+            return 1;
+        }
     }
 
     /** With {@code !=}, a misspelt value would silence every alert. */

@@ -23,7 +23,7 @@ public record OneTimeOrder(String id, Instruction instruction, Author by, String
     private static final Duration TAKEN_WITHIN = Duration.ofMinutes(10);
 
     public OneTimeOrder {
-        reason = Printable.line(reason);
+        reason = Printable.reason(reason);
     }
 
     public static OneTimeOrder operation(String id, Instruction.Start start, Author by, String reason, Instant now) {

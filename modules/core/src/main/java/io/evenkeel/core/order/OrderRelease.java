@@ -12,6 +12,6 @@ import io.evenkeel.core.text.Printable;
 public record OrderRelease(String key, Author by, String reason) implements StandingOrderRecord {
 
     public OrderRelease {
-        reason = Printable.line(reason);
+        reason = Printable.reason(reason);
     }
 }

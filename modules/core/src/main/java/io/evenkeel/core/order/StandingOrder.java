@@ -77,7 +77,7 @@ public sealed interface StandingOrder extends StandingOrderRecord {
     record Terms(@Nullable String id, Subject subject, Author by, String reason, Instant setAt, Expiry expiry) {
 
         public Terms {
-            reason = Printable.line(reason);
+            reason = Printable.reason(reason);
         }
     }
 

@@ -6,7 +6,14 @@ import java.util.stream.Collectors;
 /** Keeps a text from outside from starting a line, controlling a terminal, or reversing the text around it. */
 public final class Printable {
 
+    private static final int LONGEST_REASON = 1_000;
+
     private Printable() {}
+
+    /** As {@link #line}, but cut. Decisions and alerts quote the reason of an order, and must fit into a record. */
+    public static String reason(String text) {
+        return line(text.substring(0, Math.min(text.length(), LONGEST_REASON)));
+    }
 
     /** For people: each such character becomes a space. */
     public static String line(String text) {

@@ -54,4 +54,12 @@ class SilencesTest {
         assertThatThrownBy(() -> DurationLimits.of(text)).isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("must be a duration from 1s to 30d with one unit, such as 90m, was '" + text + "'");
     }
+
+    @Test
+    void theConditionsOfOneSilenceShareTheLimitOfOnePattern() {
+        String large = "name!~(.*.*.*.*.*.*.*.*){99}!";
+
+        assertThat(Silences.conditions(large)).hasSize(1);
+        assertThatThrownBy(() -> Silences.conditions(large + "," + large)).hasMessageContaining("too large together");
+    }
 }
