@@ -30,6 +30,9 @@ final class Endpoints {
 
     private static final Logger LOG = LoggerFactory.getLogger(Endpoints.class);
 
+    /** No caller has this name. */
+    private static final String ANONYMOUS = "";
+
     private static final Keys MATCH = new Keys(List.of(), List.of("match"));
     private static final Keys NONE = new Keys(List.of(), List.of());
     private static final Keys SILENCE = new Keys(List.of("subject", "reason"), List.of("for"));
@@ -40,6 +43,8 @@ final class Endpoints {
     private final Map<String, SortedMap<String, Endpoint>> paths = new LinkedHashMap<>();
     private final Reads reads = new Reads();
     private final SharedAnswer<ApiResponse> ready = new SharedAnswer<>(this::checkReady);
+    private final Share share = new Share();
+    private volatile ApiResponse lastReady = ApiResponse.error(503, "readiness is not known yet");
 
     /**
      * One method of one path.
@@ -72,9 +77,20 @@ final class Endpoints {
     private void add(String method, String path, Endpoint endpoint) {
         Handler handler = method.equals("GET")
                 ? call -> reads.run(call.caller().name(), () -> endpoint.handler().handle(call))
-                : endpoint.handler();
+                : call -> order(call, endpoint.handler());
         paths.computeIfAbsent("/api/v1/" + path, _ -> new TreeMap<>())
                 .put(method, new Endpoint(endpoint.access(), endpoint.takesBody(), handler));
+    }
+
+    private ApiResponse order(ApiRequest call, Handler handler) throws InterruptedException {
+        if (!share.enter(call.caller().name())) {
+            return ApiResponse.error(503, "too many of your orders are in progress", "try again");
+        }
+        try {
+            return handler.handle(call);
+        } finally {
+            share.leave(call.caller().name());
+        }
     }
 
     /** The methods of a path; empty if there is no such path. */
@@ -86,8 +102,16 @@ final class Endpoints {
         return List.copyOf(paths.keySet());
     }
 
+    /** A flood gets the last answer, and no error: otherwise it could take this process out of a load balancer. */
     ApiResponse ready(Request request) {
-        return ready.to(request);
+        if (share.enter(ANONYMOUS)) {
+            try {
+                lastReady = ready.to(request);
+            } finally {
+                share.leave(ANONYMOUS);
+            }
+        }
+        return lastReady;
     }
 
     private ApiResponse checkReady() {
@@ -183,7 +207,7 @@ final class Endpoints {
     /** Ends the silences of one person: those of others stay. */
     private ApiResponse endSilence(ApiRequest call, Given given) throws InterruptedException {
         var subject = Subject.parse(given.text("subject"));
-        String by = given.text("by", call.caller().name());
+        String by = given.text("by", call.caller().author().name());
         var found = ports.fleet()
                 .orders()
                 .of(StandingOrder.Kind.SILENCE)

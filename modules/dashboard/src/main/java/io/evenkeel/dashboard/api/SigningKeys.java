@@ -79,6 +79,10 @@ final class SigningKeys {
     private synchronized Fetch fetchIfOlder(Duration age, String id) {
         var now = clock.instant();
         if (last == null || Duration.between(last.at(), now).abs().compareTo(age) >= 0) {
+            if (last != null) {
+                // Each byte resets the timeout of a read, so that fetch may still run.
+                last.thread().interrupt();
+            }
             last = new Fetch(Thread.ofVirtual().start(() -> fetch(id)), now);
         }
         return last;

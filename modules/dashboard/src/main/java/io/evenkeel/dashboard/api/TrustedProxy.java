@@ -1,5 +1,8 @@
 package io.evenkeel.dashboard.api;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.evenkeel.core.action.Author;
 import io.evenkeel.http.Request;
 import java.security.MessageDigest;
@@ -72,7 +75,12 @@ final class TrustedProxy {
         if (names.size() > 1 || groups.size() > 1 || names.getFirst().isBlank()) {
             throw new LoginRefusedException("the proxy must send one X-Forwarded-User and one X-Forwarded-Groups");
         }
-        return Optional.of(new Identity(names.getFirst(),
-                groups.stream().flatMap(list -> Stream.of(list.split(",", -1))).map(String::strip).toList()));
+        return Optional.of(new Identity(decoded(names.getFirst()),
+                groups.stream().flatMap(list -> Stream.of(decoded(list).split(",", -1))).map(String::strip).toList()));
+    }
+
+    /** Proxies send UTF-8, but HTTP reads each byte of a header as a character. */
+    private static String decoded(String header) {
+        return new String(header.getBytes(ISO_8859_1), UTF_8);
     }
 }

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.admin.History;
+import io.evenkeel.admin.Orders;
 import io.evenkeel.admin.testing.InMemoryLog;
 import io.evenkeel.events.Topics;
 import io.evenkeel.http.Port;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +49,42 @@ class ReadsTest {
                 assertThat(reads).filteredOn(Future::isDone)
                         .isNotEmpty()
                         .allSatisfy(read -> assertThat(read.get().error()).isEqualTo("too many reads are in progress"));
+            }
+        }
+    }
+
+    @Test
+    void neitherOrdersOfOneCallerNorChecksOfReadinessStarveAHold() throws Exception {
+        var world = new World().ports();
+        var past = new InMemoryLog(() -> World.NOW);
+        var history = new History(new Topics(), past, () -> World.NOW);
+        var ports = new ApiPorts(world.fleet(), history,
+                new Orders(world.fleet(), history, new InMemoryLog(() -> World.NOW), () -> World.NOW),
+                world.probeInterval(), () -> {
+                    synchronized (past) {
+                        return List.of();
+                    }
+                });
+        var tokens = new Tokens(List.of(new Token("ann", "a test", Permission.ACT, () -> Client.TOKEN),
+                new Token("eve", "a test", Permission.OPERATE, () -> EVE)));
+        try (var server = ApiServer.start(new ApiSettings("127.0.0.1", 0, Optional.empty()), tokens, ports);
+                var client = new Client(server.port());
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var acknowledge = client.request("/api/v1/incidents/acknowledge")
+                    .setHeader("Authorization", "Bearer " + EVE)
+                    .header("Content-Type", "application/json")
+                    .POST(BodyPublishers.ofString("{\"incident\": \"primary@1\", \"reason\": \"r\"}"));
+            synchronized (past) {
+                for (var request : List.of(acknowledge, client.request("/ready"))) {
+                    var flood = IntStream.range(0, Port.API.maxAnswers())
+                            .mapToObj(_ -> threads.submit(() -> client.send(request)))
+                            .toList();
+                    await().atMost(Duration.ofSeconds(60))
+                            .until(() -> flood.stream().filter(each -> !each.isDone()).count() == Share.MAX_OPEN);
+                }
+
+                assertThat(client.post("/api/v1/holds", "{\"subject\": \"*\", \"for\": \"forever\", \"reason\": \"r\"}")
+                        .status()).isEqualTo(201);
             }
         }
     }

@@ -24,8 +24,10 @@ import io.evenkeel.http.Port;
 import io.evenkeel.http.Request;
 import io.evenkeel.http.Response;
 import io.evenkeel.http.WebServer;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -34,8 +36,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -244,5 +250,61 @@ class TrustedProxyTest {
         now = now.plus(TrustedProxy.VALID_FOR);
 
         assertThat(caller.stillValid().getAsBoolean()).isFalse();
+    }
+
+    @Test
+    void aPersonWithAnyNameCanEndTheirOwnSilence() throws Exception {
+        var proxy = new ProxySettings(new ProxySettings.SharedSecret("a test", () -> SECRET),
+                Map.of("équipe", Permission.OPERATE));
+        var settings = new ApiSettings("127.0.0.1", 0, Optional.empty(), Optional.of(proxy));
+        String body = "{\"subject\": \"primary\", \"reason\": \"r\"}";
+        String rest = """
+                 HTTP/1.0
+                X-Forwarded-User: zoë.o'neil
+                X-Forwarded-Groups: équipe
+                X-Evenkeel-Proxy-Secret: %s
+                X-Evenkeel-Page: 1
+                Content-Type: application/json
+                Content-Length: %d
+
+                %s""".formatted(SECRET, body.length(), body).replace("\n", "\r\n");
+
+        try (var server = ApiServer.start(settings, new Tokens(List.of()), new World().ports(), Duration.ZERO)) {
+            for (String target : List.of("POST /api/v1/silences", "DELETE /api/v1/silences?subject=primary")) {
+                try (var socket = new Socket("127.0.0.1", server.port())) {
+                    socket.getOutputStream().write((target + rest).getBytes(UTF_8));
+                    assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
+                            .contains("\"by\":\"zoë.o_neil\"");
+                }
+            }
+        }
+    }
+
+    @Test
+    void aFetchThatTricklesEndsWhenTheNextOneBegins() throws Exception {
+        var began = new CountDownLatch(1);
+        var ended = new CountDownLatch(1);
+        provider.close();
+        provider = WebServer.start(Port.REGISTRY, "127.0.0.1", 0, null,
+                _ -> began.getCount() == 0 ? Response.text(404, "") : Response.stream("application/json", out -> {
+                    began.countDown();
+                    try {
+                        while (true) {
+                            out.send(" ");
+                            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+                        }
+                    } finally {
+                        ended.countDown();
+                    }
+                }));
+        var proxy = trusting(null);
+        String jwt = signed(claims(), key);
+        Thread.ofVirtual().start(() -> answer(proxy, jwt));
+        began.await();
+
+        now = now.plus(SigningKeys.BETWEEN_FETCHES);
+
+        assertThat(answer(proxy, jwt)).contains("no known");
+        assertThat(ended.await(60, TimeUnit.SECONDS)).isTrue();
     }
 }
