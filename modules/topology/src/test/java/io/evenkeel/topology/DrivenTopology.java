@@ -49,6 +49,10 @@ final class DrivenTopology implements AutoCloseable {
         driver = new TopologyTestDriver(built, properties);
     }
 
+    TestRegistry registry() {
+        return registry;
+    }
+
     List<TopicSpec<?>> inputs() {
         var names = built.describe()
                 .subtopologies()

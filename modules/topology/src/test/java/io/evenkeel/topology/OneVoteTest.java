@@ -35,7 +35,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An attacker has the key of vantage c, and may write the topics of agents. */
 final class OneVoteTest {
@@ -153,6 +156,24 @@ final class OneVoteTest {
                     line -> assertThat(line).startsWith("From vantage c: it is a result of another vantage"));
             now = now.plus(Duration.ofMinutes(6));
             assertThat(refusals.recent()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Timeout(20)
+    void unknownSchemaIdsCostOneCallToTheRegistryAndNoWait(boolean registryIsDown) throws Exception {
+        try (var health = health()) {
+            second(health, Proof.SERVED, Proof.SERVED);
+            int before = health.registry().lookups();
+            health.registry().refuseLookups(registryIsDown);
+            for (byte id = 1; id < 10; id++) {
+                health.writeSigned(TOPICS.probeResults(), CLUSTER.value(), new byte[]{0, 0, 0, 9, id}, STOLEN, now);
+            }
+
+            assertThat(health.registry().lookups()).isEqualTo(before + 1);
+            assertThat(Stream.generate(() -> second(health, Proof.SILENT, Proof.SERVED)).limit(3).toList().getLast())
+                    .contains(ClusterState.FAILED);
         }
     }
 

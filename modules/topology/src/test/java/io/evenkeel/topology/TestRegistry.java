@@ -20,6 +20,8 @@ public final class TestRegistry implements AutoCloseable {
 
     private final HttpServer server;
     private final List<String> schemas = new ArrayList<>();
+    private int lookups;
+    private boolean refusesLookups;
 
     public TestRegistry() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -32,11 +34,23 @@ public final class TestRegistry implements AutoCloseable {
                 "auto.register.schemas", "true"));
     }
 
+    /** How often a schema was looked up by its id. */
+    synchronized int lookups() {
+        return lookups;
+    }
+
+    synchronized void refuseLookups(boolean refuses) {
+        refusesLookups = refuses;
+    }
+
     private synchronized void answer(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
         if (path.startsWith("/schemas/ids/")) {
             int id = Integer.parseInt(path.substring("/schemas/ids/".length()));
-            if (id > schemas.size()) {
+            lookups++;
+            if (refusesLookups) {
+                send(exchange, 503, Map.of());
+            } else if (id > schemas.size()) {
                 send(exchange, 404, Map.of("error_code", 40403, "message", "Schema not found"));
             } else {
                 send(exchange, 200, Map.of("schema", schemas.get(id - 1)));

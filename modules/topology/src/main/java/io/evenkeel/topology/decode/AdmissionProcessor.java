@@ -11,11 +11,13 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.streams.processor.api.ContextualProcessor;
 import org.apache.kafka.streams.processor.api.ProcessorContext;
 import org.apache.kafka.streams.processor.api.ProcessorSupplier;
 import org.apache.kafka.streams.processor.api.Record;
+import org.apache.kafka.streams.processor.api.RecordMetadata;
 
 /**
  * Drops what {@link Admission} refuses, before it can move time or reach a rule. A refused record becomes no dead
@@ -28,11 +30,13 @@ public final class AdmissionProcessor extends ContextualProcessor<byte[], byte[]
 
     private final Checks checks;
     private final Deserializer<Object> events;
+    private final AgentDecoder agents;
     private final Map<String, Long> lastReadingAt = new HashMap<>();
 
-    private AdmissionProcessor(Checks checks, Deserializer<Object> events) {
+    private AdmissionProcessor(Checks checks, Deserializer<Object> events, AgentDecoder agents) {
         this.checks = checks;
         this.events = events;
+        this.agents = agents;
     }
 
     /** @param refusals gets the records that are not admitted */
@@ -42,7 +46,8 @@ public final class AdmissionProcessor extends ContextualProcessor<byte[], byte[]
         public static final Checks NONE = new Checks(Admission.OPEN, new Refusals(InstantSource.system()));
 
         public ProcessorSupplier<byte[], byte[], byte[], byte[]> supplier(EventSerdes serdes) {
-            return () -> new AdmissionProcessor(this, serdes.deserializer());
+            var agents = new AgentDecoder();
+            return () -> new AdmissionProcessor(this, serdes.deserializer(), agents);
         }
     }
 
@@ -64,9 +69,7 @@ public final class AdmissionProcessor extends ContextualProcessor<byte[], byte[]
         }
         var record =
                 new Admission.Received(source.topic(), source.partition(), bytes.key(), bytes.value(), bytes.headers());
-        switch (checks.admission()
-                .check(record,
-                        value -> DecodeProcessor.waiting(source, () -> events.deserialize(source.topic(), value)))) {
+        switch (checks.admission().check(record, value -> decode(source, bytes, value))) {
             case Admission.Refused refused -> checks.refusals().add(record, source.offset(), refused);
             case Admission.Admitted(var event) -> {
                 if (!comesTooSoon(record, event, bytes.timestamp())) {
@@ -76,6 +79,15 @@ public final class AdmissionProcessor extends ContextualProcessor<byte[], byte[]
                 }
             }
         }
+    }
+
+    /** While the registry is needed for all records, the next tick of {@code run} makes the partition wait. */
+    private Object decode(RecordMetadata source, Record<?, ?> signed, byte[] value) {
+        Supplier<Object> decoder = () -> events.deserialize(source.topic(), value);
+        String vantage = Signer.vantageIn(signed.headers());
+        return vantage == null
+                ? DecodeProcessor.waiting(source, decoder)
+                : agents.decode(vantage, value, signed.timestamp(), decoder);
     }
 
     private boolean comesTooSoon(Admission.Received record, Object event, long appendedAt) {
