@@ -34,7 +34,13 @@ public sealed interface DecisionInput {
     record StandingOrderReleased(String key) implements DecisionInput {}
 
     /** @param receivedAt append time of the agent's record, not of its copy in {@code decision-inputs} */
-    record FactsRead(ClusterFacts facts, Instant receivedAt) implements DecisionInput {}
+    record FactsRead(ClusterFacts facts, @Nullable String vantage, Instant receivedAt) implements DecisionInput {
+
+        /** Without a signature, so that its vantage is unknown. */
+        public FactsRead(ClusterFacts facts, Instant receivedAt) {
+            this(facts, null, receivedAt);
+        }
+    }
 
     /** @param receivedAt append time of the original record */
     record DataCompared(DataComparison comparison, @Nullable String vantage, Instant receivedAt)
@@ -82,7 +88,7 @@ public sealed interface DecisionInput {
             case NodeChanged(var transition) -> Optional.of(transition.node().cluster());
             case ClusterChanged(var transition) -> Optional.of(transition.cluster());
             case VantageChanged(var transition) -> Optional.of(transition.cluster());
-            case FactsRead(var facts, _) -> Optional.of(facts.cluster());
+            case FactsRead(var facts, _, _) -> Optional.of(facts.cluster());
             case RuleFailed(var cluster, _) -> Optional.of(cluster);
             case TrafficChecked _,
                     DataCompared _,

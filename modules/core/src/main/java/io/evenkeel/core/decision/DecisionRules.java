@@ -83,9 +83,9 @@ public final class DecisionRules {
             case DecisionInput.StandingOrderSet(var order) -> state.put(order);
             case DecisionInput.StandingOrderReleased(var key) -> new OperatorInputs(step).onReleased(key);
             case DecisionInput.OneTimeOrderGiven(var order) -> new OperatorInputs(step).onOneTimeOrder(order);
-            case DecisionInput.FactsRead(var facts, var receivedAt) -> {
+            case DecisionInput.FactsRead(var facts, var vantage, var receivedAt) -> {
                 var before = state.facts(facts.cluster()).facts();
-                state.put(state.facts(facts.cluster()).with(facts, receivedAt));
+                state.put(state.facts(facts.cluster()).with(facts, receivedAt).withVote(vantage, facts));
                 endExcuses(step, before);
                 new FactProblems(step).check(facts.cluster());
             }

@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,8 +17,10 @@ import org.jspecify.annotations.Nullable;
  * value of another agent.
  *
  * @param readAt by group, on the broker's clock
+ * @param lostMachines by vantage, the instances whose machines have failed; empty if facts are not signed
  */
-public record KnownFacts(ClusterFacts facts, SortedMap<FactGroup, Instant> readAt) {
+public record KnownFacts(ClusterFacts facts, SortedMap<FactGroup, Instant> readAt,
+        SortedMap<String, List<String>> lostMachines) {
 
     /** Older facts count as missing. Agents read them every 30 s. */
     public static final Duration MAX_AGE = Duration.ofSeconds(60);
@@ -25,10 +29,11 @@ public record KnownFacts(ClusterFacts facts, SortedMap<FactGroup, Instant> readA
 
     public KnownFacts {
         readAt = Collections.unmodifiableSortedMap(new TreeMap<>(readAt));
+        lostMachines = Collections.unmodifiableSortedMap(new TreeMap<>(lostMachines));
     }
 
     public static KnownFacts none(ClusterId cluster) {
-        return new KnownFacts(ClusterFacts.none(cluster), new TreeMap<>());
+        return new KnownFacts(ClusterFacts.none(cluster), new TreeMap<>(), new TreeMap<>());
     }
 
     /**
@@ -56,7 +61,30 @@ public record KnownFacts(ClusterFacts facts, SortedMap<FactGroup, Instant> readA
         });
         return newer.isEmpty() && problems.equals(facts.problems())
                 ? this
-                : new KnownFacts(facts.taking(newer, read, problems), times);
+                : new KnownFacts(facts.taking(newer, read, problems), times, lostMachines);
+    }
+
+    /** Notes which machines a vantage reports as failed, even if other facts are newer. */
+    public KnownFacts withVote(@Nullable String vantage, ClusterFacts read) {
+        if (vantage == null || !read.ages().containsKey(FactGroup.SCALING)) {
+            return this;
+        }
+        var next = new TreeMap<>(lostMachines);
+        next.put(vantage,
+                read.scalingGroups()
+                        .values()
+                        .stream()
+                        .flatMap(group -> group.instances().entrySet().stream())
+                        .filter(instance -> instance.getValue().machine().hasFailed())
+                        .map(Map.Entry::getKey)
+                        .toList());
+        return new KnownFacts(facts, readAt, next);
+    }
+
+    /** Whether enough vantages report the machine as failed. Always true of facts that are not signed. */
+    public boolean isLossConfirmed(String instanceId, int quorum) {
+        return lostMachines.isEmpty()
+                || lostMachines.values().stream().filter(lost -> lost.contains(instanceId)).count() >= quorum;
     }
 
     /** What another agent can read is no problem. */

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -59,12 +60,16 @@ class CapacityGatesTest {
     }
 
     private DecisionWorld seen(DecisionWorld next) {
+        return seen(next, null);
+    }
+
+    private DecisionWorld seen(DecisionWorld next, @Nullable String vantage) {
         var ages = Arrays.stream(FactGroup.values()).collect(Collectors.toMap(read -> read, _ -> Duration.ZERO));
         var none = ClusterFacts.none(PRIMARY);
         return next.apply(new DecisionInput.FactsRead(new ClusterFacts(PRIMARY, "agent", new TreeMap<>(ages),
                 new Membership(new TreeSet<>(members.keySet()), new TreeSet<>(), new TreeMap<>(members)), copies,
                 none.allocation(), new TreeMap<>(), new TreeMap<>(Map.of("d2", new NodeDisk(1, 1L << 40))),
-                new TreeMap<>(Map.of("data-group", group))), next.now));
+                new TreeMap<>(Map.of("data-group", group))), vantage, next.now));
     }
 
     private ActionVerdict after(Duration time) {
@@ -200,6 +205,16 @@ class CapacityGatesTest {
         after(Duration.ofSeconds(1));
         assertThat(world.requests).hasSize(machine.hasFailed() ? 1 : 0);
         after(ACT_AFTER.minusSeconds(60));
+        assertThat(world.requests).hasSize(1);
+    }
+
+    @Test
+    void oneVantageOfThreeCannotMakeARebootLookLikeALostMachine() {
+        group = group.with("i-d1", new ScalingInstance("z1", "InService", true, 1, Machine.ENDED, null), 3);
+        seen(world.node("d1", NodeState.DOWN).later(60), "c");
+        seen(world.later(1), "c");
+        assertThat(world.requests).isEmpty();
+        seen(world, "a");
         assertThat(world.requests).hasSize(1);
     }
 

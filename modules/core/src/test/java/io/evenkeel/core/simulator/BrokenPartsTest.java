@@ -283,13 +283,13 @@ class BrokenPartsTest {
     }
 
     private static PartsUnderTest withoutLastCopies() {
-        return decidesOn(real -> real instanceof DecisionInput.FactsRead(var facts, var at)
+        return decidesOn(real -> real instanceof DecisionInput.FactsRead(var facts, _, var at)
                 ? new DecisionInput.FactsRead(withoutCopies(facts), at)
                 : real);
     }
 
     private static PartsUnderTest factsOfAnyAge() {
-        return decidesOn(real -> real instanceof DecisionInput.FactsRead(var facts, var at)
+        return decidesOn(real -> real instanceof DecisionInput.FactsRead(var facts, _, var at)
                 ? new DecisionInput.FactsRead(facts, at.plus(Duration.ofDays(1)))
                 : real);
     }

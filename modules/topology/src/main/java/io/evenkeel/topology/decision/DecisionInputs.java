@@ -37,7 +37,8 @@ public final class DecisionInputs {
             case ActionOutcome outcome -> Optional.of(new DecisionInput.OutcomeReported(outcome));
             case StandingOrder order -> Optional.of(new DecisionInput.StandingOrderSet(order));
             case OneTimeOrder order -> Optional.of(new DecisionInput.OneTimeOrderGiven(order));
-            case ClusterFacts facts -> Optional.of(new DecisionInput.FactsRead(facts, writtenAt(record)));
+            case ClusterFacts facts ->
+                Optional.of(new DecisionInput.FactsRead(facts, Signer.vantageIn(record.headers()), writtenAt(record)));
             case DataComparison comparison -> Optional.of(
                     new DecisionInput.DataCompared(comparison, Signer.vantageIn(record.headers()), writtenAt(record)));
             case TrafficCheck check -> Optional.of(new DecisionInput.TrafficChecked(check));

@@ -10,6 +10,7 @@ import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.state.RecentAction;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.facts.ScalingInstance.Machine;
+import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.util.Comparator;
@@ -50,11 +51,13 @@ final class PaceGates {
 
     static GateAnswer actAfter(GateContext.Replacement context) {
         var begun = context.failingSince();
-        var machine = context.instance(context.node().target().incarnation())
-                .map(ScalingInstance::machine)
-                .orElse(Machine.UNKNOWN);
+        String instance = context.node().target().incarnation();
+        var machine = context.instance(instance).map(ScalingInstance::machine).orElse(Machine.UNKNOWN);
         var needed = context.policy().actAfter();
-        if (machine.hasFailed() && needed.compareTo(MACHINE_LOST) > 0) {
+        boolean isLost = machine.hasFailed() && context.state()
+                .facts(context.clusterId())
+                .isLossConfirmed(instance, HealthPolicy.quorum(context.node().votes().size()));
+        if (isLost && needed.compareTo(MACHINE_LOST) > 0) {
             needed = MACHINE_LOST;
         }
         var gaps = context.gaps(context.clusterId());

@@ -28,7 +28,7 @@ final class FactsRule extends Rule {
     @Override
     void on(PipelineEvent event, long now) {
         switch (event) {
-            case PipelineEvent.InputRead(DecisionInput.FactsRead(var facts, var receivedAt)) -> {
+            case PipelineEvent.InputRead(DecisionInput.FactsRead(var facts, _, var receivedAt)) -> {
                 var known = readAt.computeIfAbsent(facts.cluster(), _ -> new EnumMap<>(FactGroup.class));
                 facts.ages()
                         .forEach((group, age) -> known.merge(group, receivedAt.minus(age).toEpochMilli(), Math::max));
