@@ -18,6 +18,7 @@ import io.evenkeel.core.probe.Proof;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.events.kafka.TopicReader;
 import io.evenkeel.testkit.process.ChildProcess;
 import io.evenkeel.testkit.process.FreePorts;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +63,7 @@ final class DashboardClientIT {
                     bench.evenkeel("serve", List.of("serve", "--config", folder.resolve("bench/run.yaml").toString()));
             await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
             await().atMost(LIMIT).untilAsserted(() -> assertThat(serve.log()).content().contains("api started"));
+            awaitDiscovery(bench);
             CLUSTERS.forEach(cluster -> reportHealthy(agent, new ClusterId(cluster)));
 
             Browser.play("pipeline", "http://127.0.0.1:" + port, folder, Map.of("a node dies",
@@ -97,6 +100,17 @@ final class DashboardClientIT {
         }
     }
 
+    /** The seed lists one node. The test then gives that node a zone, and adds eleven. */
+    private static void awaitDiscovery(PipelineBench bench) {
+        var keys = ConcurrentHashMap.<String>newKeySet();
+        try (var _ = TopicReader.fromBeginning(bench.kafka(), "test", bench.serdes().deserializer())
+                .follow(TOPICS.targets(), entry -> keys.add(entry.key()))
+                .start()) {
+            await().atMost(LIMIT)
+                    .until(() -> CLUSTERS.stream().allMatch(id -> keys.containsAll(List.of(id, id + "/master"))));
+        }
+    }
+
     private Path token(String name) throws IOException {
         return Files.writeString(folder.resolve(name + ".token"), UUID.randomUUID().toString(), UTF_8);
     }
@@ -106,7 +120,7 @@ final class DashboardClientIT {
         String region = cluster.value().endsWith("west") ? "us-west-2" : "us-east-1";
         for (int i = 0; i < 12; i++) {
             String role = i < 9 ? "data" : "master";
-            var node = new NodeId(cluster, role + "-" + (i % 9 + 1));
+            var node = new NodeId(cluster, i == 11 ? role : role + "-" + (i % 9 + 1));
             send(agent, TOPICS.targets(), new NodeTarget(node, instance(node), "http://127.0.0.1:1",
                     region + "abc".charAt(i % 3), List.of(role), "group", List.of(VANTAGE), NodeTarget.Phase.EXPECTED));
             report(agent, node, new ProbeResult.Outcome.Success());
