@@ -6,7 +6,6 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.events.json.Json;
-import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.OneLine;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
