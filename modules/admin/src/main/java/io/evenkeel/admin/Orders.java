@@ -189,10 +189,22 @@ public final class Orders {
         var others = all.stream().filter(order -> !ended.contains(order)).toList();
         if (ended.isEmpty()) {
             throw new OrderRefusedException("you (" + by.name() + ") have given no " + ActiveOrders.name(kind, subject)
-                    + ". Others have. To end theirs:" + ActiveOrders.releaseCommands(others));
+                    + ". Others have." + (id == null ? otherNames(others) : "") + " To end theirs:"
+                    + ActiveOrders.releaseCommands(others));
         }
         end(ended, by, reason);
         return new Released(ended, others);
+    }
+
+    /** The person may have given the order with {@code --by}, and left it out now. */
+    private static String otherNames(List<StandingOrder> orders) {
+        var names = orders.stream()
+                .map(StandingOrder::by)
+                .filter(by -> !by.verified())
+                .map(Author::name)
+                .distinct()
+                .toList();
+        return names.isEmpty() ? "" : " If one is yours, add --by " + String.join(" or --by ", names) + ".";
     }
 
     /** Not empty. */

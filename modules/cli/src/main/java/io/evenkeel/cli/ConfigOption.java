@@ -1,6 +1,7 @@
 package io.evenkeel.cli;
 
 import io.evenkeel.admin.AdminSession;
+import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.server.config.EvenkeelConfig;
 import java.nio.file.Files;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code --config}, for every command that needs the configuration. */
@@ -29,6 +31,17 @@ public final class ConfigOption {
      */
     public EvenkeelConfig read() {
         return ConfigFile.read(file());
+    }
+
+    /** The vantage that {@code --vantage} names. */
+    public Vantage vantage(EvenkeelConfig config, String name) {
+        return config.vantages()
+                .stream()
+                .filter(candidate -> candidate.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new ParameterException(spec.commandLine(),
+                        "there is no vantage '" + name + "' in " + file() + ". There are: "
+                                + String.join(", ", config.vantages().stream().map(Vantage::name).toList())));
     }
 
     /** Connects to the installation. The caller closes the session. */

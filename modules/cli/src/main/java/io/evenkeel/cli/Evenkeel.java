@@ -148,7 +148,10 @@ public final class Evenkeel implements Runnable {
             UnmatchedArgumentException.printSuggestions(wrong, err);
         } else {
             err.println(wrong.getMessage());
-            err.println("Example: " + HelpLayout.examples(command.getCommandSpec()).getFirst());
+            // A refused order was well-formed, so the example could be the command that has just failed.
+            if (!(wrong.getCause() instanceof OrderRefusedException)) {
+                err.println("Example: " + HelpLayout.examples(command.getCommandSpec()).getFirst());
+            }
         }
         err.println("Help: " + command.getCommandSpec().qualifiedName() + " --help");
         err.flush();

@@ -13,15 +13,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id null if another program gave the order without one
  * @param silencing whether it is a hold that also suppresses alerts
+ * @param verified that of the author, whose JSON is only a text
  * @param until null if only a person can end it
  */
 public record OrderRow(@Nullable String id, StandingOrder.Kind kind, boolean silencing, Subject subject, Author by,
-        String reason, Instant setAt, @Nullable Instant until, String releaseCommand) {
+        boolean verified, String reason, Instant setAt, @Nullable Instant until, String releaseCommand) {
 
     public static OrderRow of(StandingOrder order) {
         return new OrderRow(order.id(), order.kind(), order instanceof StandingOrder.Hold hold && hold.silencing(),
-                order.subject(), order.by(), order.reason(), order.setAt(), order.expiresAt().orElse(null),
-                CommandLine.of(Remedy.ending(order)));
+                order.subject(), order.by(), order.by().verified(), order.reason(), order.setAt(),
+                order.expiresAt().orElse(null), CommandLine.of(Remedy.ending(order)));
     }
 
     /** The command that gave it, such as {@code hold --silence}. */

@@ -53,7 +53,7 @@ public final class Secrets {
             throw new IllegalStateException("file " + file + " cannot be read: " + e.getClass().getSimpleName());
         }
         if (text.isEmpty()) {
-            throw new IllegalStateException("file " + file + " is empty");
+            throw new EmptySecretException(file);
         }
         return text;
     }

@@ -1,7 +1,6 @@
 package io.evenkeel.cli.agent;
 
 import io.evenkeel.cli.ConfigOption;
-import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.probe.endpoint.HealthEndpointSettings;
 import io.evenkeel.server.agent.AgentProcess;
 import io.evenkeel.server.config.EvenkeelConfig;
@@ -11,10 +10,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 @Command(name = "agent", header = "Probe the clusters from one vantage", description = """
         Agents of one vantage share its targets. Restart it after a change of the configuration file. \
@@ -25,8 +21,6 @@ public final class AgentCommand implements Callable<Integer> {
 
     @Mixin
     private ConfigOption config = new ConfigOption();
-    @Spec
-    private CommandSpec spec;
     @Option(names = "--vantage", paramLabel = "NAME", required = true, defaultValue = "${env:EVENKEEL_VANTAGE}",
             description = "name of a vantage in the configuration; default: $EVENKEEL_VANTAGE")
     private String vantage = "";
@@ -36,14 +30,7 @@ public final class AgentCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var read = config.read();
-        var own = read.vantages()
-                .stream()
-                .filter(candidate -> candidate.name().equals(vantage))
-                .findFirst()
-                .orElseThrow(() -> new ParameterException(spec.commandLine(),
-                        "there is no vantage '" + vantage + "' in " + config.file() + ". There are: "
-                                + String.join(", ", read.vantages().stream().map(Vantage::name).toList())));
-        AgentProcess.run(read, own, healthEndpoint(read));
+        AgentProcess.run(read, config.vantage(read, vantage), healthEndpoint(read));
         return 0;
     }
 

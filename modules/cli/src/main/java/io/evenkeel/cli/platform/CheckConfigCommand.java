@@ -6,6 +6,7 @@ import io.evenkeel.cli.OutputOption;
 import io.evenkeel.probe.http.TlsTrust;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.config.SecretCheck;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -15,7 +16,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 @Command(name = "check", header = "Check a configuration file and list all its errors", description = """
-        Each error names the file, the line, the key and the rule.""", footer = """
+        Each error names the file, the line, the key and the rule. Also checks the signing keys, tokens and \
+        proxy secret that this machine can read.""", footer = """
         evenkeel config check --config evenkeel.yaml""")
 final class CheckConfigCommand implements Callable<Integer> {
 
@@ -32,6 +34,7 @@ final class CheckConfigCommand implements Callable<Integer> {
     public Integer call() throws JsonProcessingException {
         var read = config.read();
         loadCertificates(read);
+        report(List.of(SecretCheck.ofSigningKeys(read), SecretCheck.ofApi(read.api())));
         var summary = new Summary(config.file().toString(), read.policies().revision(), read.clusters().size(),
                 read.services().size(), read.vantages().size(), read.policies().decision().armed());
         if (output.isJson()) {
@@ -55,6 +58,14 @@ final class CheckConfigCommand implements Callable<Integer> {
             } catch (IllegalArgumentException unusable) {
                 throw new ConfigException(List.of("cluster " + cluster.id() + ": " + unusable.getMessage()));
             }
+        }
+    }
+
+    private void report(List<SecretCheck> checks) {
+        checks.forEach(check -> check.unchecked().forEach(spec.commandLine().getErr()::println));
+        var faults = checks.stream().flatMap(check -> check.faults().stream()).toList();
+        if (!faults.isEmpty()) {
+            throw new ConfigException(faults.stream().map(fault -> config.file() + ": " + fault).toList());
         }
     }
 

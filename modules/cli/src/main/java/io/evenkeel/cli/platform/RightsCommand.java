@@ -48,8 +48,11 @@ final class RightsCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(),
                     "--role agent needs --vantage NAME, and the other roles have no vantage");
         }
-        var topics = new Topics(config.read().kafka().topicPrefix());
-        var rights = vantage == null ? Rights.of(role, topics) : Rights.ofAgent(vantage, topics);
+        var read = config.read();
+        var topics = new Topics(read.kafka().topicPrefix());
+        var rights = vantage == null
+                ? Rights.of(role, topics)
+                : Rights.ofAgent(config.vantage(read, vantage).name(), topics);
         var out = spec.commandLine().getOut();
         if (cluster != null) {
             out.println(Json.pretty(IamPolicy.of(rights, cluster)));

@@ -47,15 +47,53 @@ class FirstDayTest {
             "id: a, | id: a, caCertificate: OWN_FILE, | contains no certificate",
             "id: a, | id: a, clientCertificate: OWN_FILE, | clientKey: is missing"})
     void checkConfigNamesTheReason(String right, String wrong, String reason) throws IOException {
-        var file = folder.resolve("evenkeel.yaml");
-        Files.writeString(file, FILE.replace(right, wrong.replace("OWN_FILE", file.toString())));
+        assertThat(call(2, FILE.replace(right, wrong.replace("OWN_FILE", "DIR/evenkeel.yaml")), "config check"))
+                .contains(reason);
+    }
+
+    @Test
+    void checkConfigListsEachSecretThatAProcessWouldRefuse() throws IOException {
+        Files.writeString(folder.resolve("short"), "12345");
+        Files.writeString(folder.resolve("long"), "k".repeat(32));
+        String text =
+                """
+                        kafka: {bootstrapServers: "127.0.0.1:1", signingKey: {file: DIR/short}}
+                        schemaRegistry: {url: "http://127.0.0.1:1"}
+                        vantages: [{name: a, zone: a, signingKey: {file: DIR/long}}, {name: b, zone: b, signingKey: {file: DIR/long}},
+                          {name: c, zone: c, signingKey: {file: DIR/absent}}]
+                        clusters: [{id: a, seeds: ["http://a:9200"]}]
+                        api: {tokens: [{name: ann, token: {file: DIR/short}}], proxy: {secret: {file: DIR/short}, groups: {act: [sre]}}}
+                        """;
+
+        assertThat(call(2, text, "config check"))
+                .contains("signingKey of run must have at least 32", "vantage a and vantage b must not have the same",
+                        "the token of ann", "api.proxy.secret (file ", "not checked: file " + folder.resolve("absent"))
+                .doesNotContain("is valid");
+        Files.delete(folder.resolve("short"));
+        assertThat(call(0, text.replaceFirst("DIR/long", "DIR/absent"), "config check")).contains("not checked",
+                "is valid");
+    }
+
+    @Test
+    void noTokenHasTheNameOfEvenkeel() throws IOException {
+        assertThat(call(2, FILE + "api: {tokens: [{name: Evenkeel, token: {env: A}}]}", "config check"))
+                .contains("api.tokens[0].name: must not be 'Evenkeel'");
+    }
+
+    @Test
+    void rightsAreOnlyPrintedForAConfiguredVantage() throws IOException {
+        assertThat(call(0, FILE, "kafka rights --role agent --vantage a")).contains("User:agent-a");
+        assertThat(call(2, FILE, "kafka rights --role agent --vantage typo"))
+                .contains("there is no vantage 'typo'", "There are: a")
+                .doesNotContain("User:");
+    }
+
+    private String call(int exit, String config, String line) throws IOException {
+        var file = Files.writeString(folder.resolve("evenkeel.yaml"), config.replace("DIR", folder.toString()));
         var printed = new StringWriter();
-
-        int exit = Evenkeel.commandLine()
-                .setErr(new PrintWriter(printed, true))
-                .execute("config", "check", "--config", file.toString());
-
-        assertThat(printed.toString()).contains(reason);
-        assertThat(exit).isEqualTo(2);
+        var out = new PrintWriter(printed, true);
+        int code = Evenkeel.commandLine().setOut(out).setErr(out).execute((line + " --config " + file).split(" ", -1));
+        assertThat(code).as("%s", printed).isEqualTo(exit);
+        return printed.toString();
     }
 }

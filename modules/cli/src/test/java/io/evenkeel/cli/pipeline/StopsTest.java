@@ -276,4 +276,12 @@ final class StopsTest {
         pipeline.call(0, "approve " + waiting.incident() + " search --reason r");
         pipeline.passUntil(() -> assertThat(pipeline.switched()).hasSize(1));
     }
+
+    @Test
+    void aReleaseUnderAnotherNameOffersTheNameOfTheHold() {
+        pipeline.call(0, "hold shop --by ann --reason r");
+
+        assertThat(pipeline.call(2, "release shop --by root")).contains("add --by ann.", "--id ")
+                .doesNotContain("Example");
+    }
 }

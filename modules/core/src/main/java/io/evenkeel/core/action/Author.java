@@ -37,6 +37,11 @@ public record Author(String name, boolean verified) {
         return new Author(name, false);
     }
 
+    /** Whether a login with this name could pass for {@link #EVENKEEL}. */
+    public static boolean isReserved(String name) {
+        return name.strip().equalsIgnoreCase(EVENKEEL.name());
+    }
+
     @Override
     public String toString() {
         return verified ? name : name + " (not verified)";

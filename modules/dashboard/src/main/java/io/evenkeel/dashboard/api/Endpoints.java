@@ -54,7 +54,7 @@ final class Endpoints {
      */
     record Endpoint(Permission access, boolean takesBody, Handler handler) {}
 
-    record Acknowledged(String incident, String title, Author by) {}
+    record Acknowledged(String incident, String title, Author by, boolean verified) {}
 
     @FunctionalInterface
     interface Handler {
@@ -256,7 +256,7 @@ final class Endpoints {
                 .addKeyValue("incident", incident)
                 .addKeyValue("reason", attribution.reason())
                 .log("incident acknowledged");
-        return ApiResponse.of(200, new Acknowledged(incident, title, attribution.by()));
+        return ApiResponse.of(200, new Acknowledged(incident, title, attribution.by(), attribution.by().verified()));
     }
 
     private static Attribution attribution(ApiRequest call, Given given) {

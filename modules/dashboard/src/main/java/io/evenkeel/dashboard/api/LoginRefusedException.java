@@ -5,7 +5,23 @@ final class LoginRefusedException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
+    private final boolean identified;
+
     LoginRefusedException(String reason) {
+        this(reason, false);
+    }
+
+    private LoginRefusedException(String reason, boolean identified) {
         super(reason, null, false, false);
+        this.identified = identified;
+    }
+
+    /** The proxy has proved who the person is, so the response may give the reason. */
+    static LoginRefusedException ofIdentified(String reason) {
+        return new LoginRefusedException(reason, true);
+    }
+
+    boolean isIdentified() {
+        return identified;
     }
 }

@@ -2,6 +2,7 @@ package io.evenkeel.dashboard.api;
 
 import java.net.URI;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,20 @@ public record ProxySettings(Evidence evidence, Map<String, Permission> groups) {
     public sealed interface Evidence {}
 
     /** For the components, see {@link Token}. */
-    public record SharedSecret(String source, Supplier<String> text) implements Evidence {}
+    public record SharedSecret(String source, Supplier<String> text) implements Evidence {
+
+        /** Why the API must not start with it. Empty if it cannot be read, because that may change. */
+        public Optional<String> fault() {
+            return tokenText().isTooShort()
+                    ? Optional.of("api.proxy.secret (" + source + ") must have at least " + TokenText.MIN_LENGTH
+                            + " characters")
+                    : Optional.empty();
+        }
+
+        TokenText tokenText() {
+            return new TokenText(new Token("api.proxy.secret", source, Permission.READ, text), System::nanoTime);
+        }
+    }
 
     /**
      * A signed JSON Web Token.

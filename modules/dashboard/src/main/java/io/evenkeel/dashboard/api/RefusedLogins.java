@@ -41,12 +41,14 @@ final class RefusedLogins {
         }
         count++;
         if (count == nextLogged) {
-            nextLogged = count < LOGGED_EACH ? count + 1 : count * 10;
+            nextLogged = count <= LOGGED_EACH ? count + 1 : count / 10 * 100;
             LOG.atWarn()
                     .addKeyValue("remote", remote)
                     .addKeyValue("reason", refusal.getMessage())
                     .addKeyValue("refusedThisMinute", count)
-                    .log("login refused");
+                    .log(count == LOGGED_EACH + 1
+                            ? "login refused, more of this minute are left out of the log"
+                            : "login refused");
         }
         return delay;
     }

@@ -38,7 +38,11 @@ final class RequestHandler {
             var open = handlePublic(request);
             return open.isPresent() ? open.get() : handleProtected(request);
         } catch (LoginRefusedException refused) {
-            return unauthorized().after(refusals.add(request.remote(), refused));
+            var response = refused.isIdentified()
+                    ? ApiResponse.error(403, String.valueOf(refused.getMessage()),
+                            "ask for access under api.proxy.groups, or use a token")
+                    : unauthorized();
+            return response.after(refusals.add(request.remote(), refused));
         } catch (NotAcknowledgedException refused) {
             LOG.atWarn()
                     .addKeyValue("remote", request.remote())
@@ -100,7 +104,11 @@ final class RequestHandler {
         }
         var refusal = BrowserRules.check(request, caller.get().login());
         if (refusal.isPresent()) {
-            return refusal.get();
+            // Another site can cause this without a login of its own, so the log is limited.
+            return refusal.get()
+                    .after(refusals.add(request.remote(),
+                            new LoginRefusedException("another site or host name has used the login of "
+                                    + caller.get().author() + " for " + request.method() + " " + request.path())));
         }
         return "/api/v1/session".equals(request.path())
                 ? handleSession(request, caller.get())
@@ -113,14 +121,26 @@ final class RequestHandler {
                 Map.of("name", caller.name(), "access", caller.access().label(), "login", caller.login().label()));
         return switch (request.method()) {
             case "GET" -> who;
-            case "POST" -> Logins.bearer(request)
-                    .filter(_ -> caller.login() == Caller.Login.TOKEN)
-                    .map(token -> who.with("Set-Cookie",
-                            logins.sessions().open(caller.name(), token, BrowserRules.usesTls(request))))
-                    .orElseGet(RequestHandler::unauthorized);
-            case "DELETE" -> who.with("Set-Cookie", logins.sessions().end(request.header("Cookie")));
+            case "POST" -> Logins.bearer(request).filter(_ -> caller.login() == Caller.Login.TOKEN).map(token -> {
+                log("signed in", request, caller);
+                return who.with("Set-Cookie",
+                        logins.sessions().open(caller.name(), token, BrowserRules.usesTls(request)));
+            }).orElseGet(RequestHandler::unauthorized);
+            case "DELETE" -> {
+                log("signed out", request, caller);
+                yield who.with("Set-Cookie", logins.sessions().end(request.header("Cookie")));
+            }
             default -> methodNotAllowed("DELETE, GET, POST");
         };
+    }
+
+    private static void log(String message, Request request, Caller caller) {
+        LOG.atInfo()
+                .addKeyValue("by", caller.author())
+                .addKeyValue("access", caller.access().label())
+                .addKeyValue("remote", request.remote())
+                .addKeyValue("request", request.method() + " " + request.path())
+                .log(message);
     }
 
     private static ApiResponse methodNotAllowed(String allowed) {
@@ -143,6 +163,7 @@ final class RequestHandler {
             return methodNotAllowed(String.join(", ", methods.keySet()));
         }
         if (!caller.access().includes(endpoint.access())) {
+            log("request refused, access is too low", request, caller);
             return ApiResponse.error(403, "this token has only access: " + caller.access().label(),
                     "use a token with access: " + endpoint.access().label());
         }

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param until null if its record cannot be decoded
  */
-record Silence(String subject, Author by, String reason, Instant setAt, @Nullable Instant until) {
+record Silence(String subject, Author by, boolean verified, String reason, Instant setAt, @Nullable Instant until) {
 
     static final Comparator<Silence> SOONEST_END_FIRST =
             Comparator.comparing(Silence::until, Comparator.nullsLast(Comparator.<Instant>naturalOrder()))
                     .thenComparing(Silence::subject);
 
     static Silence of(StandingOrder order) {
-        return new Silence(order.subject().toString(), order.by(), order.reason(), order.setAt(),
+        return new Silence(order.subject().toString(), order.by(), order.by().verified(), order.reason(), order.setAt(),
                 order.expiresAt().orElse(null));
     }
 }

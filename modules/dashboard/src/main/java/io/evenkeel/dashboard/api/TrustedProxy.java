@@ -37,9 +37,8 @@ final class TrustedProxy {
         this.clock = clock;
         verifier = switch (settings.evidence()) {
             case ProxySettings.Jwt jwt -> new JwtVerifier(jwt, new SigningKeys(jwt, clock), clock);
-            case ProxySettings.SharedSecret(var source, var text) -> {
-                var secret =
-                        new TokenText(new Token("api.proxy.secret", source, Permission.READ, text), System::nanoTime);
+            case ProxySettings.SharedSecret shared -> {
+                var secret = shared.tokenText();
                 yield request -> verifyHeaders(request, secret);
             }
         };
@@ -50,12 +49,15 @@ final class TrustedProxy {
         if (identity == null) {
             return Optional.empty();
         }
+        if (Author.isReserved(identity.name())) {
+            throw LoginRefusedException.ofIdentified("the name evenkeel is reserved for Evenkeel's own orders");
+        }
         var access = identity.groups()
                 .stream()
                 .flatMap(group -> Stream.ofNullable(groups.get(group)))
                 .max(Comparator.naturalOrder())
-                .orElseThrow(() -> new LoginRefusedException(
-                        Author.verified(identity.name()) + " is in no group of api.proxy.groups"));
+                .orElseThrow(() -> LoginRefusedException
+                        .ofIdentified("none of the groups of " + Author.verified(identity.name()) + " has access"));
         var end = clock.instant().plus(VALID_FOR);
         return Optional
                 .of(new Caller(identity.name(), access, Caller.Login.PROXY, () -> clock.instant().isBefore(end)));

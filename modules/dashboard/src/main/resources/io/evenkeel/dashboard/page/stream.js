@@ -62,5 +62,9 @@ function identify() {
   const asked = signOuts;
   call('GET', 'session').then(
     (user) => asked === signOuts && update({ user }),
-    (error) => asked === signOuts && error.status === 401 && forgetSession());
+    (error) => {
+      if (asked !== signOuts || ![401, 403].includes(error.status)) return;
+      forgetSession();
+      if (error.status === 403) update({ problem: error.message });
+    });
 }

@@ -112,9 +112,10 @@ class ApiServerTest {
     void aSilenceHasTheNameOfTheToken() throws Exception {
         var set = client.post(SILENCES, "{\"subject\": \"primary/d1\", \"reason\": \" new disk \", \"for\": \"90m\"}");
         assertThat(set.status()).isEqualTo(201);
-        assertThat(set.body().toString()).isEqualTo("""
-                {"subject":"primary/d1","by":"ann","reason":"new disk","setAt":"2026-11-22T10:00:00.250Z",\
-                "until":"2026-11-22T11:30:00.250Z"}""");
+        assertThat(set.body().toString()).isEqualTo(
+                """
+                        {"subject":"primary/d1","by":"ann","verified":true,"reason":"new disk","setAt":"2026-11-22T10:00:00.250Z",\
+                        "until":"2026-11-22T11:30:00.250Z"}""");
         assertThat(world.silences()).containsExactly(new StandingOrder.Silence(
                 new StandingOrder.Terms("ann", Subject.parse("primary/d1"), Author.verified("ann"), "new disk",
                         World.NOW, new Expiry.At(World.NOW.plus(Duration.ofMinutes(90))))));
@@ -153,8 +154,8 @@ class ApiServerTest {
         world.fire(World.alert("NodeDown", "primary/d1", Severity.WARN));
         var answer = client.post(ACKNOWLEDGE, "{\"incident\": \"primary/d1@1\", \"reason\": \"I look\"}");
         assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.body().toString())
-                .isEqualTo("{\"incident\":\"primary/d1@1\",\"title\":\"primary/d1: NodeDown\",\"by\":\"ann\"}");
+        assertThat(answer.body().toString()).isEqualTo(
+                "{\"incident\":\"primary/d1@1\",\"title\":\"primary/d1: NodeDown\",\"by\":\"ann\",\"verified\":true}");
         assertThat(world.log.oneTimeOrders()).singleElement()
                 .satisfies(order -> assertThat(order).isEqualTo(OneTimeOrder.acknowledgement(order.id(), "primary/d1@1",
                         Author.verified("ann"), "I look", World.NOW)));

@@ -125,7 +125,7 @@ class NginxClientIT {
         signedIn = Map.of("X-Auth-Request-Email", "eve@example.com", "X-Auth-Request-Groups", "dev");
         assertThat(send(HOLD, forged).statusCode()).isEqualTo(403);
         signedIn = Map.of("X-Auth-Request-Email", "eve@example.com");
-        assertThat(send(HOLD, forged).statusCode()).isEqualTo(401);
+        assertThat(send(HOLD, forged).statusCode()).isEqualTo(403);
         signedIn = Map.of();
         assertThat(send(HOLD, forged).statusCode()).isEqualTo(401);
 

@@ -9,11 +9,13 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.evenkeel.http.Port;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,7 +26,8 @@ import org.slf4j.LoggerFactory;
 
 class RefusedLoginsTest {
 
-    private final Logger logger = (Logger) LoggerFactory.getLogger(RefusedLogins.class);
+    private final List<Logger> loggers = List.of((Logger) LoggerFactory.getLogger(RefusedLogins.class),
+            (Logger) LoggerFactory.getLogger(RequestHandler.class));
     private final List<String> logged = new CopyOnWriteArrayList<>();
     private final AppenderBase<ILoggingEvent> log = new AppenderBase<>() {
         @Override
@@ -35,14 +38,19 @@ class RefusedLoginsTest {
 
     @BeforeEach
     void listen() {
-        logger.setLevel(Level.WARN);
         log.start();
-        logger.addAppender(log);
+        for (var logger : loggers) {
+            logger.setLevel(Level.INFO);
+            logger.addAppender(log);
+        }
     }
 
     @AfterEach
     void stop() {
-        logger.detachAppender(log);
+        for (var logger : loggers) {
+            logger.detachAppender(log);
+            logger.setLevel(Level.OFF);
+        }
     }
 
     @Test
@@ -53,11 +61,12 @@ class RefusedLoginsTest {
         for (int i = 0; i < 3_000; i++) {
             refusals.add("10.0.0.1", new LoginRefusedException("unknown token"));
         }
-        assertThat(logged).hasSize(12).last().asString().contains("refusedThisMinute=\"1000\"");
+        assertThat(logged).hasSize(13).last().asString().contains("refusedThisMinute=\"1000\"");
+        assertThat(logged).filteredOn(line -> line.contains("left out")).containsExactly(logged.get(10));
 
         now.set(World.NOW.plusSeconds(60));
         refusals.add("10.0.0.2", new LoginRefusedException("unknown token"));
-        assertThat(logged).hasSize(13);
+        assertThat(logged).hasSize(14);
     }
 
     @Test
@@ -85,6 +94,39 @@ class RefusedLoginsTest {
             for (var socket : sockets) {
                 socket.close();
             }
+        }
+    }
+
+    @Test
+    void signInSignOutAndEachKindOfForbiddenOrderAreLogged() throws Exception {
+        var tokens = new Tokens(List.of(new Token("ann", "a test", Permission.READ, () -> Client.TOKEN)));
+        var proxy = new ProxySettings(new ProxySettings.SharedSecret("a test", () -> "the-secret-of-the-proxy"),
+                Map.of("sre", Permission.ACT));
+        String bearer = "Authorization: Bearer " + Client.TOKEN;
+        String forwarded = "X-Evenkeel-Proxy-Secret: the-secret-of-the-proxy\r\nX-Forwarded-User: ";
+        try (var server = ApiServer.start(new ApiSettings("127.0.0.1", 0, Optional.empty(), Optional.of(proxy)), tokens,
+                new World().ports(), Duration.ZERO)) {
+            String cookie =
+                    send(server, "POST /api/v1/session", bearer).replaceFirst("(?s).*Set-(Cookie: [^;]+).*", "$1");
+            assertThat(send(server, "POST /api/v1/holds", bearer)).contains(" 403 ");
+            assertThat(send(server, "POST /api/v1/holds", cookie)).contains(" 403 ");
+            assertThat(send(server, "POST /api/v1/holds", forwarded + "bob")).contains(" 403 ",
+                    "none of the groups of bob has access");
+            assertThat(send(server, "DELETE /api/v1/session", cookie + "\r\nX-Evenkeel-Page: 1")).contains(" 200 ");
+        }
+
+        assertThat(logged).satisfiesExactly(line -> assertThat(line).contains("signed in", "ann", "127.0.0.1"),
+                line -> assertThat(line).contains("request refused", "ann", "POST /api/v1/holds"),
+                line -> assertThat(line).contains("login refused", "ann", "POST /api/v1/holds", "another site"),
+                line -> assertThat(line).contains("login refused", "bob"),
+                line -> assertThat(line).contains("signed out", "ann"));
+    }
+
+    private static String send(ApiServer server, String call, String headers) throws IOException {
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+            socket.getOutputStream()
+                    .write((call + " HTTP/1.0\r\nHost: localhost\r\n" + headers + "\r\n\r\n").getBytes(UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
         }
     }
 }

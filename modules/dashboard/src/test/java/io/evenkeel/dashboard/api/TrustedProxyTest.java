@@ -159,7 +159,8 @@ class TrustedProxyTest {
         assertThat(answer(proxy, request(user, "ann", groups, "sre", secret, "x"))).contains("missing or wrong");
         assertThat(answer(proxy, request(user, "ann", groups, "sre", groups, "dev", secret, SECRET)))
                 .contains("must send one");
-        assertThat(answer(proxy, request(user, "ann", groups, "other", secret, SECRET))).contains("is in no group");
+        assertThat(answer(proxy, request(user, "ann", groups, "other", secret, SECRET))).contains("none of the groups");
+        assertThat(answer(proxy, request(user, "Evenkeel", groups, "sre", secret, SECRET))).contains("is reserved");
         assertThat(answer(proxy, request(groups, "sre", secret, SECRET))).isEqualTo("no identity");
     }
 
@@ -176,7 +177,7 @@ class TrustedProxyTest {
                 .contains("not valid yet");
         assertThat(answer(proxy, signed(claims().claim("email_verified", false), key))).contains("not verified");
         assertThat(answer(proxy, signed(claims().claim("email", null), key))).contains("no claim email");
-        assertThat(answer(proxy, signed(claims().claim("groups", null), key))).contains("is in no group");
+        assertThat(answer(proxy, signed(claims().claim("groups", null), key))).contains("none of the groups");
     }
 
     @Test

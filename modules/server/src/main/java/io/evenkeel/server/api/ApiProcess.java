@@ -5,7 +5,6 @@ import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.dashboard.api.ApiPorts;
 import io.evenkeel.dashboard.api.ApiServer;
-import io.evenkeel.dashboard.api.Token;
 import io.evenkeel.dashboard.api.Tokens;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.Codecs;
@@ -100,13 +99,10 @@ public final class ApiProcess {
             throw new ConfigException(List.of(file + ": api.tokens: must list at least one"
                     + " {name: NAME, token: {file: PATH}} before anything is served"));
         }
-        var tokens = new Tokens(api.tokens()
-                .stream()
-                .map(token -> new Token(token.name(), token.secret().source(), token.access(), token.secret()::value))
-                .toList());
-        var faults = tokens.faults();
+        var tokens = api.logins(_ -> true);
+        var faults = api.faults(tokens, _ -> true);
         if (!faults.isEmpty()) {
-            throw new ConfigException(faults.stream().map(fault -> file + ": api.tokens: " + fault).toList());
+            throw new ConfigException(faults.stream().map(fault -> file + ": " + fault).toList());
         }
         return tokens;
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.server.config;
 
+import io.evenkeel.core.action.Author;
 import io.evenkeel.dashboard.api.ApiSettings;
 import io.evenkeel.dashboard.api.Permission;
 import io.evenkeel.dashboard.api.ProxySettings;
@@ -97,6 +98,9 @@ final class ApiReader {
         String name = section.text("name");
         if (!NAME.matcher(name).matches()) {
             section.complain("name", "must be 1 to 64 letters, digits, '.', '_', '@' and '-', was '" + name + "'");
+        }
+        if (Author.isReserved(name)) {
+            section.complain("name", "must not be '" + name + "': Evenkeel's own orders have that name");
         }
         return new Api.Token(name, secrets.required(section, "token"), Permission
                 .valueOf(section.choice("access", "operate", "read", "operate", "act").toUpperCase(Locale.ROOT)));

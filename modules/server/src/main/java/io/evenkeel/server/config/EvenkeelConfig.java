@@ -12,6 +12,7 @@ import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.signing.Admission;
+import io.evenkeel.events.signing.Signer;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.probe.http.ClientCertificate;
 import io.evenkeel.probe.http.Credentials;
@@ -41,8 +42,12 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
      * @throws ConfigException if a key cannot be read, or is not safe
      */
     public Admission admission() {
+        return admission(signingKeys.all());
+    }
+
+    Admission admission(List<Signer> signers) {
         try {
-            return new Admission(new Topics(kafka.topicPrefix()), signingKeys.all(), clusterIds(),
+            return new Admission(new Topics(kafka.topicPrefix()), signers, clusterIds(),
                     services.stream().map(Service::id).toList());
         } catch (IllegalArgumentException refused) {
             throw new ConfigException(List.of(String.valueOf(refused.getMessage())));

@@ -4,6 +4,7 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.config.SecretCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -44,8 +45,8 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
         var pipeline = new PipelineChecks(config, topics, kafka);
         var outside = new ClusterChecks(config);
         var groups = new LinkedHashMap<String, Callable<List<Finding>>>();
-        groups.put("configuration", () -> List.of(Finding.OK));
-        groups.put("signatures", () -> List.of(platform.signatures()));
+        groups.put("configuration", () -> Finding.of(SecretCheck.ofApi(config.api())));
+        groups.put("signatures", platform::signatures);
         groups.put(KAFKA, platform::brokers);
         groups.put("schema registry", platform::registry);
         if (!isBeforeStart) {

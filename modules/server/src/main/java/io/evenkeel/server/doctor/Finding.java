@@ -1,5 +1,8 @@
 package io.evenkeel.server.doctor;
 
+import io.evenkeel.server.config.SecretCheck;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,15 @@ public record Finding(Level level, @Nullable String text, @Nullable String fix) 
 
     static Finding skipped(String text) {
         return new Finding(Level.SKIPPED, text, null);
+    }
+
+    static List<Finding> of(SecretCheck check) {
+        var findings = Stream.concat(
+                check.faults()
+                        .stream()
+                        .map(fault -> failed(fault, "give each secret its own value: openssl rand -hex 32")),
+                check.unchecked().stream().map(Finding::skipped)).toList();
+        return findings.isEmpty() ? List.of(OK) : findings;
     }
 
     /** This finding if something is wrong, otherwise OK. */

@@ -14,6 +14,7 @@ import io.evenkeel.events.rights.Rights;
 import io.evenkeel.events.rights.RightsCheck;
 import io.evenkeel.events.rights.Role;
 import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.config.SecretCheck;
 import io.evenkeel.topology.run.Changelogs;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,12 +73,13 @@ record KafkaChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka) {
                         "evenkeel kafka rights --role operator --principal User:NAME");
     }
 
-    /** Only a warning: on a Kafka without rights, anyone can write orders too. */
-    Finding signatures() {
-        return Finding
-                .warning("votes are not protected: one agent can vote as every vantage, and write ticks",
-                        "set kafka.signingKey, and a signingKey for each of the vantages")
-                .when(config.signingKeys().run().isEmpty());
+    /** Without keys only a warning: on a Kafka without rights, anyone can write orders too. */
+    List<Finding> signatures() {
+        return config.signingKeys().run().isPresent()
+                ? Finding.of(SecretCheck.ofSigningKeys(config))
+                : List.of(Finding.warning(
+                        "votes are not protected: one agent can vote as every vantage, and so cause a failover",
+                        "set kafka.signingKey, and a signingKey for each of the vantages"));
     }
 
     List<Finding> registry() {

@@ -8,6 +8,7 @@ import io.evenkeel.server.config.ConfigFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,19 +17,33 @@ final class SignaturesCheckTest {
     @TempDir
     private Path folder;
 
-    private Finding check(String key) throws IOException {
+    private List<Finding> check(String key) throws IOException {
         var config = ConfigFile.read(Files.writeString(folder.resolve("evenkeel.yaml"), """
                 kafka: {bootstrapServers: "kafka:9092"%s}
                 schemaRegistry: {url: "http://registry:8081"}
                 vantages: [{name: a, zone: a%s}]
                 clusters: [{id: primary, seeds: ["http://es-1:9200"]}]
-                """.formatted(key, key)));
+                """.formatted(key.replace("OWNER", "run"), key.replace("OWNER", "a"))));
         return new KafkaChecks(config, new Topics(), new KafkaSettings(config.kafka().clientSettings())).signatures();
     }
 
     @Test
     void doctorWarnsWhileVotesAreNotProtected() throws IOException {
-        assertThat(check("").text()).startsWith("votes are not protected");
-        assertThat(check(", signingKey: {env: KEY}")).isEqualTo(Finding.OK);
+        assertThat(check("").getFirst().text()).startsWith("votes are not protected");
+    }
+
+    @Test
+    void doctorReportsWhatRunWouldRefuseAndSkipsWhatItCannotRead() throws IOException {
+        String own = ", signingKey: {file: " + folder.resolve("OWNER") + "}";
+        Files.writeString(folder.resolve("a"), "a".repeat(32));
+        assertThat(check(own)).extracting(Finding::level).containsExactly(Finding.Level.SKIPPED);
+
+        Files.writeString(folder.resolve("run"), "r".repeat(32));
+        assertThat(check(own)).containsExactly(Finding.OK);
+
+        for (String refused : List.of("", "short", "a".repeat(32))) {
+            Files.writeString(folder.resolve("run"), refused);
+            assertThat(check(own)).extracting(Finding::level).containsExactly(Finding.Level.FAILED);
+        }
     }
 }

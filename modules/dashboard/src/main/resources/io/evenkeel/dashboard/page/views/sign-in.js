@@ -1,6 +1,6 @@
 import { call } from '../api.js';
 import { html } from '../lit.js';
-import { update } from '../state.js';
+import { state, update } from '../state.js';
 import { connect, forgetSession } from '../stream.js';
 import { warning } from './widgets.js';
 
@@ -10,7 +10,7 @@ async function openSession(token) {
   try {
     const user = await call('POST', 'session', {}, { Authorization: `Bearer ${token}` });
     failure = '';
-    update({ user, detail: {} });
+    update({ user, detail: {}, problem: '' });
     connect();
   } catch (error) {
     failure = error.status === 401 ? 'This token is not valid.' : error.message;
@@ -40,7 +40,7 @@ export const signIn = () => html`
       <h1 class="brand"><img src="icon.svg" alt="" width="32" height="32">Evenkeel</h1>
       <p class="muted">Use your token from <code>api.tokens</code> in the configuration. With single sign-on, reload the page.</p>
       <label>Token <input name="token" type="password" autocomplete="current-password" required autofocus></label>
-      ${warning(failure)}
+      ${warning(failure || state.problem)}
       <button class="primary">Sign in</button>
     </form>
   </main>`;
