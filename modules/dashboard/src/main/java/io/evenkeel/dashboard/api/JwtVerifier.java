@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Verifies the ID token of an OpenID Connect provider, or {@code x-amzn-oidc-data} of a load balancer. */
-record JwtVerifier(ProxySettings.Jwt settings, SigningKeys keys, InstantSource clock) implements TrustedProxy.Verifier {
+record JwtVerifier(ProxySettings.Jwt settings, JwtKeys keys, InstantSource clock) implements TrustedProxy.Verifier {
 
     /** The clock of the issuer may be ahead. */
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);

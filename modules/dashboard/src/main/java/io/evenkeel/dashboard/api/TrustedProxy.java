@@ -36,7 +36,7 @@ final class TrustedProxy {
         this.groups = settings.groups();
         this.clock = clock;
         verifier = switch (settings.evidence()) {
-            case ProxySettings.Jwt jwt -> new JwtVerifier(jwt, new SigningKeys(jwt, clock), clock);
+            case ProxySettings.Jwt jwt -> new JwtVerifier(jwt, new JwtKeys(jwt, clock), clock);
             case ProxySettings.SharedSecret shared -> {
                 var secret = shared.tokenText();
                 yield request -> verifyHeaders(request, secret);

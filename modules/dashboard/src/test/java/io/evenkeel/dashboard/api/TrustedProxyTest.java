@@ -224,7 +224,7 @@ class TrustedProxyTest {
         assertThat(fetched).hasSize(1);
 
         published.clear();
-        now = now.plus(SigningKeys.BETWEEN_FETCHES);
+        now = now.plus(JwtKeys.BETWEEN_FETCHES);
         assertThat(answer(proxy, signed(claims(), newKey("x")))).contains("no known");
         assertThat(fetched).hasSize(2);
         assertThat(answer(proxy, signed(claims(), key))).endsWith("ACT");
@@ -237,7 +237,7 @@ class TrustedProxyTest {
         var next = newKey("k2");
         publish(next);
 
-        now = now.plus(SigningKeys.REFRESH_AFTER);
+        now = now.plus(JwtKeys.REFRESH_AFTER);
 
         await().until(() -> answer(proxy, signed(claims(), key)).contains("no known"));
         assertThat(answer(proxy, signed(claims(), next))).endsWith("ACT");
@@ -303,7 +303,7 @@ class TrustedProxyTest {
         Thread.ofVirtual().start(() -> answer(proxy, jwt));
         began.await();
 
-        now = now.plus(SigningKeys.BETWEEN_FETCHES);
+        now = now.plus(JwtKeys.BETWEEN_FETCHES);
 
         assertThat(answer(proxy, jwt)).contains("no known");
         assertThat(ended.await(60, TimeUnit.SECONDS)).isTrue();

@@ -31,13 +31,13 @@ import org.slf4j.LoggerFactory;
  * The public keys that sign JWTs. Any caller can name an unknown key, so fetching is limited in rate, time and size. A
  * known key never waits, and stays known while its source is down. Thread-safe.
  */
-final class SigningKeys {
+final class JwtKeys {
 
     static final Duration BETWEEN_FETCHES = Duration.ofSeconds(10);
     /** So that a key which the provider has withdrawn stops working. */
     static final Duration REFRESH_AFTER = Duration.ofMinutes(5);
 
-    private static final Logger LOG = LoggerFactory.getLogger(SigningKeys.class);
+    private static final Logger LOG = LoggerFactory.getLogger(JwtKeys.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final int MAX_BYTES = 256 * 1024;
     private static final int MAX_KEYS = 100;
@@ -53,7 +53,7 @@ final class SigningKeys {
 
     private record Fetch(Thread thread, Instant at) {}
 
-    SigningKeys(ProxySettings.Jwt settings, InstantSource clock) {
+    JwtKeys(ProxySettings.Jwt settings, InstantSource clock) {
         this.settings = settings;
         this.clock = clock;
     }
