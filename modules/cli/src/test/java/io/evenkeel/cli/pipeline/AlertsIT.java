@@ -71,7 +71,7 @@ final class AlertsIT {
         call(0, "alerts", "silence", "cluster=quiet", "--by", "ann", "--reason", "known disk", "--for", "1h",
                 "--config", config);
         assertThat(call(0, "orders", "--config", config)).containsPattern(
-                "ORDER +SUBJECT +EXPIRES +GIVEN +BY +ID +REASON\\Rsilence +cluster=quiet +in \\d+ min +\\d\\.\\d s ago +ann +[0-9a-f]{8} +known disk");
+                "ORDER +SUBJECT +EXPIRES +GIVEN +BY +ID +REASON\\Rsilence +cluster=quiet +in \\d+ min +\\d\\.\\d s ago +ann \\(not verified\\) +[0-9a-f]{8} +known disk");
         down(agent);
         // Longer than groupWait and two ticks.
         await().during(Duration.ofSeconds(4))
