@@ -131,6 +131,9 @@ final class Connector {
             throw new IllegalStateException("too many TLS handshakes at once for this agent");
         }
         var secured = new BasicFuture<TransportSecurityLayer>(null);
+        // The handshake must not begin before the mask is set. Setting it after the certificate was refused would
+        // replace that error with the one for a closed connection.
+        connection.getLock().lock();
         try {
             // Returns with the first message ready to be sent.
             ((ProtocolIOSession) connection).startTls(tls, host, SSLBufferMode.DYNAMIC, (_, engine) -> {
@@ -141,6 +144,7 @@ final class Connector {
             // ever.
             connection.setEventMask(SelectionKey.OP_READ);
         } finally {
+            connection.getLock().unlock();
             HANDSHAKES.release();
         }
         await(secured, deadline);
