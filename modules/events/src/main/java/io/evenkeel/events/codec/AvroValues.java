@@ -43,7 +43,7 @@ final class AvroValues {
     /** For a field that only some kinds of a record must have. */
     static String required(String field, @Nullable String value) {
         if (value == null) {
-            throw new IllegalArgumentException("the record of a node must have the field " + field);
+            throw new IllegalArgumentException("a record of this kind must have the field " + field);
         }
         return value;
     }

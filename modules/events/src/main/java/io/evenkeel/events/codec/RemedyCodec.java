@@ -51,21 +51,26 @@ final class RemedyCodec {
     }
 
     private static Remedy.@Nullable Order remedy(io.evenkeel.events.avro.Remedy avro) {
-        String subject = avro.getSubject();
         return switch (avro.getKind()) {
-            case APPROVE -> new Remedy.Approve(avro.getIncident(), subject == null ? null : new ServiceId(subject));
-            case ARM -> new Remedy.Arm(Subject.parse(subject), action(avro));
-            case DISARM -> new Remedy.Disarm(Subject.parse(subject), action(avro));
-            case HOLD -> new Remedy.Hold(Subject.parse(subject));
+            case APPROVE -> new Remedy.Approve(AvroValues.required("incident", avro.getIncident()),
+                    avro.getSubject() == null ? null : new ServiceId(subject(avro)));
+            case ARM -> new Remedy.Arm(Subject.parse(subject(avro)), action(avro));
+            case DISARM -> new Remedy.Disarm(Subject.parse(subject(avro)), action(avro));
+            case HOLD -> new Remedy.Hold(Subject.parse(subject(avro)));
             case RELEASE -> {
-                var kind = StandingOrder.Kind.valueOf(avro.getOrderKind());
-                yield new Remedy.Release(kind, kind.subject(subject), avro.getOrderId());
+                var kind = StandingOrder.Kind.valueOf(AvroValues.required("orderKind", avro.getOrderKind()));
+                yield new Remedy.Release(kind, kind.subject(subject(avro)), avro.getOrderId());
             }
-            case RESUME -> new Remedy.Resume(Subject.parse(subject));
-            case SWITCH -> new Remedy.Switch(new ServiceId(subject), new ClusterId(avro.getTo()),
-                    avro.getForced() == null ? null : GateName.parse(avro.getForced()).orElse(GateName.UNKNOWN));
+            case RESUME -> new Remedy.Resume(Subject.parse(subject(avro)));
+            case SWITCH ->
+                new Remedy.Switch(new ServiceId(subject(avro)), new ClusterId(AvroValues.required("to", avro.getTo())),
+                        avro.getForced() == null ? null : GateName.parse(avro.getForced()).orElse(GateName.UNKNOWN));
             case UNKNOWN -> null;
         };
+    }
+
+    private static String subject(io.evenkeel.events.avro.Remedy avro) {
+        return AvroValues.required("subject", avro.getSubject());
     }
 
     private static @Nullable Action action(io.evenkeel.events.avro.Remedy avro) {

@@ -25,6 +25,7 @@ import io.evenkeel.events.avro.OperationStatus;
 import io.evenkeel.events.avro.OutcomeStatus;
 import io.evenkeel.events.avro.ProbeReason;
 import io.evenkeel.events.avro.ProbeResult;
+import io.evenkeel.events.avro.RemedyKind;
 import io.evenkeel.events.avro.StopKind;
 import io.evenkeel.events.avro.Tick;
 import io.evenkeel.events.testing.SampleEvents;
@@ -138,6 +139,14 @@ class EventCodecTest {
     void everyFieldIsDocumentedAndEveryEnumHasADefault() {
         schemas().forEach(schema -> checkDocumented(schema, new HashSet<>()));
         assertThat(Tick.SCHEMA$.getDoc()).isNotBlank();
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "UNKNOWN")
+    void aRemedyThatLacksItsFieldsIsRefused(RemedyKind kind) {
+        var remedy = io.evenkeel.events.avro.Remedy.newBuilder().setKind(kind).build();
+        assertThatThrownBy(() -> RemedyCodec.fromAvro(List.of(remedy))).isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("must have the field");
     }
 
     @Test
