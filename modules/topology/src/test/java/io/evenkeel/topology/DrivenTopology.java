@@ -13,14 +13,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.Topology;
-import org.apache.kafka.streams.TopologyDescription;
 import org.apache.kafka.streams.TopologyTestDriver;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.test.TestRecord;
@@ -54,15 +52,7 @@ final class DrivenTopology implements AutoCloseable {
     }
 
     List<TopicSpec<?>> inputs() {
-        var names = built.describe()
-                .subtopologies()
-                .stream()
-                .flatMap(part -> part.nodes().stream())
-                .flatMap(node -> node instanceof TopologyDescription.Source source
-                        ? source.topicSet().stream()
-                        : Stream.<String>empty())
-                .toList();
-        return Samples.TOPICS.all().stream().filter(topic -> names.contains(topic.name())).toList();
+        return Sources.of(built, Samples.TOPICS);
     }
 
     /** Copies all stores. The rules have loaded their state before, so they would repeat every output. */

@@ -2,10 +2,10 @@ package io.evenkeel.server.run;
 
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
+import io.evenkeel.topology.Sources;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.streams.Topology;
-import org.apache.kafka.streams.TopologyDescription;
 
 /** One of the Kafka Streams applications of {@code run}. */
 record Application(String name, Topology topology) {
@@ -15,18 +15,6 @@ record Application(String name, Topology topology) {
         var steady = Stream.concat(topics.ticks().stream(), Stream.of(topics.healthProgress()))
                 .map(TopicSpec::name)
                 .toList();
-        return inputs(topics).stream().filter(topic -> steady.contains(topic.name())).toList();
-    }
-
-    private List<TopicSpec<?>> inputs(Topics topics) {
-        var names = topology.describe()
-                .subtopologies()
-                .stream()
-                .flatMap(part -> part.nodes().stream())
-                .flatMap(node -> node instanceof TopologyDescription.Source source
-                        ? source.topicSet().stream()
-                        : Stream.<String>empty())
-                .toList();
-        return topics.all().stream().filter(topic -> names.contains(topic.name())).toList();
+        return Sources.of(topology, topics).stream().filter(topic -> steady.contains(topic.name())).toList();
     }
 }
