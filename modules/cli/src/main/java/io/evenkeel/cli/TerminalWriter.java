@@ -3,7 +3,7 @@ package io.evenkeel.cli;
 import io.evenkeel.core.text.Printable;
 import java.io.PrintWriter;
 
-/** Escapes control characters in all that a command prints, so that no text from a topic can control the terminal. */
+/** Escapes control characters in a command's output, so that text from a topic cannot control the terminal. */
 public final class TerminalWriter extends PrintWriter {
 
     private final PrintWriter terminal;

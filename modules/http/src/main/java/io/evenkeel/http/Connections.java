@@ -18,9 +18,10 @@ import org.eclipse.jetty.util.thread.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open connections of one port. Each is either being answered, or it waits: for a handshake, for a request, for its
- * turn, or for its caller to read. A connection that waits is closed when its time is over, or when a new one needs its
- * place. Jetty's own limits are not enough: each byte resets its timeout, and at its limit it locks new callers out.
+ * The open connections of one port. A connection is waiting unless its request is being answered. It may wait for a
+ * handshake, a request, a free handler, or a slow reader. The server closes a waiting connection when it times out, or
+ * to make room for a new one. Jetty's own limits are not enough. Each byte resets its timeout, and at its connection
+ * limit it stops accepting.
  */
 final class Connections implements Connection.Listener {
 

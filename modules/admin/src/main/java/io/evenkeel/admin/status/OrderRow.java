@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id null if another program gave the order without one
  * @param silencing whether it is a hold that also suppresses alerts
- * @param verified that of the author, whose JSON is only a text
+ * @param verified whether the name in {@code by} is verified, so that programs need not parse that text
  * @param until null if only a person can end it
  */
 public record OrderRow(@Nullable String id, StandingOrder.Kind kind, boolean silencing, Subject subject, Author by,

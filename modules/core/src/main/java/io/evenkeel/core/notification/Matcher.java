@@ -80,14 +80,14 @@ public record Matcher(String label, Operator operator, String value, Pattern pat
         for (var count = COUNT.matcher(regex); count.find();) {
             repetitions *= Math.max(1, Integer.parseInt(count.group(1)));
             if (repetitions > MOST_REPETITIONS) {
-                throw new IllegalArgumentException(
-                        "has counts in braces whose product is over " + MOST_REPETITIONS + ". Use + or * instead");
+                throw new IllegalArgumentException("repeats too often: its {n} counts multiply to more than "
+                        + MOST_REPETITIONS + ". Use + or * instead");
             }
         }
         try {
             var pattern = Pattern.compile(regex);
             if (pattern.programSize() > LARGEST_PROGRAM) {
-                throw new IllegalArgumentException("is too large with its counts in braces. Use + or * instead");
+                throw new IllegalArgumentException("is too large. Use + or * instead of {n} counts");
             }
             return pattern;
         } catch (PatternSyntaxException e) {
@@ -111,7 +111,7 @@ public record Matcher(String label, Operator operator, String value, Pattern pat
             }
             if (cost(matchers) > LARGEST_PROGRAM) {
                 throw new IllegalArgumentException(
-                        "the conditions are too large together. Use + or * instead of counts in braces");
+                        "the conditions are too large together. Use + or * instead of {n} counts");
             }
         }
         return List.copyOf(matchers);

@@ -34,7 +34,7 @@ class SilencesTest {
             "search | there is no cluster", "primary/data-2 | There are: data-1",
             "primary/vantage/va | there is no node", "color=red | no alert has a label color",
             "cluster=~( | is not a valid regular expression", "cluster=~(?!a).* | is not a valid regular expression",
-            "node=~(a{50}){3} | product is over 100", "node=~\\x{1c80} | only ASCII",
+            "node=~(a{50}){3} | multiply to more than 100", "node=~\\x{1c80} | only ASCII",
             "cluster!=primry | must be one of primary, standby", "name=NodeDwn | must be one of NodeDown",
             "severity!=paeg | must be one of page", "cluster=a,b | 'b' must be LABEL=VALUE"})
     void aMisspeltNameIsRejectedWithTheKnownNames(String subject, String said) {

@@ -107,7 +107,7 @@ class ExhaustionTest {
         }
     }
 
-    /** Fails if the answer has to wait until the time of other connections is over. */
+    /** Fails if the server answers only after other connections have timed out. */
     private static String ask(Port port, String target, String rest) throws IOException {
         try (var socket = new Socket("127.0.0.1", PORTS.get(port).number())) {
             socket.setSoTimeout((int) WebServer.PATIENCE.minusSeconds(2).toMillis());
