@@ -171,11 +171,14 @@ public final class Lab implements AutoCloseable {
 
     /** Waits for the primary's check. Until then the name may lead to the standby, and {@code run} would adopt that. */
     private void serveHealth(PrimaryNetwork network) throws IOException {
-        var endpoint = URI.create(options.engine().scheme() + "://" + LabPlan.balancerHost() + ":" + ports.http());
-        started(new BalancerHealth(endpoint, ports.health(), _ -> network.dropsAll()));
+        started(new BalancerHealth(primaryEndpoint(), ports.health(), _ -> network.dropsAll()));
         started(new BalancerHealth(standby.url(), ports.health(), _ -> false));
         await("Route 53 did not see the primary healthy", HEALTHY_WITHIN,
                 () -> isPrimaryEndpointHealthy() ? List.of() : List.of("/health fails"));
+    }
+
+    private URI primaryEndpoint() {
+        return URI.create(options.engine().scheme() + "://" + LabPlan.balancerHost() + ":" + ports.http());
     }
 
     private void addPlainName() {
@@ -467,8 +470,9 @@ public final class Lab implements AutoCloseable {
     public LabAddresses addresses() {
         return new LabAddresses(ProcessHandle.current().pid(), folder.toString(), kafka.bootstrapServers(),
                 registry.url().toString(), primary.masters().stream().map(node -> node.url().toString()).toList(),
-                List.of(standby.url().toString()), aws.uri().toString(), "127.0.0.1:" + dns.address().getPort(),
-                LabPlan.DNS_NAME + ":" + ports.http(), own.healthUrls(), config.toString(), dashboard.signInUrl());
+                primaryEndpoint(), List.of(standby.url().toString()), aws.uri().toString(),
+                "127.0.0.1:" + dns.address().getPort(), LabPlan.DNS_NAME + ":" + ports.http(), own.healthUrls(),
+                config.toString(), dashboard.signInUrl());
     }
 
     /** The folder with the log of each process. */

@@ -1,5 +1,6 @@
 package io.evenkeel.lab;
 
+import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,13 +9,14 @@ import java.util.Map;
  * The addresses of a lab's parts.
  *
  * @param pid the lab's process
+ * @param primaryEndpoint the primary's load balancer
  * @param serviceName the service's DNS name with the port, which is the same on both sides
  * @param healthUrls the agents' health endpoints, each for the master of its zone
  * @param dashboardUrl contains the token
  */
 public record LabAddresses(long pid, String folder, String bootstrapServers, String schemaRegistryUrl,
-        List<String> primaryUrls, List<String> standbyUrls, String awsEndpointUrl, String dns, String serviceName,
-        List<String> healthUrls, String config, String dashboardUrl) {
+        List<String> primaryUrls, URI primaryEndpoint, List<String> standbyUrls, String awsEndpointUrl, String dns,
+        String serviceName, List<String> healthUrls, String config, String dashboardUrl) {
 
     /** The addresses as shell variables. */
     public Map<String, String> environment() {
@@ -29,6 +31,22 @@ public record LabAddresses(long pid, String folder, String bootstrapServers, Str
         variables.put("EVENKEEL_HEALTH_URLS", String.join(",", healthUrls));
         variables.put("EVENKEEL_CONFIG", config);
         variables.put("EVENKEEL_DASHBOARD_URL", dashboardUrl);
+        addForApplications(variables);
         return variables;
+    }
+
+    /** The variables that the quick starts and HAProxy read. */
+    private void addForApplications(Map<String, String> variables) {
+        var standby = URI.create(standbyUrls.getFirst());
+        variables.put("SEARCH_URL", standby.getScheme() + "://" + serviceName);
+        variables.put("SEARCH_PRIMARY_URL", primaryEndpoint.toString());
+        variables.put("SEARCH_STANDBY_URL", standby.toString());
+        variables.put("KAFKA_SERVERS", bootstrapServers);
+        variables.put("SEARCH_SERVICE", LabPlan.SERVICE.value());
+        variables.put("SEARCH_HOST", LabPlan.DNS_NAME);
+        variables.put("SEARCH_PRIMARY_HOST", primaryEndpoint.getHost());
+        variables.put("SEARCH_STANDBY_HOST", standby.getHost());
+        variables.put("SEARCH_PORT", String.valueOf(standby.getPort()));
+        variables.put("SEARCH_TLS", standby.getScheme().equals("https") ? "on" : "off");
     }
 }
