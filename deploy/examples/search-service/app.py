@@ -6,11 +6,10 @@ import os
 from confluent_kafka import KafkaException
 from elasticsearch import ApiError, TransportError
 from flask import Flask, abort, request
-from lab_dns import resolver_option
 from prometheus_client import CONTENT_TYPE_LATEST, generate_latest
 from werkzeug.exceptions import HTTPException
 
-from evenkeel_client import StaleAnswers, age_of, connect
+from evenkeel_client import Cluster, StaleAnswers, connect, source_of
 from evenkeel_client.queued import QueuedWrites
 
 INDEX = os.environ.get("SEARCH_INDEX", "products")
@@ -21,10 +20,13 @@ app.config["MAX_CONTENT_LENGTH"] = 100_000
 
 elasticsearch = connect(
     os.environ["SEARCH_URL"],
-    api_key=os.environ.get("SEARCH_API_KEY"),
-    deadline=float(os.environ.get("SEARCH_DEADLINE", 2)),
+    service="search",
+    clusters={
+        "primary": Cluster(os.environ["SEARCH_PRIMARY_URL"], api_key=os.environ.get("SEARCH_PRIMARY_API_KEY")),
+        "standby": Cluster(os.environ["SEARCH_STANDBY_URL"], api_key=os.environ.get("SEARCH_STANDBY_API_KEY")),
+    },
+    deadline=float(os.environ.get("SEARCH_DEADLINE", 5)),
     stale_answers=StaleAnswers(max_bytes=16 * 1024 * 1024, max_age=3600),
-    **resolver_option(),
 )
 # An index is queued or direct, never both. So this is a setting, not a fallback.
 kafka = os.environ.get("KAFKA_SERVERS")
@@ -36,9 +38,9 @@ def search():
     text = request.args.get("q")
     query = {"match": {"name": text}} if text else {"match_all": {}}
     found = elasticsearch.search(index=INDEX, query=query, ignore_unavailable=True)
-    age = age_of(found)
+    source = source_of(found)
     products = [hit["_source"] | {"id": hit["_id"]} for hit in found["hits"]["hits"]]
-    return {"products": products, "stale": age is not None, "age_seconds": round(age or 0, 1)}
+    return {"products": products, "cluster": source.cluster, "fallback": source.is_fallback, "age": source.age}
 
 
 @app.put("/products/<string(maxlength=100):id>")
@@ -54,7 +56,7 @@ def index(id):
 
 @app.get("/health")
 def health():
-    """Always 200. Otherwise a load balancer removes every instance, just when their stale answers are needed."""
+    """Always 200. Otherwise a load balancer removes every instance, although they can still search."""
     try:
         return {"status": "ok", "cluster": elasticsearch.info()["cluster_name"]}
     except (ApiError, TransportError) as error:

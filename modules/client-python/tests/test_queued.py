@@ -1,23 +1,110 @@
-"""Without a broker. ApplicationsClientIT in modules/lab has the tests with one."""
+"""With the mock broker of librdkafka. ApplicationsClientIT in modules/client has the tests with a real one."""
+
+import subprocess
+import sys
+import textwrap
+from concurrent.futures import wait
 
 import pytest
 from confluent_kafka import KafkaException
+from fake_kafka import FakeKafka
+from fake_service import LIMIT
 from prometheus_client import REGISTRY
 
-from evenkeel_client.queued import QueuedWrites
+from evenkeel_client.queued import LostWritesError, QueuedWrites
 
 NO_KAFKA = {"bootstrap.servers": "127.0.0.1:1"}
+GEVENT = "from gevent import monkey; monkey.patch_all()"
 
 
-def test_writes_fail_at_the_deadline_or_when_they_do_not_fit():
+@pytest.fixture
+def kafka():
+    return FakeKafka()
+
+
+def run(servers, code, *, first="", deadline=LIMIT):
+    """Runs a program that has `writes` and `write()`, and returns what it has logged."""
+    start = f"""
+        {first}
+        import multiprocessing, os, sys
+        from evenkeel_client.queued import QueuedWrites
+        writes = QueuedWrites("search", {{"bootstrap.servers": "{servers}", "linger.ms": 100}}, deadline={deadline})
+        def write():
+            return [writes.index("products", str(n), {{}}) for n in range(100)]
+    """
+    program = textwrap.dedent(start) + textwrap.dedent(code)
+    result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, timeout=LIMIT)
+    assert result.returncode == 0 and "Traceback" not in result.stderr, result.stderr
+    return result.stderr
+
+
+def test_a_failed_write_is_logged_and_counted_and_raised_once_unless_its_future_was_read(caplog):
     with QueuedWrites("down", NO_KAFKA | {"queue.buffering.max.kbytes": 1}, deadline=1) as writes:
         small = writes.delete("products", "1")
-        large = writes.index("products", "2", {"name": "x" * 2000})
+        ignored = writes.delete("products", "2")
+        large = writes.index("products", "3", {"name": "x" * 2000})
+        wait([small, ignored])
 
-    assert isinstance(small.exception(0), KafkaException)
-    assert isinstance(large.exception(0), BufferError)
+        assert isinstance(small.exception(0), KafkaException)
+        with pytest.raises(BufferError):
+            large.result(0)
+        with pytest.raises(LostWritesError, match="^1 queued"):
+            writes.flush()
+        assert ignored.exception(0)
+
     labels = {"service": "down", "outcome": "error"}
-    assert REGISTRY.get_sample_value("evenkeel_client_queued_writes_seconds_count", labels) == 2
+    assert REGISTRY.get_sample_value("evenkeel_client_queued_writes_seconds_count", labels) == 3
+    assert all(f"queued write of products/{id} failed" in caplog.text for id in "123")
+
+
+def test_close_raises_for_an_ignored_failure_and_refuses_later_writes():
+    with pytest.raises(LostWritesError, match="too large"), QueuedWrites("search", NO_KAFKA) as writes:
+        writes.index("products", "1", {"name": "x" * 2_000_000})
+
+    with pytest.raises(RuntimeError, match="closed"):
+        writes.delete("products", "1")
+
+
+def test_waits_for_room(kafka):
+    with QueuedWrites("search", {"bootstrap.servers": kafka.servers, "queue.buffering.max.kbytes": 200}) as writes:
+        for n in range(200):
+            writes.index("products", str(n), {"name": "x" * 20_000})
+
+    assert kafka.count() == 200
+
+
+@pytest.mark.parametrize("first", ["", GEVENT], ids=["threads", "gevent"])
+def test_each_process_stores_its_pending_writes_before_it_exits(kafka, first):
+    code = """
+        write()[-1].result()
+        write()
+        if os.fork() == 0:
+            write()
+            sys.exit()
+        assert os.wait()[1] == 0
+        child = multiprocessing.get_context("fork").Process(target=write)
+        child.start()
+        child.join()
+        write()
+    """
+    run(kafka.servers, code, first=first)
+
+    assert kafka.count() == 500
+
+
+def test_stores_a_write_from_the_last_exit_handler(kafka):
+    run(kafka.servers, "", first="import atexit; atexit.register(lambda: writes.delete('products', '1'))")
+
+    assert kafka.count() == 1
+
+
+def test_a_write_that_fails_during_the_exit_is_logged():
+    assert "queued write of products/99 failed" in run(NO_KAFKA["bootstrap.servers"], "write()", deadline=1)
+
+
+def test_refuses_a_wrong_setting_at_once():
+    with pytest.raises(KafkaException, match="no.such"):
+        QueuedWrites("search", NO_KAFKA | {"no.such": 1})
 
 
 @pytest.mark.parametrize(
