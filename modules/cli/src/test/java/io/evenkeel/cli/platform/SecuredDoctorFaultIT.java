@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 final class SecuredDoctorFaultIT {
 
     private static final List<String> HOSTS = List.of("127.79.1.1");
+    private static final String AWS_ENDPOINT = "aws.endpointUrl";
 
     @AutoClose
     private LabProcesses processes;
@@ -46,13 +48,32 @@ final class SecuredDoctorFaultIT {
         Indices.fill(node.url(), 0);
     }
 
-    @Test
-    void theDocumentedPrivilegesAreEnoughAndMissingOnesAreNamed() throws IOException {
-        assertThat(doctor(ApiKey.ADMIN)).doesNotContain(" lacks ", "is not checked", "a read of the agents fails");
-        assertThat(doctor(ApiKey.AGENT)).contains("primary: the admin login lacks manage on the cluster");
+    /** The check of Route 53 must not call the real AWS. */
+    @BeforeEach
+    void redirectAws() {
+        System.setProperty(AWS_ENDPOINT, "http://127.0.0.1:1");
     }
 
-    private String doctor(ApiKey admin) throws IOException {
+    @AfterEach
+    void restoreAws() {
+        System.clearProperty(AWS_ENDPOINT);
+    }
+
+    @Test
+    void theDocumentedPrivilegesAreEnoughAndMissingOnesAreNamed() throws IOException {
+        Indices.call(node.url(), "PUT", "/reviews.2026", "");
+        Indices.call(node.url(), "PUT", "/sales-1", "{\"aliases\": {\"sales\": {}}}");
+        Indices.call(node.url(), "PUT", "/internal", "{\"settings\": {\"index.hidden\": true}}");
+
+        assertThat(doctor(ApiKey.ADMIN, "orders"))
+                .doesNotContain("login lacks ", "is not checked", "a read of the agents fails")
+                .contains("primary has indices that no check covers: products, reviews.2026, sales-1. ");
+        assertThat(doctor(ApiKey.AGENT, "sales")).contains("primary: the admin login lacks manage on the cluster",
+                "primary: the admin login lacks manage on evenkeel-readable-search",
+                "primary has indices that no check covers: orders, products, reviews.2026. ");
+    }
+
+    private String doctor(ApiKey admin, String compared) throws IOException {
         var config = Files.writeString(processes.folder().resolve("evenkeel.yaml"), """
                 kafka: {bootstrapServers: "127.0.0.1:1"}
                 schemaRegistry: {url: "http://127.0.0.1:1"}
@@ -63,7 +84,14 @@ final class SecuredDoctorFaultIT {
                     caCertificate: %s
                     apiKey: {file: %s}
                     admin: {apiKey: {file: %s}}
-                """.formatted(node.url(), distribution.certificate(), keyFile(ApiKey.AGENT), keyFile(admin)));
+                  - {id: standby, seeds: ["http://127.0.0.1:1"]}
+                services:
+                  - name: search
+                    primary: primary
+                    standby: standby
+                    dns: {strategy: health-check, healthCheckId: h, checkRecords: false}
+                    catchUp: {indices: [%s], timeField: at}
+                """.formatted(node.url(), distribution.certificate(), keyFile(ApiKey.AGENT), keyFile(admin), compared));
         var printed = new StringWriter();
         var out = new PrintWriter(printed, true);
         Evenkeel.commandLine()

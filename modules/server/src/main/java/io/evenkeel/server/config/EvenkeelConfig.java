@@ -17,6 +17,7 @@ import io.evenkeel.probe.ProbePace;
 import io.evenkeel.probe.http.ClientCertificate;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.Login;
+import io.evenkeel.writer.IndexCopy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,6 +58,23 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
     /** The ids of all clusters, in the order of the file. */
     public List<ClusterId> clusterIds() {
         return clusters.stream().map(Cluster::id).toList();
+    }
+
+    /** The comparisons of all services that use this cluster. */
+    public List<CatchUp> catchUpsOf(ClusterId cluster) {
+        return services.stream()
+                .filter(service -> service.policy().uses(cluster))
+                .flatMap(service -> service.catchUp().stream())
+                .toList();
+    }
+
+    /** The queued indices in this cluster. */
+    public List<IndexCopy> copiesIn(ClusterId cluster) {
+        return writes.indices()
+                .stream()
+                .flatMap(index -> index.copies().stream())
+                .filter(copy -> copy.cluster().equals(cluster))
+                .toList();
     }
 
     /**

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.data.IndexReader;
 import io.evenkeel.probe.discovery.DiscoverySettings;
@@ -46,7 +45,7 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
                 DiscoverySettings.INSTANCE_ATTRIBUTE, timeout);
         new FactReader(subject, http, ClusterIdentity.NEW, _ -> List.of(), System::nanoTime).read(List.of(url))
                 .ifPresent(facts -> problems.addAll(facts.problems().values()));
-        for (var catchUp : catchUps()) {
+        for (var catchUp : config.catchUpsOf(cluster.id())) {
             for (String index : catchUp.indices()) {
                 try {
                     new IndexReader(http, url, catchUp.timeField()).rehearse(index);
@@ -64,9 +63,19 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
 
     /** The privileges are those that the documentation lists. */
     List<Finding> privileges() throws JsonProcessingException {
-        var direct = catchUps().stream().flatMap(catchUp -> catchUp.indices().stream()).toList();
-        var queued = copies().map(copy -> copy.index().name()).toList();
-        var written = copies().filter(IndexCopy::hasOwnGroup).map(copy -> copy.index().name()).toList();
+        var direct = config.catchUpsOf(cluster.id()).stream().flatMap(catchUp -> catchUp.indices().stream()).toList();
+        var queued = config.copiesIn(cluster.id()).stream().map(copy -> copy.index().name()).toList();
+        var written = config.copiesIn(cluster.id())
+                .stream()
+                .filter(IndexCopy::hasOwnGroup)
+                .map(copy -> copy.index().name())
+                .toList();
+        var marks = config.services()
+                .stream()
+                .filter(service -> service.policy().uses(cluster.id()))
+                .flatMap(service -> Stream.of(cluster.canaryIndex(), "evenkeel-readable-" + service.id()))
+                .distinct()
+                .toList();
         var findings = new ArrayList<Finding>();
         if (!queued.isEmpty()) {
             findings.addAll(privileges("the login of the agents", cluster.login(), List.of("monitor_snapshot"),
@@ -75,7 +84,7 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
         findings.addAll(privileges("the admin login", cluster.admin(), List.of("manage"),
                 new IndexPrivileges(List.of("*"), List.of("monitor")),
                 new IndexPrivileges(direct, List.of("manage", "read")),
-                new IndexPrivileges(queued, List.of("maintenance"))));
+                new IndexPrivileges(queued, List.of("maintenance")), new IndexPrivileges(marks, List.of("manage"))));
         var writer = config.writes().targets().get(cluster.id());
         if (writer != null && !written.isEmpty()) {
             findings.addAll(privileges("the login of the writer", writer.login(), List.of(),
@@ -125,21 +134,5 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
                         .failed(who + " lacks " + privilege.getKey() + " on " + resource, "add it to its role")
                         .when(!privilege.getValue().asBoolean()))
                 .toList();
-    }
-
-    private List<CatchUp> catchUps() {
-        return config.services()
-                .stream()
-                .filter(service -> service.policy().uses(cluster.id()))
-                .flatMap(service -> service.catchUp().stream())
-                .toList();
-    }
-
-    private Stream<IndexCopy> copies() {
-        return config.writes()
-                .indices()
-                .stream()
-                .flatMap(index -> index.copies().stream())
-                .filter(copy -> copy.cluster().equals(cluster.id()));
     }
 }

@@ -59,6 +59,10 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
             groups.putAll(new WriterChecks(config).groups());
         }
         groups.put("clusters", outside::clusters);
+        if (!config.services().isEmpty()) {
+            var coverage = new CoverageChecks(config);
+            groups.put("indices", isBeforeStart ? coverage::beforeStart : coverage::whileRunning);
+        }
         groups.put("auto scaling", outside::groups);
         groups.put("route 53", outside::traffic);
         groups.put("regions", new RegionChecks(config)::services);

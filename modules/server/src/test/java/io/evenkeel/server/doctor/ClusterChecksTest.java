@@ -48,6 +48,23 @@ class ClusterChecksTest {
                       clusters: {a: {apiKey: "${writer}"}}
                     """;
 
+    private static final String METADATA = """
+            {"metadata": {
+              "indices": {
+                "orders": {"state": "open", "aliases": []},
+                "products-v2": {"state": "open", "aliases": ["products"]},
+                "reviews": {"state": "open", "aliases": ["ratings"]},
+                "users-1": {"state": "open", "aliases": []},
+                "archive": {"state": "close", "aliases": []},
+                "secret": {"state": "open", "settings": {"index": {"hidden": "true"}}},
+                ".kibana_1": {"state": "open"},
+                ".ds-logs-app-000001": {"state": "open", "settings": {"index": {"hidden": "true"}}},
+                "evenkeel-canary": {"state": "open"},
+                "evenkeel-drill": {"state": "open"}},
+              "data_stream": {
+                "data_stream": {"logs-app": {"hidden": false}, "ilm-history-7": {"hidden": true}},
+                "data_stream_aliases": {"events": {"data_streams": ["logs-app"]}}}}}""";
+
     private final List<String> methods = new CopyOnWriteArrayList<>();
     private HttpServer cluster;
     private volatile String refusedPath = "none";
@@ -73,7 +90,7 @@ class ClusterChecksTest {
             String path = exchange.getRequestURI().getPath();
             Object body = path.endsWith("_has_privileges")
                     ? privileges(exchange)
-                    : Map.of("master_node", "m", "timed_out", false);
+                    : path.endsWith("/metadata") ? Json.tree(METADATA) : Map.of("master_node", "m", "timed_out", false);
             byte[] bytes = Json.bytes(body);
             exchange.getResponseHeaders().add("Location", "/elsewhere");
             exchange.sendResponseHeaders(path.startsWith(refusedPath) ? refusal : 200, bytes.length);
@@ -149,11 +166,40 @@ class ClusterChecksTest {
             "admin * monitor, the admin login lacks monitor on *",
             "admin orders manage, the admin login lacks manage on orders",
             "admin products maintenance, the admin login lacks maintenance on products",
+            "admin evenkeel-canary manage, the admin login lacks manage on evenkeel-canary",
+            "admin evenkeel-readable-search manage, the admin login lacks manage on evenkeel-readable-search",
             "writer products write, the login of the writer lacks write on products"})
     void aMissingPrivilegeIsNamed(String privilege, String text) throws Exception {
         lacking = privilege;
 
         assertThat(problems(FILE)).extracting(Finding::text).containsExactly("a: " + text);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"orders | logs-app, reviews, users-1", "logs-*, users-* | orders, reviews",
+            "events, rat*, orders | users-1"})
+    void indicesThatNoCheckCoversAreNamed(String compared, String uncovered) {
+        var findings = new CoverageChecks(config(FILE.replace("[orders]", "[" + compared + "]"))).beforeStart();
+
+        assertThat(findings).singleElement().satisfies(finding -> {
+            assertThat(finding.level()).isEqualTo(Finding.Level.WARNING);
+            assertThat(finding.text()).startsWith("a has indices that no check covers: " + uncovered + ". ");
+        });
+    }
+
+    @Test
+    void aClusterWhoseIndicesAreAllCoveredPasses() {
+        assertThat(new CoverageChecks(config(FILE.replace("[orders]", "[orders, reviews, users-*, logs-app]")))
+                .beforeStart()).containsExactly(Finding.OK);
+    }
+
+    @Test
+    void theIndicesAreThoseOfTheActiveClusterAndUnknownIfItDoesNotAnswer() {
+        assertThat(new CoverageChecks(config(FILE)).check(EvenkeelConfig.Service::standby)).singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.level()).isEqualTo(Finding.Level.SKIPPED);
+                    assertThat(finding.text()).startsWith("the indices of b cannot be listed");
+                });
     }
 
     @Test

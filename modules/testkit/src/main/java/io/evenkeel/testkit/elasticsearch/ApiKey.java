@@ -16,6 +16,7 @@ public enum ApiKey {
     ADMIN("""
             {"cluster": ["manage"], "indices": [{"names": ["*"], "privileges": ["monitor"]},
               {"names": ["orders", "evenkeel-drill"], "privileges": ["manage", "read"]},
+              {"names": ["evenkeel-canary", "evenkeel-readable-*"], "privileges": ["manage"]},
               {"names": ["products*", "evenkeel-drill-queued"], "privileges": ["maintenance"]}]}"""),
     /** From writes.md. */
     WRITER("""

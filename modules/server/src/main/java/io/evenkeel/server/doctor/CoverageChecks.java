@@ -1,0 +1,123 @@
+package io.evenkeel.server.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.probe.http.Elasticsearch;
+import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.http.ProbeResponse;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.config.EvenkeelConfig.Cluster;
+import io.evenkeel.server.config.EvenkeelConfig.Service;
+import io.evenkeel.server.process.AdminSessions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Names the indices of each active cluster that neither {@code catchUp} nor a queued index covers. The other cluster
+ * may lack them unnoticed, because a search of a pattern without an index succeeds.
+ */
+record CoverageChecks(EvenkeelConfig config) {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    private static final int NAMED = 50;
+    private static final String OWN_PREFIX = "evenkeel-";
+    /** The login of the agents may read the cluster state. {@code _resolve/index} would hide what it may not search. */
+    private static final String METADATA = "/_cluster/state/metadata?local=true&filter_path=metadata.cluster_uuid,"
+            + "metadata.indices.*.state,metadata.indices.*.aliases,metadata.indices.*.system,"
+            + "metadata.indices.*.settings.index.hidden,metadata.data_stream";
+
+    /** An index or a data stream that applications can search. */
+    private record Searchable(String name, List<String> aliases) {}
+
+    List<Finding> beforeStart() {
+        return check(Service::primary);
+    }
+
+    List<Finding> whileRunning() {
+        try (var session = AdminSessions.open(config)) {
+            return check(service -> session.fleet()
+                    .service(service.id())
+                    .map(ServiceStatus::active)
+                    .orElse(service.primary()));
+        }
+    }
+
+    List<Finding> check(Function<Service, ClusterId> activeOf) {
+        var active = config.services().stream().map(activeOf).toList();
+        return config.clusters().stream().filter(cluster -> active.contains(cluster.id())).map(this::check).toList();
+    }
+
+    private Finding check(Cluster cluster) {
+        try (var http = new ProbeHttp(cluster.credentials(cluster.login()), 1)) {
+            var answer = http.get(cluster.urls().getFirst().toString(), METADATA, TIMEOUT);
+            if (answer instanceof ProbeResponse.Response(var status, var body) && status == 200
+                    && Json.tree(body).get("metadata") instanceof JsonNode metadata) {
+                return finding(cluster, metadata);
+            }
+            return notListed(cluster, Elasticsearch.problem(answer));
+        } catch (IllegalArgumentException | IllegalStateException unusable) {
+            return notListed(cluster, String.valueOf(unusable.getMessage()));
+        }
+    }
+
+    private static Finding notListed(Cluster cluster, String problem) {
+        return Finding.skipped("the indices of " + cluster.id() + " cannot be listed: " + problem);
+    }
+
+    private Finding finding(Cluster cluster, JsonNode metadata) {
+        var names = Stream.concat(indices(metadata), dataStreams(metadata.path("data_stream")))
+                .filter(each -> !each.name().startsWith(".") && !each.name().startsWith(OWN_PREFIX))
+                .filter(each -> !isCovered(cluster, each.name())
+                        && each.aliases().stream().noneMatch(alias -> isCovered(cluster, alias)))
+                .map(Searchable::name)
+                .sorted()
+                .toList();
+        String named = String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
+                + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "");
+        return Finding.warning(
+                cluster.id() + " has indices that no check covers: " + named + ". If the other cluster lacks them, a"
+                        + " search of a pattern gets 200 with no hits there, in a fallback and after a failover",
+                "if applications search them, copy them to the other cluster and add them to catchUp.indices,"
+                        + " or add them to writer.indices")
+                .when(!names.isEmpty());
+    }
+
+    /** The indices of a data stream are hidden. */
+    private static Stream<Searchable> indices(JsonNode metadata) {
+        return metadata.path("indices")
+                .propertyStream()
+                .filter(index -> index.getValue().path("state").asText().equals("open"))
+                .filter(index -> !index.getValue().path("system").asBoolean()
+                        && !index.getValue().at("/settings/index/hidden").asBoolean())
+                .map(index -> new Searchable(index.getKey(), texts(index.getValue().path("aliases"))));
+    }
+
+    private static Stream<Searchable> dataStreams(JsonNode streams) {
+        return streams.path("data_stream")
+                .propertyStream()
+                .filter(stream -> !stream.getValue().path("system").asBoolean()
+                        && !stream.getValue().path("hidden").asBoolean())
+                .map(stream -> new Searchable(stream.getKey(),
+                        streams.path("data_stream_aliases")
+                                .propertyStream()
+                                .filter(alias -> texts(alias.getValue().path("data_streams")).contains(stream.getKey()))
+                                .map(Map.Entry::getKey)
+                                .toList()));
+    }
+
+    private static List<String> texts(JsonNode array) {
+        return array.valueStream().map(JsonNode::asText).toList();
+    }
+
+    /** Services may share a cluster, and each checks its own indices. */
+    private boolean isCovered(Cluster cluster, String name) {
+        return name.equals(cluster.canaryIndex())
+                || config.catchUpsOf(cluster.id()).stream().anyMatch(each -> each.covers(name))
+                || config.copiesIn(cluster.id()).stream().anyMatch(copy -> copy.index().name().equals(name));
+    }
+}
