@@ -64,6 +64,14 @@ record OrderSubjects(FleetView fleet) implements Subjects.Nodes {
         return subject;
     }
 
+    void checkZone(Subject.Zone zone) {
+        var zones = all().stream().map(NodeTarget::zone).distinct().sorted().toList();
+        if (!zones.contains(zone.name())) {
+            throw new OrderRefusedException(
+                    "no node is in the zone '" + zone.name() + "'. Nodes are in: " + String.join(", ", zones));
+        }
+    }
+
     @Override
     public boolean has(Subject.Node node) {
         return fleet.hasTarget(node.toString());

@@ -234,6 +234,9 @@ public final class Orders {
             throw new OrderRefusedException("there is nothing to resume: a person holds " + subject + ". To end that:"
                     + ActiveOrders.releaseCommands(holds));
         }
+        if (subject instanceof Subject.Zone zone && ownStops(zone).filter(List::isEmpty).isPresent()) {
+            subjects.checkZone(zone);
+        }
         log.give(OneTimeOrder.resumption(uniqueId(), subjects.checkResumed(subject), attribution.by(),
                 attribution.reason(), now()));
         return holds;

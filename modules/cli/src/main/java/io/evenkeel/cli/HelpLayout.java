@@ -49,6 +49,10 @@ final class HelpLayout {
                                     .commandSpec()
                                     .usageMessage()
                                     .header()[0]));
+            if (group == CommandGroup.TRY) {
+                // The start script runs it, because the product does not contain it.
+                table.addRowValues("lab", "Start a whole installation (only in a source checkout)");
+            }
             text.append("%n%s:%n%s".formatted(group.title(), table));
         }
         return text.toString();

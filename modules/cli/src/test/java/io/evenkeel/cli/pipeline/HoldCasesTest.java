@@ -152,6 +152,12 @@ final class HoldCasesTest {
     }
 
     @Test
+    void aMisspelledZoneIsNotResumed() {
+        assertThat(pipeline.call(2, "resume zone:zoen-1 --reason r")).contains("no node is in the zone 'zoen-1'");
+        pipeline.call(0, "resume zone:" + pipeline.fleet().nodeTargets().getFirst().zone() + " --reason r");
+    }
+
+    @Test
     void theWaitBeforeAReplacementBeginsWhenTheHoldExpires() throws IOException {
         pipeline.putInForce(pipeline.fileWith(ACT_AT_ONCE, "actAfter: 10s"));
         pipeline.call(0, "hold '*' --for 15s --reason r");
