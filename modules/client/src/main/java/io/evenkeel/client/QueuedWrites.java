@@ -19,17 +19,23 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Publishes writes to Kafka, from where Evenkeel's writer applies them to both clusters. Needs kafka-clients on the
  * class path. Thread-safe.
  *
  * <p>
- * A future completes when Kafka has the write, and fails at the deadline. A failed write may still be applied, and is
- * safe to repeat. A call blocks for up to a third of the deadline if the topic is not known yet, or if pending writes
- * fill {@code buffer.memory} (32 MiB).
+ * A call blocks up to the deadline if the topic is not known yet, or if pending writes fill {@code buffer.memory} (32
+ * MiB). Its future completes when Kafka has the write, and fails if that takes longer than the deadline. A failed write
+ * is logged and counted. It may still be applied, and is safe to repeat.
+ *
+ * <p>
+ * When the JVM shuts down, it waits for the pending writes. From then on, each call waits for its own write.
  */
 public final class QueuedWrites implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(QueuedWrites.class);
     /** Elasticsearch's limit. */
     private static final int MAX_ID_BYTES = 512;
     private static final Pattern INDEX = Pattern.compile("[a-z0-9.][a-z0-9._-]*");
@@ -39,6 +45,9 @@ public final class QueuedWrites implements AutoCloseable {
     private final KafkaProducer<String, byte[]> producer;
     private final Timer stored;
     private final Timer failed;
+    private final IgnoredFailures ignored = new IgnoredFailures();
+    private final Thread exitHook = new Thread(this::flushAtExit, "evenkeel-client-flush");
+    private volatile boolean isExiting;
 
     /** With a deadline of 30 s, Jackson's default mapper and Micrometer's global registry. */
     public QueuedWrites(KafkaService service) {
@@ -53,13 +62,18 @@ public final class QueuedWrites implements AutoCloseable {
         this.mapper = mapper;
         stored = ClientMeters.timer(registry, "queued.writes", service.name(), "ok");
         failed = ClientMeters.timer(registry, "queued.writes", service.name(), "error");
-        int third = Math.toIntExact(deadline.toMillis() / 3);
+        int millis = Math.toIntExact(deadline.toMillis());
         var properties = new HashMap<String, Object>(service.properties());
         // The writes to one document stay in order only if all producers choose the same partition for it.
         properties.remove("partitioner.class");
         properties.putAll(Map.of("partitioner.ignore.keys", false, "acks", "all", "enable.idempotence", true,
-                "max.block.ms", third, "request.timeout.ms", third, "delivery.timeout.ms", 2 * third));
+                "max.block.ms", millis, "request.timeout.ms", millis / 3, "delivery.timeout.ms", millis));
         producer = new KafkaProducer<>(properties, new StringSerializer(), new ByteArraySerializer());
+        try {
+            Runtime.getRuntime().addShutdownHook(exitHook);
+        } catch (IllegalStateException shuttingDown) {
+            isExiting = true;
+        }
     }
 
     /**
@@ -93,23 +107,52 @@ public final class QueuedWrites implements AutoCloseable {
         if (idBytes < 1 || idBytes > MAX_ID_BYTES) {
             throw new IllegalArgumentException("id must have 1 to " + MAX_ID_BYTES + " bytes, had " + idBytes);
         }
-        var result = new CompletableFuture<@Nullable Void>();
+        var write = ignored.new Write();
         var sample = Timer.start();
-        var unused = producer.send(new ProducerRecord<>(service.writesTopic(index), id, value), (metadata, error) -> {
+        String topic = service.writesTopic(index);
+        var unused = producer.send(new ProducerRecord<>(topic, id, value), (metadata, error) -> {
             if (error == null) {
                 sample.stop(stored);
-                result.complete(null);
+                write.complete(null);
             } else {
                 sample.stop(failed);
-                result.completeExceptionally(error);
+                // In the message, because the default formats of Logback and Spring Boot leave out keys.
+                LOG.error("failed to queue a write: topic={} id={} error={}", topic, id, error.toString());
+                write.fail(error);
             }
         });
-        return result;
+        // The JVM halts when the caller's shutdown hook returns. Kafka's own thread, in a callback, must not wait.
+        if (isExiting && !Thread.currentThread().getName().startsWith(KafkaProducer.NETWORK_THREAD_PREFIX)) {
+            producer.flush();
+        }
+        return write;
     }
 
-    /** Waits until each pending write is stored or has reached its deadline. */
+    /** Does not close the producer, because the application may still write in a shutdown hook of its own. */
+    private void flushAtExit() {
+        isExiting = true;
+        producer.flush();
+    }
+
+    /**
+     * Waits until each pending write is stored or has failed.
+     *
+     * @throws LostWritesException if writes have failed since the last flush, and their futures were ignored
+     */
+    public void flush() {
+        producer.flush();
+        ignored.report();
+    }
+
+    /** Like {@link #flush()}, and accepts no more writes. */
     @Override
     public void close() {
         producer.close();
+        try {
+            Runtime.getRuntime().removeShutdownHook(exitHook);
+        } catch (IllegalStateException shuttingDown) {
+            // The hook has started, and finds nothing to flush.
+        }
+        ignored.report();
     }
 }

@@ -70,6 +70,34 @@ final class JavaClientFaultIT {
     }
 
     @Test
+    void noQueuedWriteIsLostSilentlyIfTheApplicationIgnoresFuturesAndNeverCloses() throws Exception {
+        var source = Files.writeString(clusters.processes.folder().resolve("Careless.java"), """
+                import io.evenkeel.client.*;
+
+                void main() {
+                    // Only a flush or a full buffer sends the last batch in time.
+                    var writes = new QueuedWrites(new KafkaService("search", Map.of("bootstrap.servers",
+                            System.getenv("KAFKA_SERVERS"), "buffer.memory", 200_000, "linger.ms", 15_000)));
+                    writes.index("products", "too-large", Map.of("name", "x".repeat(2_000_000)));
+                    for (int n = 0; n < 200; n++) {
+                        writes.index("products", "careless-" + n, Map.of("name", "x".repeat(20_000)));
+                    }
+                    var last = writes.delete("products", "careless-before-exit");
+                    Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                        last.join();
+                        writes.delete("products", "careless-during-exit");
+                    }));
+                }
+                """);
+
+        String output = clusters.run(Map.of(), System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1",
+                "-cp", System.getProperty("java.class.path"), source.toString());
+
+        assertThat(output).containsOnlyOnce("failed to queue a write").contains("id=too-large");
+        assertThat(clusters.queuedWrites("careless-")).hasSize(202);
+    }
+
+    @Test
     void aWriteWhoseAnswerIsLostIsAppliedOnce() throws Exception {
         clusters.pointNameAt(TwoClusters.PROXY);
         try (var _ = new ResettingProxy(clusters.port); var client = client().build()) {

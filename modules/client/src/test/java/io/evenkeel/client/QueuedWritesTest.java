@@ -10,9 +10,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Without a broker. The tests with one are in the module lab. */
@@ -24,10 +29,40 @@ final class QueuedWritesTest {
                     Duration.ofSeconds(1), new JacksonJsonpMapper(), meters);
 
     @Test
+    @Tag("real-time")
     void aWriteFailsAndIsCountedWhileKafkaIsDown() {
         assertThatThrownBy(() -> writes.delete("products", "1").join())
-                .hasMessageContaining("evenkeel.writes.search.products");
+                .hasMessageContaining("evenkeel.writes.search.products")
+                .hasMessageContaining("after 1000 ms");
         assertThat(meters.get("evenkeel.client.queued.writes").tag("outcome", "error").timer().count()).isOne();
+    }
+
+    @Test
+    @Tag("real-time")
+    void flushAndCloseEachReportAnIgnoredFailureOnce() {
+        for (Runnable report : List.<Runnable>of(writes::flush, writes::close)) {
+            var _ = writes.delete("products", "1");
+
+            assertThatThrownBy(report::run).isInstanceOf(LostWritesException.class).hasMessageContaining("1 in total");
+            report.run();
+        }
+    }
+
+    @Test
+    void aFailureIsIgnoredOnlyIfItsFutureIsNotUsed() {
+        var ignored = new IgnoredFailures();
+        var error = new IOException("no broker");
+        var futures = Stream.generate(() -> ignored.new Write()).limit(7).toList();
+        var _ = futures.get(0).exceptionally(_ -> null);
+        var _ = CompletableFuture.allOf(futures.get(1));
+
+        futures.forEach(write -> write.fail(error));
+
+        var _ = futures.get(2).whenComplete((_, _) -> {});
+        assertThatThrownBy(futures.get(3)::get).hasCause(error);
+        assertThatThrownBy(futures.get(3)::join).hasCause(error);
+        assertThatThrownBy(() -> futures.get(4).get(1, TimeUnit.SECONDS)).hasCause(error);
+        assertThatThrownBy(ignored::report).hasMessageContaining("2 in total").hasCause(error);
     }
 
     @Test
