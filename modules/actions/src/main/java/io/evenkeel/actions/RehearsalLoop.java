@@ -80,7 +80,8 @@ public final class RehearsalLoop implements RestartingWorker.Task {
             try {
                 if (record.value() != null
                         && decoder.deserialize(record.topic(), record.value()) instanceof ServiceStatus status) {
-                    onStatus(status);
+                    // The marks change with each check of the data, and do not concern Route 53.
+                    onStatus(status.with(List.of()));
                 }
             } catch (UndecodableEventException _) {
                 // Such as a record from before the registry was rebuilt. DECISION repeats each state.

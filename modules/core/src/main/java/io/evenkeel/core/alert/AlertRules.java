@@ -125,6 +125,7 @@ public final class AlertRules {
             }
             case DecisionInput.OneTimeOrderGiven _,
                     DecisionInput.FactsRead _,
+                    DecisionInput.MarkRead _,
                     DecisionInput.RuleFailed _ -> {
                 // They matter only if they change a decision, and that arrives too.
             }

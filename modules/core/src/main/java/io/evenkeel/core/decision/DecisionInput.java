@@ -5,6 +5,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterTransition;
@@ -56,6 +57,8 @@ public sealed interface DecisionInput {
 
     record TrafficChecked(TrafficCheck check) implements DecisionInput {}
 
+    record MarkRead(MarkReading reading) implements DecisionInput {}
+
     record OneTimeOrderGiven(OneTimeOrder order) implements DecisionInput {}
 
     /** A rule threw for an input about this cluster. */
@@ -93,6 +96,7 @@ public sealed interface DecisionInput {
             case TrafficChecked _,
                     DataCompared _,
                     QueueRead _,
+                    MarkRead _,
                     OutcomeReported _,
                     StandingOrderSet _,
                     StandingOrderReleased _,

@@ -9,6 +9,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.EndedStop;
 import io.evenkeel.core.decision.state.Isolation;
+import io.evenkeel.core.decision.state.KnownMark;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.remedy.CommandLine;
@@ -54,6 +55,7 @@ public final class DecisionRules {
                 new GateEvaluator(step).evaluate(input.about());
                 new Operations(step).publishRequests();
                 new SteeringRules(step).update();
+                MarkRules.update(step, input.about());
             }
         });
         return step.outputs();
@@ -93,6 +95,7 @@ public final class DecisionRules {
                 state.comparisons().add(comparison, vantage, receivedAt);
             case DecisionInput.QueueRead(var reading) -> state.comparisons().add(reading, step.now());
             case DecisionInput.TrafficChecked(var check) -> new TrafficChecks(step).on(check);
+            case DecisionInput.MarkRead(var reading) -> state.put(new KnownMark(reading, step.now()));
             case DecisionInput.RuleFailed(var cluster, var error) -> isolate(step, cluster, error);
             case DecisionInput.HealthProgressed(var progress) ->
                 state.watermarks().advance(progress.partition(), progress.evaluatedUpTo());

@@ -23,6 +23,11 @@ public record DataComparison(ServiceId service, Duration age, List<Side> sides, 
             followers = List.copyOf(followers);
         }
 
+        /** Whether an index has fewer documents than it had, or has lost its newest ones. */
+        public boolean hasLessThan(Side earlier) {
+            return indices.stream().anyMatch(index -> index.hasLessThan(earlier.index(index.name())));
+        }
+
         public IndexData index(String name) {
             return indices.stream()
                     .filter(index -> index.name().equals(name))

@@ -29,6 +29,10 @@ public record IndexData(String name, boolean exists, Documents all, Documents du
         return new IndexData(name, false, Documents.NONE, Documents.NONE, null);
     }
 
+    boolean hasLessThan(IndexData earlier) {
+        return all.count() < earlier.all.count() || all.isOlderThan(earlier.all, Duration.ZERO);
+    }
+
     /** Says that this copy is missing or emptied, if it is. */
     public Optional<String> describeLoss(IndexData source) {
         if (!exists) {
@@ -37,6 +41,11 @@ public record IndexData(String name, boolean exists, Documents all, Documents du
         return all.count() == 0 && source.all.count() > 0
                 ? Optional.of(name + " has 0 of " + source.all.count() + " documents")
                 : Optional.empty();
+    }
+
+    /** As {@link #describeLoss}, but the first documents of an empty index may still be on their way. */
+    public Optional<String> describeLossOfDue(IndexData source) {
+        return describeLoss(source).filter(_ -> !exists || source.due.count() > 0);
     }
 
     /** Says how far this copy is behind, if it lacks more than the writes of the last {@code maxLag}. */

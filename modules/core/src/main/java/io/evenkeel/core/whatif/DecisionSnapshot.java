@@ -1,6 +1,7 @@
 package io.evenkeel.core.whatif;
 
 import io.evenkeel.core.decision.FailoverCheck;
+import io.evenkeel.core.decision.SearchFallback;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.policy.PolicySet;
@@ -22,6 +23,11 @@ public record DecisionSnapshot(DecisionState state, PolicySet policies, Instant 
     /** Without obstacles. */
     public DecisionSnapshot(DecisionState state, PolicySet policies, Instant asOf) {
         this(state, policies, asOf, List.of());
+    }
+
+    /** Whether its searches could fall back now. */
+    public SearchFallback fallback(DecisionPolicy.Service service) {
+        return SearchFallback.of(state, service, asOf);
     }
 
     /** Whether the service would fail over now. Every command and endpoint asks this. */

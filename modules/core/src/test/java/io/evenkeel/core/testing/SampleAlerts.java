@@ -311,7 +311,7 @@ public final class SampleAlerts {
     private SampleAlerts blind() {
         return on(new AlertInput.ServiceMoved(
                 new ServiceStatus(new ServiceId("search"), PRIMARY, new ServicePhase.Stable(), T0, 1,
-                        new Steering(Steering.Mode.BLIND, true, "Evenkeel cannot judge primary"))));
+                        new Steering(Steering.Mode.BLIND, true, "Evenkeel cannot judge primary"), List.of())));
     }
 
     private SampleAlerts report(ProblemReported problem) {

@@ -15,6 +15,7 @@ import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
@@ -66,6 +67,7 @@ public final class EventCodec {
             case Notification notification -> NotificationCodec.encode(notification);
             case Delivery delivery -> NotificationCodec.encode(delivery);
             case TrafficCheck check -> FailoverCodec.encode(check);
+            case MarkReading reading -> FailoverCodec.encode(reading);
             case QueueReading reading -> ComparisonCodec.encode(reading);
             case DataComparison comparison -> ComparisonCodec.encode(comparison);
             case ClusterFacts facts -> FactsCodec.encode(facts);
@@ -114,6 +116,7 @@ public final class EventCodec {
             case io.evenkeel.events.avro.Notification notification -> NotificationCodec.decode(notification);
             case io.evenkeel.events.avro.Delivery delivery -> NotificationCodec.decode(delivery);
             case io.evenkeel.events.avro.TrafficCheck check -> FailoverCodec.decode(check);
+            case io.evenkeel.events.avro.MarkReading reading -> FailoverCodec.decode(reading);
             case io.evenkeel.events.avro.QueueReading reading -> ComparisonCodec.decode(reading);
             case io.evenkeel.events.avro.DataComparison comparison -> ComparisonCodec.decode(comparison);
             case io.evenkeel.events.avro.ClusterFacts facts -> FactsCodec.decode(facts);

@@ -3,9 +3,11 @@ package io.evenkeel.events.codec;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
+import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.MetricHistory;
 import io.evenkeel.core.facts.TrafficCheck;
 import java.util.Arrays;
@@ -45,13 +47,37 @@ final class FailoverCodec {
                 .setDecidedBy(status.steering().decidedBy())
                 .setReason(status.steering().reason())
                 .setSteering(status.steering().mode().name())
+                .setMarks(status.marks().stream().map(FailoverCodec::encode).toList())
                 .build();
     }
 
     static ServiceStatus decode(io.evenkeel.events.avro.ServiceStatus avro) {
         return new ServiceStatus(new ServiceId(avro.getService()), new ClusterId(avro.getActive()),
                 phase(avro.getSwitchingTo()), AvroValues.instant(avro.getSinceMicros()), avro.getVersion(),
-                new Steering(mode(avro.getSteering()), avro.getDecidedBy().equals("route53"), avro.getReason()));
+                new Steering(mode(avro.getSteering()), avro.getDecidedBy().equals("route53"), avro.getReason()),
+                avro.getMarks().stream().map(FailoverCodec::decode).toList());
+    }
+
+    private static io.evenkeel.events.avro.Mark encode(Mark mark) {
+        return new io.evenkeel.events.avro.Mark(mark.cluster().value(), mark.wish().name(), mark.reason(),
+                AvroValues.microsOrNull(mark.checkedAt()));
+    }
+
+    /** A wish of a newer version changes no mark. */
+    private static Mark decode(io.evenkeel.events.avro.Mark avro) {
+        var wish = Arrays.stream(Mark.Wish.values()).filter(each -> each.name().equals(avro.getWish())).findFirst();
+        return new Mark(new ClusterId(avro.getCluster()), wish.orElse(Mark.Wish.LEAVE), avro.getReason(),
+                AvroValues.instantOrNull(avro.getCheckedAtMicros()));
+    }
+
+    static io.evenkeel.events.avro.MarkReading encode(MarkReading reading) {
+        return new io.evenkeel.events.avro.MarkReading(reading.service().value(), reading.cluster().value(),
+                reading.present(), reading.problem());
+    }
+
+    static MarkReading decode(io.evenkeel.events.avro.MarkReading avro) {
+        return new MarkReading(new ServiceId(avro.getService()), new ClusterId(avro.getCluster()), avro.getPresent(),
+                avro.getProblem());
     }
 
     /** A process publishes no value for a mode of a newer version. */

@@ -14,6 +14,7 @@ import io.evenkeel.events.avro.Delivery;
 import io.evenkeel.events.avro.DrillRun;
 import io.evenkeel.events.avro.FailoverTransition;
 import io.evenkeel.events.avro.HealthProgress;
+import io.evenkeel.events.avro.MarkReading;
 import io.evenkeel.events.avro.NodeStatus;
 import io.evenkeel.events.avro.NodeTransition;
 import io.evenkeel.events.avro.Notification;
@@ -170,8 +171,8 @@ public final class SchemaRegistration {
         schemas.put(topics.decisionInputs(),
                 List.of(NodeTransition.SCHEMA$, ClusterTransition.SCHEMA$, VantageTransition.SCHEMA$,
                         FailoverTransition.SCHEMA$, TrafficCheck.SCHEMA$, ActionOutcome.SCHEMA$, Target.SCHEMA$,
-                        ClusterFacts.SCHEMA$, DataComparison.SCHEMA$, QueueReading.SCHEMA$, HealthProgress.SCHEMA$,
-                        Tick.SCHEMA$));
+                        ClusterFacts.SCHEMA$, DataComparison.SCHEMA$, QueueReading.SCHEMA$, MarkReading.SCHEMA$,
+                        HealthProgress.SCHEMA$, Tick.SCHEMA$));
         schemas.put(topics.decisions(), List.of(ActionVerdict.SCHEMA$, OperationProgress.SCHEMA$, Stop.SCHEMA$));
         schemas.put(topics.actionRequests(), List.of(ActionRequest.SCHEMA$));
         schemas.put(topics.actionOutcomes(), List.of(ActionOutcome.SCHEMA$));

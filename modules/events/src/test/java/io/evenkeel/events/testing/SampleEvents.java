@@ -21,6 +21,7 @@ import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.ServicePhase;
@@ -34,6 +35,7 @@ import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.MetricHistory;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.ScalingGroup;
@@ -189,7 +191,11 @@ public final class SampleEvents {
                         new ServicePhase.Switching(new ClusterId("standby")), T0, 16, 15, "inc-2", "primary FAILED"),
                 new ServiceStatus(new ServiceId("search"), CLUSTER,
                         new ServicePhase.Switching(new ClusterId("standby")), T0, 17,
-                        new Steering(Steering.Mode.BLIND, true, "no agent reports")),
+                        new Steering(Steering.Mode.BLIND, true, "no agent reports"),
+                        List.of(Mark.remove(CLUSTER, "primary is FAILED"),
+                                new Mark(new ClusterId("standby"), Mark.Wish.SET, "it has the data", T0))),
+                new MarkReading(new ServiceId("search"), CLUSTER, true, "the login is refused"),
+                new MarkReading(new ServiceId("search"), CLUSTER, null, "no answer"),
                 new ActionVerdict("inc-1", NODE.toString(), Action.REPLACE_INSTANCE, Verdict.DRY_RUN, "not armed",
                         List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.YES, "none"),
                                 new GateAnswer(GateName.ACT_AFTER, GateAnswer.Answer.WAIT, "1 of 60 s",

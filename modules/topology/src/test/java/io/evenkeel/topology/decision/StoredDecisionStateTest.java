@@ -27,8 +27,10 @@ import io.evenkeel.core.decision.state.EndedStop;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.decision.state.Isolation;
+import io.evenkeel.core.decision.state.KnownMark;
 import io.evenkeel.core.decision.state.KnownQueue;
 import io.evenkeel.core.decision.state.KnownTraffic;
+import io.evenkeel.core.decision.state.MarkHistory;
 import io.evenkeel.core.decision.state.MissingFacts;
 import io.evenkeel.core.decision.state.NodeCount;
 import io.evenkeel.core.decision.state.RecentAction;
@@ -40,6 +42,7 @@ import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.KnownFacts;
+import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -127,6 +130,9 @@ class StoredDecisionStateTest {
                 Map.entry("traffic",
                         new KnownTraffic(new TrafficCheck(new ServiceId("search"), Duration.ofSeconds(1), "primary",
                                 "standby", true, List.of("a problem"), List.of("a right")), T0)),
+                Map.entry("mark",
+                        new KnownMark(new MarkReading(new ServiceId("search"), CLUSTER, true, "refused"), T0)),
+                Map.entry("mark-history", new MarkHistory(T0, T0, T0)), Map.entry("shrunk", T0),
                 Map.entry("facts", KnownFacts.none(CLUSTER).with(facts, T0)),
                 Map.entry("asked", new RecentAction("req-1", "inc-1", Action.REPLACE_INSTANCE, CLUSTER, T0)),
                 Map.entry("freeze",

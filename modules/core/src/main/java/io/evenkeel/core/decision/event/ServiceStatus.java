@@ -4,24 +4,28 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The cluster that serves a service now. Published to {@code service-states}.
  *
  * @param since the last change of {@code active} or {@code phase}; for a service with a metric, of {@code active}
+ * @param marks one for each of its clusters; empty until the rules have decided on them
  */
 public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase phase, Instant since, long version,
-        Steering steering) {
+        Steering steering, List<Mark> marks) {
     /** DECISION repeats each state every 10 s. An older one means that DECISION or Kafka is down. */
     public static final Duration MAX_AGE = Duration.ofSeconds(25);
 
     public ServiceStatus {
         steering = Objects.requireNonNullElse(steering, Steering.ACTIVE);
+        marks = List.copyOf(Objects.requireNonNullElse(marks, List.of()));
     }
 
     public ServiceStatus(ServiceId service, ClusterId active, ServicePhase phase, Instant since, long version) {
-        this(service, active, phase, since, version, Steering.ACTIVE);
+        this(service, active, phase, since, version, Steering.ACTIVE, List.of());
     }
 
     public static ServiceStatus of(FailoverTransition transition) {
@@ -30,7 +34,15 @@ public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase ph
     }
 
     public ServiceStatus with(Steering next) {
-        return new ServiceStatus(service, active, phase, since, version, next);
+        return new ServiceStatus(service, active, phase, since, version, next, marks);
+    }
+
+    public ServiceStatus with(List<Mark> next) {
+        return new ServiceStatus(service, active, phase, since, version, steering, next);
+    }
+
+    public Optional<Mark> mark(ClusterId cluster) {
+        return marks.stream().filter(mark -> mark.cluster().equals(cluster)).findFirst();
     }
 
     public boolean isSwitching() {

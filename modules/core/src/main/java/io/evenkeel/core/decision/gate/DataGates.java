@@ -3,6 +3,7 @@ package io.evenkeel.core.decision.gate;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.state.DataVerdict;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.remedy.Remedy;
@@ -20,7 +21,7 @@ final class DataGates {
 
     static GateAnswer catchUp(GateContext.Move move) {
         var data = move.state().comparisons();
-        var verdict = data.judge(move.service(), move.to(), writtenUntil(move), move.now());
+        var verdict = verdict(move);
         // A person has the time to repair dead letters first. A failover has not.
         boolean lacksWrites =
                 move instanceof GateContext.Ordered && data.describeRejected(move.service(), move.to()).isPresent();
@@ -29,6 +30,10 @@ final class DataGates {
         }
         return GateAnswer.notYet(GateName.CATCH_UP, verdict.detail())
                 .endedBy(new Remedy.Switch(move.service().id(), move.to(), GateName.CATCH_UP));
+    }
+
+    static DataVerdict verdict(GateContext.Move move) {
+        return move.state().comparisons().judge(move.service(), move.to(), writtenUntil(move), move.now());
     }
 
     /** A cluster in an outage cannot be read, so the last comparison before the outage still counts. */

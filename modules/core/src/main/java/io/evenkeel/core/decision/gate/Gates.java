@@ -8,6 +8,7 @@ import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.policy.FactUse;
+import io.evenkeel.core.decision.state.DataVerdict;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.facts.NodePreflight;
 import io.evenkeel.core.facts.SearchPreflight;
@@ -74,6 +75,16 @@ public final class Gates {
     /** Whether the action is past its dry run. */
     public static boolean isArmed(GateContext context) {
         return ModeGates.armedForOrder(context).isYes() && OrderGates.disarm(context).isYes();
+    }
+
+    /** What the gate catch-up knows about the cluster that would get the traffic. */
+    public static DataVerdict data(GateContext.Move move) {
+        return DataGates.verdict(move);
+    }
+
+    /** Whether the gate standby passes. */
+    public static boolean isStandbyReady(GateContext.Move move) {
+        return ServiceGates.standby(move).isYes();
     }
 
     /** Whether a hold stops the action. */

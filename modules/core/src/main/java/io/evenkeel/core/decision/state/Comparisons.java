@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,10 @@ public final class Comparisons {
     /** By cluster: when its last outage began or ended. It may have come back with other data. */
     private final Table<Instant> awayAt;
 
+    /**
+     * By {@code source@cluster}: the newest comparison of both clusters in which it had less than in the one before.
+     */
+    private final Table<Instant> shrunkAt;
     /** By {@code cluster/index}. */
     private final Table<KnownQueue> queues;
 
@@ -62,6 +67,7 @@ public final class Comparisons {
         complete = tables.table("complete-comparison", Reading.class);
         bySide = tables.table("compared-side", Reading.class);
         awayAt = tables.table("away", Instant.class);
+        shrunkAt = tables.table("shrunk", Instant.class);
         queues = tables.table("queue", KnownQueue.class);
     }
 
@@ -72,7 +78,19 @@ public final class Comparisons {
         keepNewer(newest, source, reading);
         comparison.sides().forEach(side -> keepNewer(bySide, source + "@" + side.cluster(), reading));
         if (comparison.sides().size() == 2) {
+            noteShrinking(source, reading);
             keepNewer(complete, source, reading);
+        }
+    }
+
+    private void noteShrinking(String source, Reading reading) {
+        var before = complete.get(source);
+        if (before != null && reading.at().isAfter(before.at())) {
+            for (var side : reading.comparison().sides()) {
+                if (before.comparison().side(side.cluster()).filter(side::hasLessThan).isPresent()) {
+                    shrunkAt.put(source + "@" + side.cluster(), reading.at());
+                }
+            }
         }
     }
 
@@ -135,12 +153,54 @@ public final class Comparisons {
                 : DataVerdict.worst(verdicts);
     }
 
+    /** When the oldest of the checks began that {@link #judge} uses; empty if there is none. */
+    public Optional<Instant> checkedAt(Service service, ClusterId cluster) {
+        var compared = median(service, source -> Optional.ofNullable(complete.get(source)).map(Reading::at),
+                Comparator.comparing((Optional<Instant> at) -> at.orElse(null),
+                        Comparator.nullsLast(Comparator.<Instant>reverseOrder())))
+                .flatMap(at -> at)
+                .filter(_ -> service.catchUp() != null);
+        return Stream.concat(compared.stream(), queues(service, cluster).map(KnownQueue::at))
+                .min(Comparator.naturalOrder());
+    }
+
+    /** An index of the cluster that is missing, is emptied or needs a restore. The other cluster may be long dead. */
+    public Optional<String> describeLoss(Service service, ClusterId cluster) {
+        return queues(service, cluster).flatMap(known -> known.describeLoss().stream())
+                .findFirst()
+                .or(() -> Optional.ofNullable(service.catchUp())
+                        .flatMap(catchUp -> median(service, source -> describeLoss(source, service, catchUp, cluster),
+                                Comparator.comparing(Optional::isPresent)))
+                        .flatMap(loss -> loss));
+    }
+
+    private Optional<String> describeLoss(String source, Service service, CatchUp catchUp, ClusterId cluster) {
+        var original = side(source, service.other(cluster));
+        return side(source, cluster).stream()
+                .flatMap(copy -> copy.indices().stream())
+                .filter(index -> catchUp.indices().contains(index.name()))
+                .flatMap(index -> index.describeLossOfDue(original.map(side -> side.index(index.name())).orElse(index))
+                        .stream())
+                .findFirst()
+                .map(loss -> cluster + " lacks data: " + loss);
+    }
+
+    /** Whether the cluster had less at the newest comparison than at the one before. */
+    public boolean hasShrunk(Service service, ClusterId cluster) {
+        return median(service,
+                source -> Optional.ofNullable(complete.get(source))
+                        .filter(reading -> reading.at().equals(shrunkAt.get(source + "@" + cluster)))
+                        .isPresent(),
+                Comparator.<Boolean>naturalOrder()).orElse(false);
+    }
+
+    private Stream<KnownQueue> queues(Service service, ClusterId cluster) {
+        return service.queues().stream().flatMap(queue -> queue(cluster, queue.index()).stream());
+    }
+
     /** If the cluster lacks queued writes that only it has rejected: how many, of the first such index. */
     public Optional<String> describeRejected(Service service, ClusterId cluster) {
-        return service.queues()
-                .stream()
-                .flatMap(queue -> queue(cluster, queue.index()).flatMap(KnownQueue::describeRejected).stream())
-                .findFirst();
+        return queues(service, cluster).flatMap(known -> known.describeRejected().stream()).findFirst();
     }
 
     /**

@@ -44,6 +44,8 @@ public final class DecisionState {
     private final Table<KnownTraffic> traffic = tables.table("traffic", KnownTraffic.class);
     private final Table<EndedStop> endedStops = tables.table("ended-stop", EndedStop.class);
     private final Table<MissingFacts> missingFacts = tables.table("missing-facts", MissingFacts.class);
+    private final Table<KnownMark> marks = tables.table("mark", KnownMark.class);
+    private final Table<MarkHistory> markHistories = tables.table("mark-history", MarkHistory.class);
     private final Comparisons comparisons = new Comparisons(tables);
     private final HealthWatermarks watermarks;
     private final RuleClock clock;
@@ -109,6 +111,20 @@ public final class DecisionState {
 
     public void put(KnownTraffic known) {
         traffic.put(known.check().service().value(), known);
+    }
+
+    /** Empty if no process has read it yet. */
+    public Optional<KnownMark> mark(ServiceId service, ClusterId cluster) {
+        return Optional.ofNullable(marks.get(service + "/" + cluster));
+    }
+
+    public void put(KnownMark known) {
+        marks.put(known.reading().service() + "/" + known.reading().cluster(), known);
+    }
+
+    /** By {@code service/cluster}. */
+    public Table<MarkHistory> markHistories() {
+        return markHistories;
     }
 
     /** By {@link StandingOrder#key()}. */

@@ -31,6 +31,10 @@ public record KnownQueue(QueueReading reading, Instant at) {
                 .map(backlog -> name() + " lacks " + backlog.rejected() + " writes that only it has rejected");
     }
 
+    Optional<String> describeLoss() {
+        return reading.needsRestore() ? Optional.of(name() + " needs restore: " + reading.problem()) : Optional.empty();
+    }
+
     /** Whether the reading is too old to count. */
     public boolean isOutdated(WriteQueue queue, Instant now) {
         return at.plus(queue.maxAge()).isBefore(now);
@@ -53,7 +57,7 @@ public record KnownQueue(QueueReading reading, Instant at) {
     DataVerdict judge(WriteQueue queue, @Nullable Instant awayAt, boolean toleratesRejected, Instant now) {
         var backlog = reading.backlog();
         if (reading.needsRestore()) {
-            return new DataVerdict.Behind(name() + " needs restore: " + reading.problem());
+            return new DataVerdict.Behind(describeLoss().orElseThrow());
         }
         if (backlog == null || reading.problem() != null) {
             return new DataVerdict.Unknown(name() + " cannot be checked: " + reading.problem());

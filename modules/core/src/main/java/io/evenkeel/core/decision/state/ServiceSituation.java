@@ -1,9 +1,11 @@
 package io.evenkeel.core.decision.state;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record ServiceSituation(ServiceStatus status, ClusterId primary, @Nullable Instant lastFailoverAt,
         @Nullable String incident) {
+    public ServiceSituation with(List<Mark> marks) {
+        return new ServiceSituation(status.with(marks), primary, lastFailoverAt, incident);
+    }
+
     public ServiceSituation with(Steering steering) {
         return new ServiceSituation(status.with(steering), primary, lastFailoverAt, incident);
     }

@@ -1,0 +1,160 @@
+package io.evenkeel.core.decision;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.gate.GateContext;
+import io.evenkeel.core.decision.gate.Gates;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.state.Comparisons;
+import io.evenkeel.core.decision.state.DataVerdict;
+import io.evenkeel.core.decision.state.MarkHistory;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.time.Durations;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether one cluster of a service shall have the {@link Mark}. The first line that holds decides:
+ *
+ * <pre>
+ * REMOVE  a hold names the cluster or the service
+ * REMOVE  it is in doubt: it has an outage, has lost data, stays behind, or has been active for 10 minutes
+ * REMOVE  it was in doubt, and the gates standby and catch-up have not passed since
+ * LEAVE   it is active, its data is not checked, or one of these gates does not pass
+ * LEAVE   failovers are not armed, everything is held, or a rule has failed
+ * SET     otherwise
+ * </pre>
+ */
+final class MarkRules {
+
+    /** Clients that follow a move late still reach the new side as their fallback. */
+    private static final Duration KEPT_AFTER_MOVE = Duration.ofMinutes(10);
+    /** A lag beyond {@code maxLag} that ends within this time removes nothing. */
+    private static final Duration SHORT_LAG = Duration.ofMinutes(1);
+
+    private final Service service;
+    private final ClusterId cluster;
+    private final GateContext.OrderedSwitch move;
+    private final Comparisons comparisons;
+    private final DataVerdict data;
+    private final Optional<Instant> checkedAt;
+
+    private MarkRules(DecisionStep step, Service service, ClusterId cluster) {
+        this.service = service;
+        this.cluster = cluster;
+        move = new GateContext.OrderedSwitch(step.state(), step.policy(), service, service.other(cluster), step.now());
+        comparisons = step.state().comparisons();
+        data = Gates.data(move);
+        checkedAt = comparisons.checkedAt(service, cluster);
+    }
+
+    /** @param about the only cluster that has changed; empty if any may have */
+    static void update(DecisionStep step, Optional<ClusterId> about) {
+        for (var service : step.policy().services()) {
+            var known = step.state().services().get(service.id().value());
+            if (known != null && about.map(service::uses).orElse(true)) {
+                var marks = Stream.of(service.primary(), service.standby())
+                        .map(cluster -> new MarkRules(step, service, cluster).decide(known.status().active()))
+                        .toList();
+                step.state().put(known.with(marks));
+            }
+        }
+    }
+
+    private Mark decide(ClusterId active) {
+        String key = service.id() + "/" + cluster;
+        var before = Objects.requireNonNullElse(move.state().markHistories().get(key), MarkHistory.NONE);
+        var activeSince = cluster.equals(active) ? Objects.requireNonNullElse(before.activeSince(), move.now()) : null;
+        var behindSince = activeSince == null ? behindSince(before.behindSince()) : null;
+        var doubt = outage().or(() -> comparisons.describeLoss(service, cluster))
+                .or(() -> activeSince == null ? lastingLag(behindSince) : longActive(activeSince))
+                .or(() -> Optional.ofNullable(before.doubtedAt()).flatMap(this::unproven));
+        var doubtedAt = doubt.isEmpty() ? null : Objects.requireNonNullElse(before.doubtedAt(), move.now());
+        move.state().markHistories().put(key, new MarkHistory(activeSince, behindSince, doubtedAt));
+        return hold(Predicate.not(StandingOrder.Hold::coversEverything)).or(() -> doubt)
+                .map(reason -> Mark.remove(cluster, reason))
+                .or(() -> obstacle(active).map(reason -> Mark.leave(cluster, reason)))
+                .orElseGet(() -> new Mark(cluster, Mark.Wish.SET, cluster + " has the data of " + active,
+                        checkedAt.orElseThrow()));
+    }
+
+    private @Nullable Instant behindSince(@Nullable Instant before) {
+        return switch (data) {
+            case DataVerdict.Behind _ -> before == null ? checkedAt.orElse(null) : before;
+            case DataVerdict.Unknown _ -> before;
+            case DataVerdict.CaughtUp _,
+                    DataVerdict.NotChecked _ -> null;
+        };
+    }
+
+    /** It may return with other data. */
+    private Optional<String> outage() {
+        var situation = move.state().cluster(cluster);
+        return situation.acceptsNoWrites() ? Optional.of(cluster + " is " + situation.state()) : Optional.empty();
+    }
+
+    /**
+     * The time of the checks counts, not the clock: after the active cluster has died, its last comparison stays. A
+     * cluster that is behind and has less than before was restored, so it does not only lag.
+     */
+    private Optional<String> lastingLag(@Nullable Instant behindSince) {
+        boolean lasts =
+                behindSince != null && checkedAt.filter(at -> !at.isBefore(behindSince.plus(SHORT_LAG))).isPresent();
+        return data instanceof DataVerdict.Behind && (lasts || comparisons.hasShrunk(service, cluster))
+                ? Optional.of(data.detail())
+                : Optional.empty();
+    }
+
+    private Optional<String> longActive(Instant activeSince) {
+        return move.now().isBefore(activeSince.plus(KEPT_AFTER_MOVE))
+                ? Optional.empty()
+                : Optional.of(cluster + " is the active cluster");
+    }
+
+    /** Without checks of the data, a healthy cluster ends the doubt, so that a person can set the mark again. */
+    private Optional<String> unproven(Instant doubtedAt) {
+        return blockingGate().or(() -> checkedAt.filter(doubtedAt::isAfter)
+                .map(_ -> "the data of " + cluster + " has not been checked again yet"));
+    }
+
+    private Optional<String> blockingGate() {
+        if (!data.allowsMove()) {
+            return Optional.of(data.detail());
+        }
+        return Gates.isStandbyReady(move)
+                ? Optional.empty()
+                : Optional.of(cluster + " has not been HEALTHY for " + Durations.text(move.policy().standbyProof()));
+    }
+
+    private Optional<String> obstacle(ClusterId active) {
+        if (cluster.equals(active)) {
+            return Optional.of(cluster + " is the active cluster");
+        }
+        if (!service.checksData()) {
+            return Optional.of("the data of " + cluster + " is not checked: " + service.id()
+                    + " has neither catchUp nor queued indices");
+        }
+        if (!Gates.isArmed(move)) {
+            return Optional.of("the failover of " + service.id() + " is in dry run");
+        }
+        if (move.clusters().stream().anyMatch(each -> move.state().isolations().contains(each.value()))) {
+            return Optional.of("a rule of Evenkeel has failed");
+        }
+        return hold(StandingOrder.Hold::coversEverything).or(this::blockingGate);
+    }
+
+    private Optional<String> hold(Predicate<StandingOrder.Hold> kind) {
+        return move.orders()
+                .holding(List.of(service.id().value(), cluster.value()))
+                .stream()
+                .filter(kind)
+                .findFirst()
+                .map(hold -> hold.by() + " holds " + (hold.coversEverything() ? "everything" : hold.subject()));
+    }
+}

@@ -1,0 +1,16 @@
+package io.evenkeel.core.decision.state;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the rules for the mark remember about one cluster of a service.
+ *
+ * @param activeSince null while it is the inactive cluster
+ * @param behindSince the first of the checks in a row that found it behind; null if the last one did not
+ * @param doubtedAt when its data came into doubt; null once a later check has passed
+ */
+public record MarkHistory(@Nullable Instant activeSince, @Nullable Instant behindSince, @Nullable Instant doubtedAt) {
+
+    public static final MarkHistory NONE = new MarkHistory(null, null, null);
+}
