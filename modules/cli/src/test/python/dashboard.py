@@ -110,6 +110,7 @@ def a_reader_sees_everything_and_has_no_buttons(page):
     page.get_by_role("button").click()
     sign_in(page, token("ann"))
     expect(region(page, "Services")).to_contain_text("1 of 1 could fail over now")
+    expect(region(page, "Services")).to_contain_text("to search-west: ")
     inspect(page, "calm", ("phone", "light"))
     page.get_by_role("link", name="Gates").click()
     expect(region(page, "Would a failover work now?")).to_contain_text("assumed: FAILED")

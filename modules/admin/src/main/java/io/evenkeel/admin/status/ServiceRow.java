@@ -1,6 +1,7 @@
 package io.evenkeel.admin.status;
 
 import io.evenkeel.core.decision.FailoverCheck;
+import io.evenkeel.core.decision.SearchFallback;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.drill.DrillRun;
@@ -11,14 +12,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service, and whether it could fail over now.
+ * A service, whether it could fail over now, and whether its searches could fall back.
  *
  * @param active the cluster that clients get
  * @param state of the active cluster
  * @param lastDrill null if it was never drilled
  */
 public record ServiceRow(String name, String active, String other, boolean onPrimary, ClusterState state,
-        Failover failover, @Nullable LastDrill lastDrill) {
+        Failover failover, FallbackRow fallback, @Nullable LastDrill lastDrill) {
 
     public enum Readiness {
         READY,
@@ -42,7 +43,7 @@ public record ServiceRow(String name, String active, String other, boolean onPri
         var active = decision.state().activeOrPrimary(service);
         return new ServiceRow(service.id().value(), active.value(), service.other(active).value(),
                 active.equals(service.primary()), decision.state().cluster(active).state(), check(decision, service),
-                lastDrill.orElse(null));
+                FallbackRow.of(decision.fallback(service)), lastDrill.orElse(null));
     }
 
     private static Failover check(DecisionSnapshot decision, Service service) {
@@ -82,6 +83,10 @@ public record ServiceRow(String name, String active, String other, boolean onPri
 
     public boolean canFailOver() {
         return failover.readiness() == Readiness.READY;
+    }
+
+    public boolean canFallBack() {
+        return fallback.availability() == SearchFallback.Availability.AVAILABLE;
     }
 
     public boolean isNormal() {

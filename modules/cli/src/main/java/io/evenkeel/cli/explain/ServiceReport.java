@@ -1,5 +1,6 @@
 package io.evenkeel.cli.explain;
 
+import io.evenkeel.admin.status.FallbackRow;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ServiceId;
@@ -8,6 +9,7 @@ import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.text.Printable;
 import io.evenkeel.server.config.EvenkeelConfig;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -25,12 +27,14 @@ record ServiceReport(PrintWriter out, Instant now) {
                 .anyMatch(cluster -> cluster.value().equals(alert.label(Labels.CLUSTER)));
     }
 
-    void print(ServiceId service, Optional<ServiceStatus> status, List<Alert> alerts) {
+    void print(ServiceId service, Optional<ServiceStatus> status, Optional<FallbackRow> fallback, List<Alert> alerts) {
         out.println(status.map(known -> known.describe() + " since " + known.since())
                 .orElse(service + " is not known to any run process yet"));
         status.map(ServiceStatus::steering)
                 .filter(Steering::route53Decides)
                 .ifPresent(steering -> out.println("  Route 53's own checks decide: " + steering.reason()));
+        out.println("  searches could fall back now: "
+                + Printable.line(fallback.map(FallbackRow::describe).orElse("unknown")));
         out.println("  to see whether it could fail over now: " + CommandLine.of(new Remedy.CheckFailover(service)));
         out.println();
         if (alerts.isEmpty()) {

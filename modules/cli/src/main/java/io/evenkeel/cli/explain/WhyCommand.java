@@ -3,6 +3,8 @@ package io.evenkeel.cli.explain;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.History;
+import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.admin.status.FallbackRow;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
@@ -176,10 +178,23 @@ public final class WhyCommand implements Callable<Integer> {
                 .stream()
                 .filter(alert -> ServiceReport.concerns(alert, service, read.services()))
                 .toList();
+        var fallback = fallback(session, service);
         if (output.isJson()) {
-            output.printJson(Map.of("service", service.value(), "state", status.stream().toList(), "alerts", alerts));
+            output.printJson(Map.of("service", service.value(), "state", status.stream().toList(), "fallback",
+                    fallback.stream().toList(), "alerts", alerts));
         } else {
-            new ServiceReport(spec.commandLine().getOut(), session.fleet().now()).print(service, status, alerts);
+            new ServiceReport(spec.commandLine().getOut(), session.fleet().now()).print(service, status, fallback,
+                    alerts);
+        }
+    }
+
+    /** Empty while the state of DECISION cannot be read, which must not hide the alerts. */
+    private static Optional<FallbackRow> fallback(AdminSession session, ServiceId service) {
+        try {
+            var decision = session.fleet().decision();
+            return decision.policies().decision().service(service.value()).map(decision::fallback).map(FallbackRow::of);
+        } catch (ReadFailedException _) {
+            return Optional.empty();
         }
     }
 

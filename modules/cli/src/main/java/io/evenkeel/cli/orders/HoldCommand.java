@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "hold", header = "Stop all actions on a cluster, a service, a node or everything", description = """
-        Probes and alerts continue. The hold ends when it expires, or with 'evenkeel release'. A hold of '*' lasts \
+        Probes and alerts continue. Searches do not fall back to a held cluster, or in a held service. \
+        The hold ends when it expires, or with 'evenkeel release'. A hold of '*' lasts \
         until it is released, unless you add --for, and no --force passes it.""", footer = """
         evenkeel hold primary --reason "rolling upgrade" --for 2h
         evenkeel hold '*' --reason "terminates healthy nodes"

@@ -48,6 +48,7 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
         }
         printAlerts();
         printServices();
+        printFallbacks();
         printQueues();
         printProgress();
         printOrders();
@@ -70,6 +71,10 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
             out.print(" " + ready + " of " + status.services().size() + " services could fail over now.");
         }
         out.println();
+        long marked = status.services().stream().filter(ServiceRow::canFallBack).count();
+        if (marked > 0) {
+            out.println("Searches of " + marked + " of " + status.services().size() + " services could fall back now.");
+        }
         var last = status.lastAction();
         if (last != null) {
             out.println("Last action: " + Printable.line(last.title()) + ", " + relative(last.at()));
@@ -135,6 +140,13 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
                 (notBefore == null || !notBefore.isAfter(status.age().now()) ? "blocked" : relative(notBefore)) + ": "
                         + failover.reason();
         };
+    }
+
+    private void printFallbacks() {
+        var table = new TextTable("SEARCHES OF", "FALL BACK NOW");
+        select(status.services(), service -> service.isNormal() && service.canFallBack(), ServiceRow::state)
+                .forEach(service -> table.row(service.name(), service.fallback().describe()));
+        printTable(table);
     }
 
     private void printQueues() {

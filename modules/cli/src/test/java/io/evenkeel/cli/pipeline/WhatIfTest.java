@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.MarkReading;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,6 +89,29 @@ final class WhatIfTest {
         assertThat(status.at("/clusters/1/nodes")).hasSize(3);
         assertThat(pipeline.call(2, "status shpo")).contains("There are: shop, spare");
         pipeline.call(0, "release '*' --silence");
+    }
+
+    @Test
+    void theFallbackOfSearchesIsShownAsTheMarkWasSeen() throws IOException {
+        assertThat(pipeline.call(0, "why search")).contains("searches could fall back now: unknown for spare: ");
+
+        seeMark(true);
+        assertThat(pipeline.call(0, "why search")).contains("searches could fall back now: yes, to spare: ");
+
+        // The hold wants the mark removed, but clients follow the alias.
+        assertThat(pipeline.call(0, "hold spare --reason upgrade")).contains("do not fall back to spare");
+        seeMark(true);
+        assertThat(json(0, "why search").at("/fallback/0/availability").asText()).isEqualTo("AVAILABLE");
+
+        seeMark(false);
+        assertThat(pipeline.call(1, "status")).containsPattern("search +no, not to spare: .*holds spare");
+        assertThat(json(1, "status").at("/services/0/fallback/to").asText()).isEqualTo("spare");
+    }
+
+    private void seeMark(boolean present) {
+        pipeline.publish(InMemoryPipeline.TOPICS.decisionInputs(),
+                new MarkReading(new ServiceId("search"), new ClusterId("spare"), present, null));
+        pipeline.pass(Duration.ofSeconds(2));
     }
 
     @Test

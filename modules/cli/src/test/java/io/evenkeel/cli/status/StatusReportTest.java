@@ -6,6 +6,7 @@ import io.evenkeel.admin.DataAge;
 import io.evenkeel.admin.status.ActionRow;
 import io.evenkeel.admin.status.AlertRow;
 import io.evenkeel.admin.status.ClusterRow;
+import io.evenkeel.admin.status.FallbackRow;
 import io.evenkeel.admin.status.FleetStatus;
 import io.evenkeel.admin.status.Headline;
 import io.evenkeel.admin.status.OrderRow;
@@ -16,6 +17,7 @@ import io.evenkeel.admin.status.ServiceRow.Readiness;
 import io.evenkeel.core.action.Author;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.decision.SearchFallback.Availability;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.Voters;
@@ -40,8 +42,8 @@ class StatusReportTest {
     private final List<AlertRow> alerts = new ArrayList<>();
     private final List<ActionRow> inProgress = new ArrayList<>();
     private final List<OrderRow> orders = new ArrayList<>();
-    private final List<ServiceRow> services = new ArrayList<>(
-            List.of(new ServiceRow("logs", "logs-a", "logs-b", true, ClusterState.HEALTHY, READY, null)));
+    private final List<ServiceRow> services = new ArrayList<>(List
+            .of(new ServiceRow("logs", "logs-a", "logs-b", true, ClusterState.HEALTHY, READY, markOn("logs-b"), null)));
     private final List<ClusterRow> clusters =
             new ArrayList<>(List.of(cluster("logs-a", ClusterState.HEALTHY, NodeState.UP)));
 
@@ -50,6 +52,10 @@ class StatusReportTest {
     private static ClusterRow cluster(String name, ClusterState state, NodeState nodeState) {
         var node = new ClusterRow.Node("n1", nodeState, FAILED_AT, "zone-a", List.of("master"), "");
         return new ClusterRow(name, state, FAILED_AT, "", Voters.count(Stream.of(nodeState)), List.of(node));
+    }
+
+    private static FallbackRow markOn(String cluster) {
+        return new FallbackRow(cluster, Availability.AVAILABLE, "it has the mark");
     }
 
     private FleetStatus status() {
@@ -64,7 +70,8 @@ class StatusReportTest {
 
     private void failSearch(@Nullable String suppressed) {
         var waiting = new Failover(Readiness.BLOCKED, "search-b healthy for 21 s of 60 s", NOW.plusSeconds(39));
-        services.add(new ServiceRow("search", "search-a", "search-b", true, ClusterState.FAILED, waiting, null));
+        services.add(new ServiceRow("search", "search-a", "search-b", true, ClusterState.FAILED, waiting,
+                markOn("search-b"), null));
         clusters.add(cluster("search-a", ClusterState.FAILED, NodeState.DOWN));
         alerts.add(new AlertRow("search-a@1", Alert.Severity.PAGE, "search-a is FAILED", "search-a", FAILED_AT, "ann",
                 suppressed, "evenkeel why search-a@1"));
@@ -75,6 +82,7 @@ class StatusReportTest {
         assertThat(text()).isEqualTo("""
                 OK: 1 service served, 1 cluster healthy, 1 node up
                 Nothing needs attention, nothing in progress. 1 of 1 services could fail over now.
+                Searches of 1 of 1 services could fall back now.
                 Last action: replace logs-a/n9, 3 d ago
 
                 as of 10:32:41 UTC (0.8 s ago), policy 3f9c01
@@ -85,9 +93,23 @@ class StatusReportTest {
     @EnumSource(names = "READY", mode = EnumSource.Mode.EXCLUDE)
     void theFirstLineNamesAServiceThatIsNotProtected(Readiness readiness) {
         services.add(new ServiceRow("shop", "logs-a", "logs-b", true, ClusterState.HEALTHY,
-                new Failover(readiness, "ann holds shop", null), null));
+                new Failover(readiness, "ann holds shop", null), markOn("logs-b"), null));
 
         assertThat(status().headline().text()).startsWith("OK: ").endsWith("But shop would not fail over now.");
+    }
+
+    @Test
+    void searchesThatCouldNotFallBackAreListedInACalmFleet() {
+        services.add(new ServiceRow("shop", "logs-a", "logs-b", true, ClusterState.HEALTHY, READY,
+                new FallbackRow("logs-b", Availability.UNAVAILABLE, "orders is missing"), null));
+        services.add(new ServiceRow("wiki", "logs-a", "logs-b", true, ClusterState.HEALTHY, READY,
+                new FallbackRow("logs-b", Availability.UNKNOWN, "the login is refused"), null));
+
+        assertThat(text()).contains("Searches of 1 of 3 services could fall back now.", """
+                SEARCHES OF  FALL BACK NOW
+                shop         no, not to logs-b: orders is missing
+                wiki         unknown for logs-b: the login is refused
+                """);
     }
 
     @Test
@@ -124,6 +146,9 @@ class StatusReportTest {
                 SERVICE  CLIENTS GET  STATE   LAST DRILL  FAILOVER NOW
                 search   search-a     FAILED  never       in 39 s: search-b healthy for 21 s of 60 s
                 1 other is served by the primary and could fail over now
+
+                SEARCHES OF  FALL BACK NOW
+                search       yes, to search-b: it has the mark
 
                 IN PROGRESS        SINCE  STEP
                 replace logs-a/n2  14 s   requested

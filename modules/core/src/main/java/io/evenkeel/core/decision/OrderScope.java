@@ -36,7 +36,24 @@ public record OrderScope(List<String> stopped, List<String> possible) {
         boolean isEverything = subject.equals(Subject.everything()) || subject instanceof Subject.Matching;
         var lines = new ArrayList<>(isEverything ? everything(order) : lines(order, subject, clusters, services));
         services.forEach(service -> route53(order, service).ifPresent(lines::add));
+        if (order.kind() == Kind.HOLD) {
+            services.forEach(service -> searches(subject, service).ifPresent(lines::add));
+        }
         return new OrderScope(texts(lines, true), texts(lines, false));
+    }
+
+    /** Only a hold that names the service or the cluster removes a mark. */
+    private static Optional<Line> searches(Subject held, Service service) {
+        String searches = "searches of " + service.id();
+        if (held.equals(Subject.of(service.id()))) {
+            return Optional.of(new Line(true, searches + " do not fall back"));
+        }
+        if (held.equals(Subject.of(service.primary())) || held.equals(Subject.of(service.standby()))) {
+            return Optional.of(new Line(true, searches + " do not fall back to " + held));
+        }
+        return held.equals(Subject.everything())
+                ? Optional.of(new Line(false, "searches may still fall back"))
+                : Optional.empty();
     }
 
     /** Empty unless the order stops the failover of a service with a metric. Route 53 has no checks for the others. */
@@ -53,7 +70,7 @@ public record OrderScope(List<String> stopped, List<String> possible) {
     }
 
     private static List<String> texts(List<Line> lines, boolean stopped) {
-        return lines.stream().filter(line -> line.stopped() == stopped).map(Line::text).toList();
+        return lines.stream().filter(line -> line.stopped() == stopped).map(Line::text).distinct().toList();
     }
 
     private static List<Line> everything(StandingOrder order) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.data.IndexReader;
 import io.evenkeel.probe.discovery.DiscoverySettings;
@@ -73,7 +74,7 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
         var marks = config.services()
                 .stream()
                 .filter(service -> service.policy().uses(cluster.id()))
-                .flatMap(service -> Stream.of(cluster.canaryIndex(), "evenkeel-readable-" + service.id()))
+                .flatMap(service -> Stream.of(cluster.canaryIndex(), Mark.alias(service.id())))
                 .distinct()
                 .toList();
         var findings = new ArrayList<Finding>();

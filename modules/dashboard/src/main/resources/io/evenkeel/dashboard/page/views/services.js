@@ -37,7 +37,7 @@ function side(name, role, active, queues) {
 }
 
 export function picture({ status, lag, queues }) {
-  const { name, active, other, onPrimary, failover, lastDrill } = status;
+  const { name, active, other, onPrimary, failover, fallback, lastDrill } = status;
   return html`
     <div class="row">
       <h3>${name} is served by ${active}</h3>
@@ -54,6 +54,8 @@ export function picture({ status, lag, queues }) {
       <dt>Failover now</dt>
       <dd>${badge(failover.readiness)} ${failover.reason}
         ${failover.notBefore && html`(may change ${ahead(failover.notBefore)})`}</dd>
+      <dt>Search fallback</dt>
+      <dd>${badge(fallback.availability)} to ${fallback.to}: ${fallback.reason}</dd>
       <dt>Lag</dt>
       <dd>${lag}</dd>
       <dt>Last drill</dt>
@@ -67,7 +69,8 @@ export function services() {
   const calm = every.length > FEW ? every.filter(isCalm) : [];
   const shown = every.filter((each) => !calm.includes(each));
   const ready = every.filter(({ status }) => status.failover.readiness === 'READY').length;
-  const line = ({ status }) => html`<li class="row">${link('service', status.name)}${badge(status.failover.readiness)}</li>`;
+  const line = ({ status }) => html`<li class="row">${link('service', status.name)}
+    <span>${badge(status.fallback.availability, `fallback ${status.fallback.availability}`)} ${badge(status.failover.readiness)}</span></li>`;
   return every.length ? card('Services', html`
     <ul class="list">${repeat(shown, ({ status }) => status.name, (each) => html`<li>${picture(each)}</li>`)}</ul>
     ${folded(`${count(calm.length, 'service')} on a healthy primary`, calm, () => html`<ul class="list">${calm.map(line)}</ul>`)}`,

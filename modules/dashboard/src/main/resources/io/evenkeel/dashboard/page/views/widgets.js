@@ -2,8 +2,9 @@ import { html, nothing } from '../lit.js';
 import { now, state } from '../state.js';
 
 const TONES = {
-  good: ['OK', 'HEALTHY', 'UP', 'READY', 'YES', 'DONE', 'CLOSED', 'ENDED', 'RESOLVED', 'PASSED'],
-  warn: ['WARN', 'DEGRADED', 'SUSPECT', 'RECOVERING', 'FLAPPING', 'UNREACHABLE', 'WAIT', 'BLOCKED', 'HOLD', 'FAILING'],
+  good: ['OK', 'HEALTHY', 'UP', 'READY', 'YES', 'DONE', 'CLOSED', 'ENDED', 'RESOLVED', 'PASSED', 'AVAILABLE'],
+  warn: ['WARN', 'DEGRADED', 'SUSPECT', 'RECOVERING', 'FLAPPING', 'UNREACHABLE', 'WAIT', 'BLOCKED', 'HOLD', 'FAILING',
+    'UNAVAILABLE'],
   bad: ['PAGE', 'FAILED', 'OVERLOADED', 'QUORUM_LOST', 'DOWN', 'CONFIRMED_DOWN', 'NO', 'REFUSE', 'OVERDUE',
     'GIVEN_UP', 'IMPOSED'],
   busy: ['ACT', 'IN_PROGRESS', 'JOINING', 'DRAINING', 'RUNNING'],
