@@ -155,7 +155,7 @@ final class TwoClusters implements PublishedZones, AutoCloseable {
     /** Starts an application with the variables of the quick starts. */
     ChildProcess start(Map<String, String> variables, String... command) {
         var environment = new HashMap<>(Map.of("SEARCH_URL", standby.url().toString(), "KAFKA_SERVERS",
-                SharedKafka.bootstrapServers(), "SEARCH_DNS", "127.0.0.1:" + dns.address().getPort()));
+                SharedKafka.bootstrapServers(), "EVENKEEL_DNS", "127.0.0.1:" + dns.address().getPort()));
         environment.putAll(variables);
         String name = UUID.randomUUID().toString();
         return processes.start(

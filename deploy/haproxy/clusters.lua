@@ -1,0 +1,186 @@
+-- Finds what haproxy.cfg cannot express: which cluster is active, and whether the other one is readable.
+-- All times are in seconds.
+
+-- With the second between two checks, no search falls back later than 5 s after the mark is removed.
+local MARK_EXPIRES_AFTER = 3.5
+-- A cluster that was away may return with an old mark. Evenkeel removes it within 10 s of reaching that cluster.
+local LOST_AFTER, DISTRUSTED_FOR = 10, 30
+-- A load balancer changes its addresses, and the service's name may show that later than the cluster's name.
+local ADDRESS_KEPT_FOR = 300
+local FIRST_CHECK_WITHIN = 2
+
+local HAS_STANDBY = os.getenv("SEARCH_STANDBY_HOST") ~= nil
+local clusters, active, started, warned = {}, nil, nil, false
+
+local function now()
+    local time = core.now()
+    return time.sec + time.usec / 1e6
+end
+
+-- The servers of a backend that have an address, by that address.
+local function servers(backend)
+    local found = {}
+    for name, server in pairs(core.backends[backend].servers) do
+        local address = server:get_addr()
+        if address:find(":") and (name == "address1" or not found[address]) then
+            found[address] = server
+        end
+    end
+    return found
+end
+
+-- A host that is an IP address fills all eight servers of a backend, and each would be probed.
+local function disable_duplicates(backend)
+    local kept = servers(backend.name)
+    for name, server in pairs(backend.servers) do
+        local twin = kept[server:get_addr()]
+        if name:find("^address") and twin and twin.name ~= name then
+            server:set_maint()
+        end
+    end
+end
+
+-- Ends the searches that hang on the old cluster after a switch, which repeats them.
+local last_address = {}
+local function leave_old_addresses(backend)
+    for _, server in pairs(core.backends[backend].servers) do
+        local address = server:get_addr()
+        if last_address[server] and last_address[server] ~= address then
+            server:shut_sess()
+        end
+        last_address[server] = address
+    end
+end
+
+local function read_probes(cluster)
+    local up = {}
+    for address, server in pairs(servers(cluster.name)) do
+        cluster.seen[address] = now()
+        up[address] = server:get_stats().status:find("^UP") ~= nil
+    end
+    for address, seen in pairs(cluster.seen) do
+        cluster.seen[address] = now() - seen < ADDRESS_KEPT_FOR and seen or nil
+    end
+    cluster.up = up
+end
+
+-- HAProxy counts a new server as up before its first check, so only the result of a check proves the mark.
+local function read_mark(cluster)
+    local answered, marked = false, false
+    for _, server in pairs(servers(cluster.name .. "-fallback")) do
+        local stats = server:get_stats()
+        local result, code = stats.check_status, stats.check_code
+        marked = marked or result == "L7OK"
+        answered = answered or marked or result == "L7RSP" or result == "L7STS" and (code < 502 or code > 504)
+    end
+    if answered then
+        if now() - (cluster.contact or started) > LOST_AFTER then
+            cluster.trusted_from = now() + DISTRUSTED_FOR
+        end
+        cluster.contact, cluster.marked = now(), marked
+    end
+end
+
+local function is_readable(cluster)
+    return cluster.marked and now() - cluster.contact < MARK_EXPIRES_AFTER and now() >= cluster.trusted_from
+end
+
+local function has_one_of(cluster, addresses)
+    for address in pairs(addresses) do
+        if cluster.seen[address] then
+            return true
+        end
+    end
+    return false
+end
+
+-- If the service's name leads to both clusters or to neither, nothing changes.
+local function follow(addresses)
+    local primary, standby = has_one_of(clusters.primary, addresses), has_one_of(clusters.standby, addresses)
+    if primary ~= standby then
+        local cluster = primary and clusters.primary or clusters.standby
+        if cluster ~= active then
+            core.log(core.notice, "the active cluster is " .. cluster.name)
+        end
+        active, warned = cluster, false
+    elseif not warned and now() - started > FIRST_CHECK_WITHIN then
+        core.log(core.warning, "SEARCH_HOST leads to both clusters or to neither. "
+            .. "Check SEARCH_PRIMARY_HOST and SEARCH_STANDBY_HOST")
+        warned = true
+    end
+end
+
+local function other()
+    return active and clusters[active.name == "primary" and "standby" or "primary"]
+end
+
+core.register_init(function()
+    started = now()
+    for _, name in ipairs(HAS_STANDBY and { "primary", "standby" } or { "primary" }) do
+        local prefix = "SEARCH_" .. name:upper()
+        clusters[name] = {
+            name = name, host = os.getenv(prefix .. "_TLS_NAME"), login = os.getenv(prefix .. "_LOGIN"),
+            seen = {}, up = {}, trusted_from = started,
+        }
+    end
+    active = not HAS_STANDBY and clusters.primary or nil
+end)
+
+core.register_task(function()
+    for _, backend in pairs(core.backends) do
+        disable_duplicates(backend)
+    end
+    while true do
+        leave_old_addresses("waiting")
+        read_probes(clusters.primary)
+        if HAS_STANDBY then
+            read_probes(clusters.standby)
+            read_mark(clusters.primary)
+            read_mark(clusters.standby)
+            follow(servers("service"))
+        else
+            leave_old_addresses("primary")
+        end
+        core.msleep(100)
+    end
+end)
+
+-- Sets txn.active and txn.readable to the names of these clusters, if there are such.
+core.register_action("find-clusters", { "http-req" }, function(txn)
+    -- The very first search can fall back, too.
+    while HAS_STANDBY and now() - started < FIRST_CHECK_WITHIN and not (active and other().contact) do
+        core.msleep(20)
+    end
+    if active then
+        txn:set_var("txn.active", active.name)
+    end
+    if other() and is_readable(other()) then
+        txn:set_var("txn.readable", other().name)
+    end
+end)
+
+-- Sets txn.server to a server of "service" whose address passes the probes, and txn.active to its cluster as of now.
+core.register_action("find-server", { "http-req" }, function(txn)
+    local addresses, up = servers("service"), {}
+    if HAS_STANDBY then
+        follow(addresses)
+    end
+    if active then
+        txn:set_var("txn.active", active.name)
+        for address, server in pairs(addresses) do
+            up[#up + 1] = active.up[address] and server.name or nil
+        end
+    end
+    if #up > 0 then
+        txn:set_var("txn.server", up[math.random(#up)])
+    end
+end)
+
+-- The argument is the variable that names the cluster. A login on the call itself wins.
+core.register_action("set-host-and-login", { "http-req" }, function(txn, variable)
+    local cluster = clusters[txn:get_var(variable)] or { host = os.getenv("SEARCH_HOST") }
+    txn.http:req_set_header("Host", cluster.host .. ":" .. os.getenv("SEARCH_PORT"))
+    if cluster.login and txn.f:req_fhdr_cnt("authorization") == 0 then
+        txn.http:req_set_header("Authorization", cluster.login)
+    end
+end, 1)
