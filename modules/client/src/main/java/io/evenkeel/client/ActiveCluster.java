@@ -4,109 +4,215 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a pool of connections to the active cluster, and replaces it at a switch. Calls never wait for DNS. */
+/** Follows DNS, Kafka and the marks in the background, and knows which side is active. Thread-safe. */
+@SuppressWarnings("FutureReturnValueIgnored") // The periodic tasks end with their executor.
 final class ActiveCluster implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveCluster.class);
-    private static final long INTERVAL_MILLIS = 500;
+    private static final long DNS_MILLIS = 500;
+    private static final long MARK_MILLIS = 1000;
 
-    private final ConnectionPool.Settings settings;
-    private final Routing routing;
-    private final NameResolver resolver;
+    /**
+     * @param active null until DNS or Kafka has shown it
+     * @param other null also for a client without clusters
+     * @param switches how often the active cluster has changed
+     */
+    record Roles(@Nullable Side active, @Nullable Side other, int switches) {}
+
+    private final Settings settings;
+    private final InstantSource clock;
     private final ClientMeters meters;
+    private final List<Side> sides;
+    private final Routing routing;
+    private final DnsAge dnsAge;
     private final @Nullable ServiceStateReader states;
+    private final Set<String> failingHosts = ConcurrentHashMap.newKeySet();
+    /** Has a thread for each of the three names and one for the marks, so that a lookup that hangs delays no other. */
     private final ScheduledExecutorService watcher =
-            new ScheduledThreadPoolExecutor(1, new DaemonThreads("dns"), new ThreadPoolExecutor.DiscardPolicy());
-    private final List<ConnectionPool> retired = new ArrayList<>();
-    private volatile ConnectionPool pool;
-    private @Nullable String resolvedHost;
-    private boolean isDnsFailing;
+            new ScheduledThreadPoolExecutor(4, new DaemonThreads("dns"), new ThreadPoolExecutor.DiscardPolicy());
+    private volatile Roles roles = new Roles(null, null, 0);
+    private volatile @Nullable String problem;
+    private Instant switchedAt;
 
-    ActiveCluster(ConnectionPool.Settings settings, Routing routing, NameResolver resolver, ClientMeters meters,
-            @Nullable KafkaService kafka) {
+    ActiveCluster(Settings settings, InstantSource clock, ClientMeters meters) {
         this.settings = settings;
-        this.routing = routing;
-        this.resolver = resolver;
+        this.clock = clock;
         this.meters = meters;
-        this.states = kafka == null ? null : new ServiceStateReader(kafka, this::onState);
-        this.pool = new ConnectionPool(settings, Set.of());
-    }
-
-    void start() {
-        // DNS comes first. If Kafka then names the other cluster, this answer is known to be stale.
-        refresh();
-        if (states != null) {
-            states.start();
-            refresh();
+        var shared = settings.shared();
+        var kafka = settings.kafka();
+        if (settings.clusters().isEmpty()) {
+            sides = List.of(new Side(shared, settings, clock));
+            routing = new RoutingByAddress(shared.name(), settings.staleDnsWindow());
+            states = null;
+        } else {
+            sides = settings.clusters()
+                    .stream()
+                    .map(own -> new Side(own.withDefaults(shared), settings, clock))
+                    .toList();
+            var hosts = settings.clusters().stream().collect(Collectors.toMap(Cluster::name, Cluster::host));
+            var byCluster = new RoutingByCluster(shared.host(), hosts, settings.staleDnsWindow());
+            routing = byCluster;
+            states = kafka == null ? null : new ServiceStateReader(kafka, state -> onState(byCluster, state));
         }
-        var unused =
-                watcher.scheduleWithFixedDelay(this::refresh, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        switchedAt = clock.instant();
+        dnsAge = new DnsAge(switchedAt);
     }
 
-    ConnectionPool pool() {
-        return pool;
+    /** Returns when the first call can be routed, and can fall back. */
+    void start() {
+        var hosts = Stream.concat(settings.clusters().stream(), Stream.of(settings.shared()))
+                .map(Cluster::host)
+                .distinct()
+                .toList();
+        hosts.stream()
+                .map(host -> CompletableFuture.runAsync(() -> lookUp(host), watcher))
+                .toList()
+                .forEach(CompletableFuture::join);
+        // DNS comes first. If Kafka then names the other cluster, this answer is known to be stale.
+        update();
+        hosts.forEach(host -> watcher.scheduleWithFixedDelay(() -> {
+            lookUp(host);
+            update();
+        }, DNS_MILLIS, DNS_MILLIS, TimeUnit.MILLISECONDS));
+        String service = settings.service();
+        if (service != null) {
+            watcher.scheduleWithFixedDelay(() -> sides.forEach(side -> side.checkMark(service)), MARK_MILLIS,
+                    MARK_MILLIS, TimeUnit.MILLISECONDS);
+            if (states != null) {
+                states.start();
+            }
+            var other = roles.other();
+            if (other != null) {
+                other.checkMark(service).join();
+            }
+        }
     }
 
-    private void onState(ServiceState state) {
-        if (!routing.hasHostOf(state.active())) {
+    Roles roles() {
+        return roles;
+    }
+
+    boolean mustWaitForDns(Instant now) {
+        return dnsAge.mustWait(now);
+    }
+
+    boolean isFallbackAvailable() {
+        var other = roles.other();
+        return other != null && other.isReadable() && other.hasLiveAddress(List.of());
+    }
+
+    /** Why a call has no address to go to. */
+    String problem() {
+        var active = roles.active();
+        return active == null && problem != null
+                ? "the active cluster is unknown. " + problem
+                : "DNS has given no address for " + (active == null ? settings.shared() : active.cluster()).host();
+    }
+
+    /** Runs several times a second. */
+    void supervise(Instant now) {
+        dnsAge.mustWait(now);
+        update();
+        for (var side : sides) {
+            side.probeIfDue(now);
+            side.pool().closeExpired();
+        }
+    }
+
+    private synchronized void onState(RoutingByCluster byCluster, ServiceState state) {
+        if (sideOf(state.active()) == null) {
             LOG.atWarn()
                     .addKeyValue("cluster", state.active())
-                    .log("following dns: add the host of this cluster to follow()");
+                    .log("following dns: kafka names a cluster that is not in clusters()");
         }
-        routing.onState(state, Instant.now());
-        watcher.execute(this::refresh);
+        byCluster.onState(state, Instant.now());
+        update();
     }
 
-    private synchronized void refresh() {
-        if (watcher.isShutdown()) {
-            return;
-        }
-        retired.removeIf(ConnectionPool::closeIfDrained);
-        String host = routing.hostToResolve(Instant.now());
-        if (!host.equals(resolvedHost)) {
-            LOG.atInfo().addKeyValue("service", settings.url()).addKeyValue("host", host).log("following host");
-            resolvedHost = host;
-        }
+    private void lookUp(String host) {
+        var startedAt = clock.instant();
         try {
-            follow(host, Set.copyOf(resolver.resolve(host)));
-            isDnsFailing = false;
+            onAddresses(host, resolve(host));
+            failingHosts.remove(host);
         } catch (IOException | RuntimeException e) {
-            if (!isDnsFailing && !watcher.isShutdown()) {
+            if (failingHosts.add(host) && !watcher.isShutdown()) {
                 LOG.atWarn()
                         .addKeyValue("host", host)
                         .addKeyValue("error", e.toString())
                         .log("failed to resolve, keeping the last addresses");
             }
-            isDnsFailing = true;
+        }
+        if (host.equals(settings.shared().host())) {
+            dnsAge.onLookup(startedAt);
         }
     }
 
-    private void follow(String host, Set<InetAddress> addresses) throws UnknownHostException {
+    private Set<InetAddress> resolve(String host) throws IOException {
+        boolean isAddress = org.xbill.DNS.Address.isDottedQuad(host) || host.contains(":");
+        var addresses = isAddress ? Set.of(InetAddress.getByName(host)) : settings.resolver().resolve(host);
         if (addresses.isEmpty()) {
             throw new UnknownHostException(host + " has no address");
         }
-        switch (routing.onAddresses(host, addresses, Instant.now())) {
-            case SAME_CLUSTER -> pool.connectTo(addresses);
-            case STALE -> LOG.atDebug().addKeyValue("addresses", addresses).log("ignored a stale dns answer");
-            case OTHER_CLUSTER -> {
-                var old = pool;
-                pool = new ConnectionPool(settings, addresses);
-                meters.countSwitch();
-                old.retire();
-                retired.add(old);
-                LOG.atInfo().addKeyValue("service", settings.url()).addKeyValue("addresses", addresses).log("switched");
-            }
+        return Set.copyOf(addresses);
+    }
+
+    private synchronized void onAddresses(String host, Set<InetAddress> addresses) {
+        routing.onAddresses(host, addresses, Instant.now());
+        // Calls that wait for this answer must find it applied. At the start, the other answers may be missing.
+        if (roles.active() != null) {
+            update();
         }
+    }
+
+    private synchronized void update() {
+        var old = roles.active();
+        // Kafka's records carry the time of the wall clock.
+        boolean isSwitch = routing.update(old != null && old.hasOnlyFailedSince(switchedAt), Instant.now());
+        sides.forEach(side -> side.useAddresses(routing.addressesOf(side.cluster().name())));
+        if (routing.problem() != null && !Objects.equals(routing.problem(), problem)) {
+            LOG.atWarn().addKeyValue("reason", routing.problem()).log("dns does not show the active cluster");
+        }
+        problem = routing.problem();
+        var active = sideOf(routing.active());
+        if (active == null || (old != null && !isSwitch)) {
+            return;
+        }
+        var other = sides.stream().filter(side -> !side.equals(active)).findAny().orElse(null);
+        roles = new Roles(active, other, roles.switches() + (isSwitch ? 1 : 0));
+        if (old != null) {
+            onSwitch(old, active);
+        }
+    }
+
+    private void onSwitch(Side old, Side active) {
+        switchedAt = clock.instant();
+        meters.countSwitch();
+        old.pool().closeIdle();
+        // Shows early whether the switch has followed a stale answer to a dead cluster.
+        active.suspectAll();
+        LOG.atInfo()
+                .addKeyValue("cluster", active.cluster())
+                .addKeyValue("addresses", routing.addressesOf(active.cluster().name()))
+                .log("switched");
+    }
+
+    private @Nullable Side sideOf(@Nullable String cluster) {
+        return sides.stream().filter(side -> side.cluster().name().equals(cluster)).findAny().orElse(null);
     }
 
     @Override
@@ -115,9 +221,6 @@ final class ActiveCluster implements AutoCloseable {
         if (states != null) {
             states.close();
         }
-        synchronized (this) {
-            retired.forEach(ConnectionPool::close);
-            pool.close();
-        }
+        sides.forEach(Side::close);
     }
 }

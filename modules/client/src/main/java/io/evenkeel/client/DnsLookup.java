@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.xbill.DNS.AAAARecord;
 import org.xbill.DNS.ARecord;
-import org.xbill.DNS.Address;
 import org.xbill.DNS.ExtendedResolver;
 import org.xbill.DNS.Lookup;
 import org.xbill.DNS.Resolver;
@@ -27,9 +26,6 @@ record DnsLookup(Resolver servers) implements NameResolver {
 
     @Override
     public Set<InetAddress> resolve(String host) throws IOException {
-        if (Address.isDottedQuad(host) || host.contains(":")) {
-            return Set.of(InetAddress.getByName(host));
-        }
         var lookup = lookUp(host, Type.A);
         if (lookup.getResult() == Lookup.TYPE_NOT_FOUND) {
             lookup = lookUp(host, Type.AAAA);

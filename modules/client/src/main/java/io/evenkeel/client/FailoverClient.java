@@ -1,75 +1,123 @@
 package io.evenkeel.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import co.elastic.clients.elasticsearch.ElasticsearchAsyncClient;
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import co.elastic.clients.json.JsonpMapper;
 import co.elastic.clients.json.jackson.JacksonJsonpMapper;
 import co.elastic.clients.transport.ElasticsearchTransportBase;
-import co.elastic.clients.transport.Transport;
-import co.elastic.clients.transport.TransportOptions;
-import co.elastic.clients.transport.http.TransportHttpClient;
-import co.elastic.clients.transport.instrumentation.Instrumentation;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
-import java.net.URI;
 import java.time.Duration;
-import java.util.Base64;
-import java.util.Map;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.Future;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the official Elasticsearch client so that it always uses the active cluster of a service.
+ * Builds the official Elasticsearch client so that it always uses the active cluster of a service. With
+ * {@link #clusters}, searches fall back to the other cluster while the active one fails.
  *
  * <p>
  * Build one client for each service, share it between threads, and close it at the end. It starts even if DNS, Kafka or
  * Elasticsearch is down.
  */
 public final class FailoverClient {
-    private final URI url;
+    private Cluster shared;
     private Duration deadline = Duration.ofSeconds(10);
     private Duration staleDnsWindow = Duration.ofMinutes(2);
     private int maxConnections = 30;
     private MeterRegistry registry = Metrics.globalRegistry;
     private JsonpMapper mapper = new JacksonJsonpMapper();
     private NameResolver resolver = NameResolver.system();
-    private Map<String, String> clusterHosts = Map.of();
+    private String probeIndex = "evenkeel-canary";
+    private List<Cluster> clusters = List.of();
+    private @Nullable String service;
     private @Nullable KafkaService kafka;
-    private @Nullable String authorization;
-    private @Nullable SSLContext sslContext;
     private @Nullable StaleAnswers staleAnswers;
 
-    private FailoverClient(URI url) {
-        this.url = url;
+    private FailoverClient(Cluster shared) {
+        this.shared = shared;
     }
 
     /** Takes the service's URL, such as {@code https://search.example.com:9200}. */
     public static FailoverClient builder(String url) {
-        if (!url.matches("https?://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+])(:\\d{1,5})?/?")) {
-            // The value is left out, because it may contain a password.
-            throw new IllegalArgumentException("url must look like https://search.example.com:9200, without a path. "
-                    + "Pass a login to basicAuth or apiKey");
+        return new FailoverClient(Cluster.of("service", url));
+    }
+
+    /** Takes what a call of the blocking or the async client returned, such as a search response. */
+    public static Source sourceOf(Object response) {
+        if (response instanceof Future) {
+            throw new IllegalArgumentException("sourceOf takes the response, not its future");
         }
-        return new FailoverClient(URI.create(url));
+        return SourceRecorder.sourceOf(response);
     }
 
+    /**
+     * Returns a client for a job whose calls must all reach one cluster: the one that is active now. After a switch,
+     * each call throws {@link ClusterSwitchedException}. It neither falls back nor serves stale answers. It shares the
+     * connections of the given client, and needs no closing.
+     */
+    public static ElasticsearchClient pinned(ElasticsearchClient client) {
+        return new ElasticsearchClient(FailoverTransport.pinned(client._transport()), client._transportOptions());
+    }
+
+    /** Like {@link #pinned(ElasticsearchClient)}. */
+    public static ElasticsearchAsyncClient pinned(ElasticsearchAsyncClient client) {
+        return new ElasticsearchAsyncClient(FailoverTransport.pinned(client._transport()), client._transportOptions());
+    }
+
+    /**
+     * Sends each request to a cluster's own URL, with its own login. The service's URL then only shows which cluster is
+     * active. Searches fall back to the other one, if Evenkeel has marked it as readable.
+     *
+     * @param name the service's name in Evenkeel's configuration, such as {@code search}
+     */
+    public FailoverClient clusters(String name, Cluster one, Cluster other) {
+        if (one.name().equals(other.name())) {
+            throw new IllegalArgumentException("the clusters must have different names, both were " + one.name());
+        }
+        service = checkIndexName("service", name);
+        clusters = List.of(one, other);
+        return this;
+    }
+
+    /** The login for each cluster that has none of its own. */
     public FailoverClient basicAuth(String user, String password) {
-        authorization = "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8));
+        shared = shared.basicAuth(user, password);
         return this;
     }
 
-    /** Takes the key in its encoded form. Both clusters must accept it. */
+    /** Takes the key in its encoded form. A key works only on the cluster that made it: see {@link Cluster#apiKey}. */
     public FailoverClient apiKey(String key) {
-        authorization = "ApiKey " + key;
+        shared = shared.apiKey(key);
         return this;
     }
 
-    /** The certificates of both clusters must be valid for the service's name. */
-    public FailoverClient sslContext(SSLContext context) {
-        sslContext = context;
+    /** Takes the value of that header, for any other kind of login. */
+    public FailoverClient authorization(String value) {
+        shared = shared.authorization(value);
         return this;
+    }
+
+    /** For each cluster that has none of its own. Without clusters, both certificates need the service's name. */
+    public FailoverClient sslContext(SSLContext context) {
+        shared = shared.sslContext(context);
+        return this;
+    }
+
+    /** The index that the probe counts, to find a cluster that hangs. The default is {@code evenkeel-canary}. */
+    public FailoverClient probeIndex(String index) {
+        probeIndex = checkIndexName("probeIndex", index);
+        return this;
+    }
+
+    private static String checkIndexName(String setting, String value) {
+        if (!value.matches("[a-z0-9._-]+")) {
+            throw new IllegalArgumentException(
+                    setting + " must have only lower-case letters, digits, '.', '_' and '-', was " + value);
+        }
+        return value;
     }
 
     /** Limits each call, including retries and the wait for a connection. The default is 10 s. */
@@ -81,7 +129,7 @@ public final class FailoverClient {
         return this;
     }
 
-    /** Limits the connections to the active cluster. The default is 30. */
+    /** Limits the connections to each address. The default is 30. */
     public FailoverClient maxConnections(int limit) {
         if (limit < 1) {
             throw new IllegalArgumentException("maxConnections must be at least 1, was " + limit);
@@ -104,21 +152,14 @@ public final class FailoverClient {
 
     /**
      * Follows the topic {@code service-states}, which has no TTL. The client follows DNS while Route 53 decides, or
-     * while the newest record is older than 30 s. Needs kafka-clients on the class path.
-     *
-     * @param hosts a host name or an address for each cluster id. The port is that of the service's URL
+     * while the newest record is older than 30 s. Needs {@link #clusters}, and kafka-clients on the class path.
      */
-    public FailoverClient follow(KafkaService service, Map<String, String> hosts) {
-        if (hosts.size() < 2 || hosts.values().stream().anyMatch(host -> host.matches(".*/.*|[^:]*:\\d+|"))) {
-            throw new IllegalArgumentException(
-                    "hosts must have a host without scheme and port for each of both clusters");
-        }
-        kafka = service;
-        clusterHosts = Map.copyOf(hosts);
+    public FailoverClient follow(KafkaService topics) {
+        kafka = topics;
         return this;
     }
 
-    /** Serves the last answer to a search while the service is down. */
+    /** Serves the last answer to a search while no cluster can answer it. */
     public FailoverClient staleAnswers(StaleAnswers cache) {
         staleAnswers = cache;
         return this;
@@ -142,7 +183,7 @@ public final class FailoverClient {
         return this;
     }
 
-    /** Waits for the first DNS answer, and up to 10 s for Kafka if the client follows it. */
+    /** Waits for the first DNS answers, up to 3 s for the other cluster's mark, and up to 10 s for Kafka. */
     public ElasticsearchClient build() {
         return new ElasticsearchClient(buildTransport());
     }
@@ -153,24 +194,13 @@ public final class FailoverClient {
     }
 
     ElasticsearchTransportBase buildTransport() {
-        var settings = new ConnectionPool.Settings(url, deadline, maxConnections, authorization, sslContext);
-        var meters = new ClientMeters(registry, url.getHost());
-        var routing = new Routing(url.getHost(), clusterHosts, staleDnsWindow);
-        var cluster = new ActiveCluster(settings, routing, resolver, meters, kafka);
-        cluster.start();
-        var http = new FailoverHttpClient(cluster, deadline, meters, staleAnswers);
-        return new FailoverTransport(http, null, mapper, staleAnswers == null ? null : new AgeRecorder(staleAnswers));
-    }
-
-    private static final class FailoverTransport extends ElasticsearchTransportBase {
-        FailoverTransport(TransportHttpClient http, @Nullable TransportOptions options, JsonpMapper mapper,
-                @Nullable Instrumentation instrumentation) {
-            super(http, options, mapper, instrumentation);
+        if (kafka != null && !kafka.name().equals(service)) {
+            throw new IllegalStateException("follow needs clusters(\"" + kafka.name() + "\", ...)");
         }
-
-        @Override
-        public Transport withOptions(@Nullable TransportOptions options) {
-            return new FailoverTransport(httpClient, options, mapper, instrumentation);
-        }
+        var settings = new Settings(shared, service, clusters, kafka, resolver, staleDnsWindow, deadline,
+                maxConnections, probeIndex, staleAnswers);
+        var dispatcher = new Dispatcher(settings, new ClientMeters(registry, shared.host()));
+        dispatcher.start();
+        return new FailoverTransport(new FailoverHttpClient(dispatcher, OptionalInt.empty()), null, mapper);
     }
 }

@@ -1,163 +1,111 @@
 package io.evenkeel.client;
 
-import static java.util.Objects.requireNonNull;
-
+import co.elastic.clients.transport.TransportException;
 import co.elastic.clients.transport.TransportOptions;
 import co.elastic.clients.transport.http.TransportHttpClient;
-import co.elastic.clients.transport.rest5_client.Rest5ClientOptions;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.SocketTimeoutException;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
-import java.util.UUID;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Runs each call: attempts on the active cluster until the deadline, then a stale answer if there is one. */
-final class FailoverHttpClient implements TransportHttpClient {
-    private final ActiveCluster cluster;
-    private final Duration deadline;
-    private final ClientMeters meters;
-    private final @Nullable StaleAnswers staleAnswers;
-    private final RetryBudget budget = new RetryBudget();
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, new DaemonThreads("timer"));
-    /** Stands for this client's service, login and certificate in a cache that several clients share. */
-    private final String identity = UUID.randomUUID().toString();
+/**
+ * Connects the official client to the {@link Dispatcher}, and turns outcomes into its responses and exceptions.
+ *
+ * @param pinnedAt the number of switches at which the client was pinned, if it was
+ */
+record FailoverHttpClient(Dispatcher dispatcher, OptionalInt pinnedAt) implements TransportHttpClient {
+    private static final Logger LOG = LoggerFactory.getLogger(FailoverHttpClient.class);
 
-    FailoverHttpClient(ActiveCluster cluster, Duration deadline, ClientMeters meters,
-            @Nullable StaleAnswers staleAnswers) {
-        this.cluster = cluster;
-        this.deadline = deadline;
-        this.meters = meters;
-        this.staleAnswers = staleAnswers;
-        timer.setRemoveOnCancelPolicy(true);
-    }
-
-    @Override
-    public TransportOptions createOptions(@Nullable TransportOptions options) {
-        return Rest5ClientOptions.of(options);
+    FailoverHttpClient pinned() {
+        return new FailoverHttpClient(dispatcher,
+                OptionalInt.of(pinnedAt.orElse(dispatcher.cluster.roles().switches())));
     }
 
     @Override
     public Response performRequest(String endpoint, @Nullable Node node, Request request, TransportOptions options)
             throws IOException {
-        var result = performRequestAsync(endpoint, node, request, options);
+        var prepared = PreparedRequest.of(request, options);
+        var kind = RequestKind.of(prepared);
+        var call = new Call(dispatcher, prepared, kind, pinnedAt);
         try {
-            return result.get();
-        } catch (InterruptedException e) {
-            result.cancel(true);
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException(endpoint + " was interrupted");
+            return responseOf(await(call), endpoint, kind, options);
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof RuntimeException unchecked) {
-                throw unchecked;
-            }
-            throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+            throw e.getCause() instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
+        }
+    }
+
+    private Outcome await(Call call) throws ExecutionException {
+        try {
+            return dispatcher.run(call).get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            var reason = new InterruptedIOException("the thread was interrupted");
+            call.abort(reason);
+            return call.result().getNow(new Outcome.Failure(reason));
         }
     }
 
     @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // The callbacks only pass a result on.
     public CompletableFuture<Response> performRequestAsync(String endpoint, @Nullable Node node, Request request,
             TransportOptions options) {
-        budget.onCall();
-        var call = new Call(endpoint, request, options);
-        call.runStep(() -> call.send(1));
-        return call.result;
+        var prepared = PreparedRequest.of(request, options);
+        var kind = RequestKind.of(prepared);
+        var call = new Call(dispatcher, prepared, kind, pinnedAt);
+        var response = new CompletableFuture<Response>();
+        response.whenComplete((value, error) -> {
+            if (response.isCancelled()) {
+                call.abort(new InterruptedIOException("the call was cancelled"));
+            }
+        });
+        dispatcher.run(call).whenComplete((outcome, bug) -> {
+            try {
+                if (bug == null) {
+                    response.complete(responseOf(outcome, endpoint, kind, options));
+                } else {
+                    response.completeExceptionally(bug);
+                }
+            } catch (IOException | RuntimeException e) {
+                response.completeExceptionally(e);
+            }
+        });
+        return response;
     }
 
+    /** Like the official transport, this returns a 4xx and throws an IOException for a 5xx. */
+    private static Response responseOf(Outcome outcome, String endpoint, RequestKind kind, TransportOptions options)
+            throws IOException {
+        if (outcome instanceof Answer answer && answer.statusCode() < 500) {
+            reportWarnings(answer, endpoint, options);
+            return answer;
+        }
+        var error = outcome instanceof Answer answer
+                ? new TransportException(answer, answer.excerpt(), endpoint)
+                : ((Outcome.Failure) outcome).error();
+        throw kind.isRead() || outcome.isNotSent() ? error : new MaybeAppliedException(error);
+    }
+
+    private static void reportWarnings(Answer answer, String endpoint, TransportOptions options) throws IOException {
+        if (answer.header("Warning") == null) {
+            return;
+        }
+        var warnings = answer.headers("Warning");
+        LOG.atWarn().addKeyValue("endpoint", endpoint).addKeyValue("warnings", warnings).log("elasticsearch warns");
+        var shouldFail = options.onWarnings();
+        if (shouldFail != null && shouldFail.apply(warnings)) {
+            throw new TransportException(answer, "the request was carried out, with warnings: " + warnings, endpoint);
+        }
+    }
+
+    /** A pinned client shares everything with the client that it was made from. */
     @Override
     public void close() {
-        // Pending retries still run, and end their calls.
-        timer.shutdown();
-        cluster.close();
-    }
-
-    @SuppressWarnings("FutureReturnValueIgnored") // runStep passes every failure on to the result.
-    private final class Call {
-        private final CompletableFuture<Response> result = new CompletableFuture<>();
-        private final long startNanos = System.nanoTime();
-        private final String endpoint;
-        private final Request request;
-        private final TransportOptions options;
-        private final RequestKind kind;
-
-        Call(String endpoint, Request request, TransportOptions options) {
-            this.endpoint = endpoint;
-            this.request = request;
-            this.options = options;
-            this.kind = RequestKind.of(request);
-        }
-
-        void runStep(Runnable step) {
-            try {
-                if (!result.isDone()) {
-                    step.run();
-                }
-            } catch (RejectedExecutionException e) {
-                result.completeExceptionally(new IOException("the client was closed", e));
-            } catch (RuntimeException e) {
-                result.completeExceptionally(e);
-            }
-        }
-
-        void send(int number) {
-            var pool = cluster.pool();
-            var attempt = pool.send(endpoint, request, options, kind);
-            var timeout =
-                    timer.schedule(() -> attempt.complete(timedOut()), timeLeft().toNanos(), TimeUnit.NANOSECONDS);
-            result.whenComplete((response, error) -> {
-                if (error != null) {
-                    attempt.complete(Attempt.failed(error));
-                }
-            });
-            attempt.thenAccept(ended -> {
-                timeout.cancel(false);
-                runStep(() -> pauseAfter(ended, number, pool).ifPresentOrElse(pause -> retry(number + 1, pause),
-                        () -> finish(ended)));
-            });
-        }
-
-        private Optional<Duration> pauseAfter(Attempt ended, int number, ConnectionPool pool) {
-            if (!kind.canRepeatAfter(ended) || timeLeft().toMillis() <= 0) {
-                return Optional.empty();
-            }
-            // The new cluster has not seen this call, so it needs no protection from it.
-            return pool.isRetired()
-                    ? Optional.of(Duration.ZERO)
-                    : budget.acquire(number, ended.retryAfter(), timeLeft(), Instant.now());
-        }
-
-        private void retry(int number, Duration pause) {
-            meters.countRetry();
-            timer.schedule(() -> runStep(() -> send(number)), pause.toNanos(), TimeUnit.NANOSECONDS);
-        }
-
-        private void finish(Attempt last) {
-            var outcome = last;
-            if (staleAnswers != null && kind == RequestKind.SEARCH) {
-                outcome = staleAnswers.storeOrServe(StaleAnswers.key(identity, request, options), last);
-            }
-            meters.recordCall(outcome, Duration.ofNanos(System.nanoTime() - startNanos));
-            if (outcome.response() != null) {
-                result.complete(outcome.response());
-            } else {
-                result.completeExceptionally(requireNonNull(outcome.error()));
-            }
-        }
-
-        private Duration timeLeft() {
-            return deadline.minusNanos(System.nanoTime() - startNanos);
-        }
-
-        private Attempt timedOut() {
-            return Attempt.failed(new SocketTimeoutException(endpoint + " got no answer within " + deadline.toMillis()
-                    + " ms" + (kind.isRead() ? "" : ". It may have been applied")));
+        if (pinnedAt.isEmpty()) {
+            dispatcher.close();
         }
     }
 }

@@ -7,14 +7,25 @@ import java.util.Set;
 import org.xbill.DNS.ExtendedResolver;
 import org.xbill.DNS.SimpleResolver;
 
-/** Finds the addresses of a host. The client calls it twice a second on a background thread, so it must not cache. */
+/** Finds the addresses of a host. The client calls it twice a second on background threads, so it must not cache. */
 @FunctionalInterface
 public interface NameResolver {
     Set<InetAddress> resolve(String host) throws IOException;
 
-    /** Uses the system's hosts file, search path and name servers, but not the JVM's cache. */
+    /**
+     * Uses the system's hosts file, search path and name servers, but not the JVM's cache. The environment variable
+     * {@code EVENKEEL_DNS} ({@code address:port}) replaces the name servers.
+     */
     static NameResolver system() {
-        return new DnsLookup(new ExtendedResolver());
+        String server = System.getenv("EVENKEEL_DNS");
+        if (server == null || server.isEmpty()) {
+            return new DnsLookup(new ExtendedResolver());
+        }
+        if (!server.matches(".+:\\d{1,5}")) {
+            throw new IllegalArgumentException("EVENKEEL_DNS must look like 127.0.0.1:5353, was " + server);
+        }
+        int colon = server.lastIndexOf(':');
+        return server(new InetSocketAddress(server.substring(0, colon), Integer.parseInt(server.substring(colon + 1))));
     }
 
     /** Uses one name server instead of the system's. */

@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** The request did not reach Elasticsearch. It is safe to repeat, even if it is a write. */
-public final class NotSentException extends IOException {
+public sealed class NotSentException extends IOException permits ClusterSwitchedException {
     NotSentException(String reason, @Nullable Throwable cause) {
         super("the request was not sent: " + reason, cause);
     }

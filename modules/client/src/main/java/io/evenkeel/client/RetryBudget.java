@@ -1,11 +1,11 @@
 package io.evenkeel.client;
 
-import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Decides how long a retry waits. Retries add at most 10 % to the load, after a reserve of 10. Thread-safe. */
@@ -13,8 +13,7 @@ final class RetryBudget {
     private static final int MAX_ATTEMPTS = 3;
     private static final int CALLS_PER_RETRY = 10;
     private static final int RESERVE = 10 * CALLS_PER_RETRY;
-    private static final IntervalFunction BACKOFF =
-            IntervalFunction.ofExponentialRandomBackoff(Duration.ofMillis(100), 2, 0.5);
+    private static final long FIRST_PAUSE_MILLIS = 100;
 
     private int tokens = RESERVE;
 
@@ -27,7 +26,8 @@ final class RetryBudget {
         if (attempts >= MAX_ATTEMPTS || tokens < CALLS_PER_RETRY) {
             return Optional.empty();
         }
-        var pause = parse(retryAfter, now).plusMillis(BACKOFF.apply(attempts));
+        long backoff = FIRST_PAUSE_MILLIS << (attempts - 1);
+        var pause = parse(retryAfter, now).plusMillis(backoff / 2 + ThreadLocalRandom.current().nextLong(backoff));
         if (pause.compareTo(timeLeft) >= 0) {
             return Optional.empty();
         }

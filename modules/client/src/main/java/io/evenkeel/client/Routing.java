@@ -1,69 +1,30 @@
 package io.evenkeel.client;
 
 import java.net.InetAddress;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which name to resolve, and what its addresses mean. It has no I/O and no clock. Thread-safe. */
-final class Routing {
-    enum Answer {
-        SAME_CLUSTER, OTHER_CLUSTER, STALE
-    }
+/** Decides which cluster is active, and which addresses it has. It has no I/O and no clock. Not thread-safe. */
+sealed interface Routing permits RoutingByCluster, RoutingByAddress {
+    /** Takes an answer from DNS, which is not empty. */
+    void onAddresses(String host, Set<InetAddress> addresses, Instant now);
 
-    private final String serviceHost;
-    private final Map<String, String> clusterHosts;
-    private final Duration staleDnsWindow;
-    private final Map<InetAddress, Instant> avoidedUntil = new HashMap<>();
-    /** Identifies the cluster. With the latest answer instead, A, then A and B, then B would never be a switch. */
-    private Set<InetAddress> first = Set.of();
-    private Set<InetAddress> latest = Set.of();
-    private @Nullable ServiceState state;
+    /**
+     * Applies what is known now, and returns whether that is a switch. The first choice of a cluster is none.
+     *
+     * @param hasOnlyFailed whether the active cluster has failed and has not answered since the last switch. That
+     *     switch probably followed a stale answer, so the way back is open
+     */
+    boolean update(boolean hasOnlyFailed, Instant now);
 
-    Routing(String serviceHost, Map<String, String> clusterHosts, Duration staleDnsWindow) {
-        this.serviceHost = serviceHost;
-        this.clusterHosts = clusterHosts;
-        this.staleDnsWindow = staleDnsWindow;
-    }
+    /** Null until a cluster is known to be active. */
+    @Nullable
+    String active();
 
-    /** A lower version counts only after the higher one has expired, as it does after Evenkeel is installed again. */
-    synchronized void onState(ServiceState next, Instant now) {
-        if (state == null || next.version() >= state.version() || !state.isFresh(now)) {
-            state = next;
-        }
-    }
+    Set<InetAddress> addressesOf(String cluster);
 
-    boolean hasHostOf(String cluster) {
-        return clusterHosts.containsKey(cluster);
-    }
-
-    synchronized String hostToResolve(Instant now) {
-        if (state == null || !state.isDecidedByEvenkeel() || !state.isFresh(now)) {
-            return serviceHost;
-        }
-        return clusterHosts.getOrDefault(state.active(), serviceHost);
-    }
-
-    synchronized Answer onAddresses(String host, Set<InetAddress> addresses, Instant now) {
-        if (first.isEmpty()) {
-            first = addresses;
-        }
-        if (!Collections.disjoint(first, addresses)) {
-            latest = addresses;
-            return Answer.SAME_CLUSTER;
-        }
-        avoidedUntil.values().removeIf(until -> !now.isBefore(until));
-        if (host.equals(serviceHost) && !Collections.disjoint(avoidedUntil.keySet(), addresses)) {
-            return Answer.STALE;
-        }
-        latest.forEach(address -> avoidedUntil.put(address, now.plus(staleDnsWindow)));
-        avoidedUntil.keySet().removeAll(addresses);
-        first = addresses;
-        latest = addresses;
-        return Answer.OTHER_CLUSTER;
-    }
+    /** Why DNS does not show the active cluster. Null if it does, or has not answered. */
+    @Nullable
+    String problem();
 }

@@ -1,46 +1,32 @@
 package io.evenkeel.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
-import co.elastic.clients.transport.TransportOptions;
-import co.elastic.clients.transport.http.TransportHttpClient;
-import co.elastic.clients.transport.http.TransportHttpClient.Request;
-import co.elastic.clients.transport.http.TransportHttpClient.Response;
-import co.elastic.clients.util.BinaryData;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the last answer to each search, and serves it only while the service is down. Callers with different logins
+ * Keeps the last answer to each search, and serves it only while no cluster can answer. Callers with different logins
  * never share an entry. Thread-safe.
  */
 public final class StaleAnswers {
     /** All other headers are part of the key, because any of them may carry a login. */
     private static final Set<String> TRACING_HEADERS = Set.of("x-opaque-id", "traceparent", "tracestate");
-    /** Elasticsearch writes both fields before the hits. */
-    private static final Pattern PARTIAL = Pattern.compile("\"timed_out\":true|\"_shards\":\\{[^}]*\"failed\":[1-9]");
-    /** An estimate for the key and the objects of an entry. */
-    private static final int OVERHEAD_BYTES = 512;
+    /** An estimate for the key, the headers and the objects of an entry. */
+    private static final int OVERHEAD_BYTES = 1024;
 
-    private record Stored(TransportHttpClient.Node node, BinaryData body, long atNanos) {}
+    private record Stored(Answer answer, long atNanos) {}
 
     private final Cache<String, Stored> answers;
-    private final Cache<Object, Duration> ages = Caffeine.newBuilder().weakKeys().build();
 
     /**
      * @param maxBytes limits the memory of all entries together
@@ -51,61 +37,50 @@ public final class StaleAnswers {
                 .maximumWeight(maxBytes)
                 .expireAfterWrite(maxAge)
                 .executor(Runnable::run)
-                .weigher((String key, Stored stored) -> OVERHEAD_BYTES + (int) stored.body().size())
+                .weigher((String key, Stored stored) -> OVERHEAD_BYTES + stored.answer().content().length)
                 .build();
     }
 
-    /** Takes what {@code search}, {@code searchTemplate} or {@code count} returned. Empty if that is fresh. */
-    public Optional<Duration> ageOf(Object response) {
-        return Optional.ofNullable(ages.getIfPresent(response));
+    Entry entry(String client, PreparedRequest request) {
+        return new Entry(key(client, request));
     }
 
-    void recordAge(Object response, Duration age) {
-        ages.put(response, age);
-    }
+    /** The place of one search in the cache. */
+    final class Entry {
+        private final String key;
 
-    Attempt storeOrServe(String key, Attempt attempt) {
-        if (attempt.isUnavailable()) {
-            var stored = answers.getIfPresent(key);
-            if (stored != null) {
-                var age = Duration.ofNanos(System.nanoTime() - stored.atNanos());
-                return new Attempt(new StaleResponse(stored.node(), stored.body(), age), null);
-            }
-        } else if (attempt.status() == 200) {
-            store(key, requireNonNull(attempt.response()));
-        } else if (attempt.status() / 100 == 4) {
-            // The caller has lost its rights, or the index is gone.
-            answers.invalidate(key);
+        private Entry(String key) {
+            this.key = key;
         }
-        return attempt;
-    }
 
-    private void store(String key, Response response) {
-        try {
-            var body = response.body();
-            if (body == null || !body.isRepeatable() || response.header(StaleResponse.PRODUCT) == null) {
-                return;
+        @Nullable
+        Answer get() {
+            var stored = answers.getIfPresent(key);
+            if (stored == null) {
+                return null;
             }
-            byte[] bytes = body.asInputStream().readAllBytes();
-            if (!PARTIAL.matcher(new String(bytes, 0, Math.min(bytes.length, 256), UTF_8)).find()) {
-                answers.put(key,
-                        new Stored(response.node(), BinaryData.of(bytes, body.contentType()), System.nanoTime()));
+            var age = Duration.ofNanos(System.nanoTime() - stored.atNanos());
+            return stored.answer().from(stored.answer().source().asStale(age));
+        }
+
+        void update(Answer answer) {
+            // The official client refuses a response without this header.
+            if (answer.header("X-Elastic-Product") != null && answer.isComplete()) {
+                answers.put(key, new Stored(answer, System.nanoTime()));
+            } else if (answer.statusCode() / 100 == 4 && !answer.isUnavailable()) {
+                // The caller has lost its rights, or the index is gone.
+                answers.invalidate(key);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException("failed to read a buffered response", e);
         }
     }
 
     /** A digest, so that the cache holds neither logins nor large queries. */
-    static String key(String client, Request request, TransportOptions options) {
+    private static String key(String client, PreparedRequest request) {
         var digest = sha256();
         Consumer<String> add = text -> digest.update((text.length() + ":" + text).getBytes(UTF_8));
         add.accept(client);
-        add.accept(request.path());
-        for (var parameters : List.of(request.queryParams(), options.queryParameters())) {
-            new TreeMap<>(parameters).forEach((name, value) -> add.accept("?" + name + "=" + value));
-        }
-        options.headers()
+        add.accept(request.pathAndQuery());
+        request.headers()
                 .stream()
                 .filter(header -> !TRACING_HEADERS.contains(header.getKey().toLowerCase(Locale.ROOT)))
                 .sorted(Map.Entry.comparingByKey())
@@ -113,7 +88,7 @@ public final class StaleAnswers {
         add.accept("body");
         var body = request.body();
         if (body != null) {
-            body.forEach(buffer -> digest.update(buffer.duplicate()));
+            digest.update(body);
         }
         return HexFormat.of().formatHex(digest.digest());
     }

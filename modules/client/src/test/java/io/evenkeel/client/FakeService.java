@@ -33,6 +33,7 @@ final class FakeService implements AutoCloseable {
     final FaultServer primary;
     final FaultServer standby;
     volatile Set<InetAddress> addresses;
+    volatile Set<InetAddress> primaryAddresses;
 
     FakeService() {
         this(ServerSocketFactory.getDefault());
@@ -46,6 +47,7 @@ final class FakeService implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         addresses = Set.of(primary.address());
+        primaryAddresses = addresses;
     }
 
     FailoverClient client() {
@@ -56,10 +58,27 @@ final class FakeService implements AutoCloseable {
         return FailoverClient.builder(url + ":" + primary.port())
                 .deadline(LIMIT.multipliedBy(2))
                 .metrics(meters)
-                .resolver(host -> {
-                    lookups.incrementAndGet();
-                    return addresses;
-                });
+                .resolver(this::resolve);
+    }
+
+    /** Returns a client that knows both clusters. */
+    FailoverClient clusters() {
+        return client().clusters("search", cluster("primary"), cluster("standby"));
+    }
+
+    Cluster cluster(String name) {
+        return Cluster.of(name, "http://" + name + ".test:" + primary.port());
+    }
+
+    Set<InetAddress> resolve(String host) {
+        return switch (host) {
+            case "primary.test" -> primaryAddresses;
+            case "standby.test" -> Set.of(standby.address());
+            default -> {
+                lookups.incrementAndGet();
+                yield addresses;
+            }
+        };
     }
 
     /** Returns when the client has handled the new answer. */

@@ -24,15 +24,21 @@ final class FaultServer implements AutoCloseable {
     private static final Pattern LENGTH = Pattern.compile("(?i)content-length: (\\d+)");
 
     final List<String> requests = new CopyOnWriteArrayList<>();
+    /** Those that have carried a request of the application. */
     final Set<Socket> connections = ConcurrentHashMap.newKeySet();
     /** Lets the step "held" answer. */
     final CountDownLatch release = new CountDownLatch(1);
+    /** The client's own requests. */
+    final List<String> checks = new CopyOnWriteArrayList<>();
+    volatile String probe = "200";
+    volatile String mark = "404";
+    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final ServerSocket listener;
     private List<String> steps = List.of("200");
 
-    FaultServer(ServerSocketFactory sockets, int lastByte, int port) throws IOException {
-        listener = sockets.createServerSocket(port, 100,
+    FaultServer(ServerSocketFactory factory, int lastByte, int port) throws IOException {
+        listener = factory.createServerSocket(port, 100,
                 InetAddress.getByAddress(new byte[]{127, 0, 55, (byte) lastByte}));
         threads.execute(this::accept);
     }
@@ -50,7 +56,19 @@ final class FaultServer implements AutoCloseable {
         requests.clear();
     }
 
-    private synchronized String receive(String request) {
+    /** Treats probes and checks of the mark like all other requests. */
+    void fail(String fault) {
+        probe = fault;
+        mark = fault;
+        play(fault);
+    }
+
+    private synchronized String receive(Socket socket, String request) {
+        if (request.startsWith("GET /evenkeel-")) {
+            checks.add(request);
+            return request.startsWith("GET /evenkeel-readable-search/_count ") ? mark : probe;
+        }
+        connections.add(socket);
         requests.add(request);
         return steps.get(Math.min(requests.size(), steps.size()) - 1);
     }
@@ -59,7 +77,7 @@ final class FaultServer implements AutoCloseable {
         try {
             while (true) {
                 var socket = listener.accept();
-                connections.add(socket);
+                sockets.add(socket);
                 threads.execute(() -> serve(socket));
             }
         } catch (IOException closed) {
@@ -71,7 +89,8 @@ final class FaultServer implements AutoCloseable {
         try (socket) {
             var in = new BufferedInputStream(socket.getInputStream());
             while (true) {
-                answer(socket, receive(read(in)));
+                String request = read(in);
+                answer(socket, request, receive(socket, request));
             }
         } catch (IOException | InterruptedException closed) {
             connections.remove(socket);
@@ -99,7 +118,7 @@ final class FaultServer implements AutoCloseable {
         return text.toString();
     }
 
-    private void answer(Socket socket, String step) throws IOException, InterruptedException {
+    private void answer(Socket socket, String request, String step) throws IOException, InterruptedException {
         var out = socket.getOutputStream();
         switch (step) {
             case "hang" -> {
@@ -116,19 +135,22 @@ final class FaultServer implements AutoCloseable {
             }
             case "held" -> {
                 release.await();
-                out.write(response("200", 0));
+                out.write(response(request, "200", 0));
             }
-            case "partial" -> out.write(response("200", 1));
-            default -> out.write(response(step, 0));
+            case "partial" -> out.write(response(request, "200", 1));
+            default -> out.write(response(request, step, 0));
         }
     }
 
-    private byte[] response(String step, int failedShards) {
+    private byte[] response(String request, String step, int failedShards) {
         String status = step.substring(0, 3);
         String body = status.equals("200")
-                ? "{'took':%d,'timed_out':false,'_shards':{'total':2,'successful':1,'failed':%d},'hits':{'hits':[]}}"
+                ? "{'took':%d,'timed_out':false,'_shards':{'total':2,'successful':1,'failed':%d},'hits':{'hits':[]},'count':0}"
                         .formatted(address().getAddress()[3], failedShards)
                 : "{'error':{'type':'fault','reason':'fault'},'status':%s}".formatted(status);
+        if (status.equals("200") && request.contains("/_msearch")) {
+            body = "{'took':%d,'responses':[%s]}".formatted(address().getAddress()[3], body);
+        }
         String retryAfter = step.contains("+") ? "Retry-After: " + step.substring(4) + "\r\n" : "";
         return ("HTTP/1.1 " + status + " -\r\nX-Elastic-Product: Elasticsearch\r\nContent-Type: application/json\r\n"
                 + retryAfter + "Content-Length: " + body.length() + "\r\n\r\n" + body.replace("'", "\""))
@@ -138,7 +160,7 @@ final class FaultServer implements AutoCloseable {
     @Override
     public void close() throws IOException {
         listener.close();
-        for (var socket : connections) {
+        for (var socket : sockets) {
             socket.close();
         }
     }

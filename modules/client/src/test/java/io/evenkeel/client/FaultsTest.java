@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import co.elastic.clients.transport.TransportException;
+import co.elastic.clients.transport.http.TransportHttpClient.Response;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
@@ -34,8 +36,7 @@ final class FaultsTest {
         }
         service.primary.play(fault);
         try (var transport = builder.buildTransport()) {
-            var call = FakeService.send(transport, request)
-                    .handle((response, error) -> describe(new Attempt(response, error)));
+            var call = FakeService.send(transport, request).handle((response, error) -> describe(response, error));
 
             assertThat(call).succeedsWithin(FakeService.LIMIT).isEqualTo(result);
             await().pollDelay(Duration.ZERO)
@@ -55,30 +56,15 @@ final class FaultsTest {
         }
     }
 
-    private static String describe(Attempt end) {
-        if (end.error() instanceof NotSentException) {
-            return "not-sent";
-        }
-        if (end.error() instanceof InterruptedIOException) {
-            return "timeout";
-        }
-        return end.isUnanswered() ? "no-answer" : String.valueOf(end.status());
-    }
-
-    @Test
-    void stopsSendingToASilentClusterUntilItAnswersAgain() throws Exception {
-        try (var transport = service.client().buildTransport()) {
-            service.primary.play("reset");
-            await().atMost(FakeService.LIMIT)
-                    .pollInterval(Duration.ofMillis(1))
-                    .untilAsserted(() -> assertThatThrownBy(() -> FakeService.send(transport, "POST /_bulk").join())
-                            .hasMessageContaining("the last 10 requests"));
-
-            service.primary.play("200");
-            await().atMost(FakeService.LIMIT)
-                    .untilAsserted(() -> assertThat(FakeService.send(transport, "POST /_bulk"))
-                            .succeedsWithin(FakeService.LIMIT));
-        }
+    private static String describe(Response response, Throwable error) {
+        return switch (error) {
+            case null -> String.valueOf(response.statusCode());
+            case NotSentException _ -> "not-sent";
+            case MaybeAppliedException write -> describe(response, write.getCause());
+            case TransportException refused -> String.valueOf(refused.statusCode());
+            case InterruptedIOException _ -> "timeout";
+            default -> error instanceof IOException ? "no-answer" : error.toString();
+        };
     }
 
     @RepeatedTest(value = 5, failureThreshold = 1)

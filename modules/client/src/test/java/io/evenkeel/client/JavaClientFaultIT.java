@@ -102,7 +102,7 @@ final class JavaClientFaultIT {
         clusters.pointNameAt(TwoClusters.PROXY);
         try (var _ = new ResettingProxy(clusters.port); var client = client().build()) {
             assertThatThrownBy(() -> client.index(index -> index.index("once").document(Map.of())))
-                    .isInstanceOf(IOException.class);
+                    .isInstanceOf(MaybeAppliedException.class);
         }
         assertThat(clusters.countOnStandby("once")).isOne();
     }
@@ -130,9 +130,9 @@ final class JavaClientFaultIT {
         var fresh = Instant.now().plus(Duration.ofMinutes(30));
         publish(topic, "search", "standby", 1, "evenkeel", fresh);
         publish(topic, "other", "primary", 9, "evenkeel", fresh);
-        var hosts = Map.of("primary", TwoClusters.PRIMARY, "standby", TwoClusters.STANDBY);
         try (var client = client().staleDnsWindow(Duration.ZERO)
-                .follow(new KafkaService("search", clusters.kafka, prefix), hosts)
+                .clusters("search", cluster("primary", TwoClusters.PRIMARY), cluster("standby", TwoClusters.STANDBY))
+                .follow(new KafkaService("search", clusters.kafka, prefix))
                 .build()) {
             awaitAnswerFrom("standby", client);
 
@@ -152,16 +152,16 @@ final class JavaClientFaultIT {
     void noSearchFailsBetweenTheDeathOfThePrimaryAndTheSwitch() throws Exception {
         var cache = new StaleAnswers(1 << 20, Duration.ofHours(1));
         try (var client = client().staleAnswers(cache).build()) {
-            assertThat(cache.ageOf(search(client))).isEmpty();
+            assertThat(FailoverClient.sourceOf(search(client)).age()).isEmpty();
 
             clusters.primary.kill9();
             for (int call = 0; call < 50; call++) {
-                assertThat(cache.ageOf(search(client))).isPresent();
+                assertThat(FailoverClient.sourceOf(search(client)).age()).isPresent();
             }
 
             clusters.pointNameAt(TwoClusters.STANDBY);
             awaitAnswerFrom("standby", client);
-            assertThat(cache.ageOf(search(client))).isEmpty();
+            assertThat(FailoverClient.sourceOf(search(client)).age()).isEmpty();
         }
     }
 
@@ -169,6 +169,10 @@ final class JavaClientFaultIT {
         return FailoverClient.builder(clusters.url)
                 .deadline(TwoClusters.LIMIT)
                 .resolver(NameResolver.server(clusters.dns.address()));
+    }
+
+    private Cluster cluster(String name, String address) {
+        return Cluster.of(name, "http://" + address + ":" + clusters.port);
     }
 
     private void publish(String topic, String service, String active, long version, String decidedBy, Instant at)

@@ -7,8 +7,10 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,50 +18,113 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RoutingTest {
     private static final Instant T0 = Instant.parse("2026-01-01T00:00:00Z");
 
-    private final Routing routing =
-            new Routing("service", Map.of("primary", "p", "standby", "s"), Duration.ofMinutes(2));
+    private static final Duration WINDOW = Duration.ofMinutes(2);
+
+    private final RoutingByCluster routing =
+            new RoutingByCluster("service", Map.of("primary", "p", "standby", "s"), WINDOW);
+    private final Routing byAddress = new RoutingByAddress("service", WINDOW);
+
+    @BeforeEach
+    void resolveBothClusters() throws Exception {
+        routing.onAddresses("p", addresses(1), T0);
+        routing.onAddresses("s", addresses(2), T0);
+    }
 
     @Test
-    void followsAStateFor30Seconds() {
+    void followsAStateFor30Seconds() throws Exception {
         routing.onState(new ServiceState("standby", 1, true, T0), T0);
 
-        assertThat(routing.hostToResolve(T0.plusSeconds(30))).isEqualTo("s");
-        assertThat(routing.hostToResolve(T0.plusSeconds(31))).isEqualTo("service");
+        assertThat(activeAfter(30, 1)).isEqualTo("standby");
+        assertThat(activeAfter(31, 1)).isEqualTo("primary");
     }
 
     @ParameterizedTest
     @CsvSource({"standby, false", "unknown, true"})
-    void followsDnsIfRoute53DecidesOrTheClusterIsUnknown(String active, boolean isDecidedByEvenkeel) {
+    void followsDnsIfRoute53DecidesOrTheClusterIsUnknown(String active, boolean isDecidedByEvenkeel) throws Exception {
         routing.onState(new ServiceState(active, 1, isDecidedByEvenkeel, T0), T0);
 
-        assertThat(routing.hostToResolve(T0)).isEqualTo("service");
+        assertThat(activeAfter(0, 1)).isEqualTo("primary");
     }
 
     @ParameterizedTest
-    @CsvSource({"10, s", "31, p"})
-    void aLowerVersionCountsOnlyAfterTheHigherOneHasExpired(int seconds, String host) {
+    @CsvSource({"10, standby", "31, primary"})
+    void aLowerVersionCountsOnlyAfterTheHigherOneHasExpired(int seconds, String active) throws Exception {
         var later = T0.plusSeconds(seconds);
         routing.onState(new ServiceState("standby", 2, true, T0), T0);
         routing.onState(new ServiceState("primary", 1, true, later), later);
 
-        assertThat(routing.hostToResolve(later)).isEqualTo(host);
+        assertThat(activeAfter(seconds, 2)).isEqualTo(active);
     }
 
     @ParameterizedTest
-    @CsvSource({"service, 119, STALE", "service, 120, OTHER_CLUSTER", "p, 1, OTHER_CLUSTER"})
-    void onlyKafkaLeadsBackWithinTheWindow(String host, int seconds, Routing.Answer expected) throws Exception {
-        routing.onAddresses("p", addresses(1), T0);
-        routing.onAddresses("s", addresses(2), T0);
+    @CsvSource({"119, false, false", "120, false, true", "1, true, true"})
+    void dnsLeadsBackAfterTheWindowOrFromAClusterThatHasOnlyFailed(int seconds, boolean hasOnlyFailed, boolean isSwitch)
+            throws Exception {
+        for (var rules : List.of(routing, byAddress)) {
+            assertThat(isSwitch(rules, 0, 1)).isFalse();
+            assertThat(isSwitch(rules, 0, 2)).isTrue();
+            rules.onAddresses("service", addresses(1), T0.plusSeconds(seconds));
 
-        assertThat(routing.onAddresses(host, addresses(1), T0.plusSeconds(seconds))).isEqualTo(expected);
+            assertThat(rules.update(hasOnlyFailed, T0.plusSeconds(seconds))).isEqualTo(isSwitch);
+        }
+    }
+
+    @Test
+    void kafkaLeadsBackWithinTheWindow() throws Exception {
+        activeAfter(0, 1);
+        activeAfter(0, 2);
+        routing.onState(new ServiceState("primary", 1, true, T0), T0);
+
+        assertThat(activeAfter(1, 2)).isEqualTo("primary");
     }
 
     @Test
     void aGradualChangeIsASwitchWhenNoOldAddressIsLeft() throws Exception {
-        routing.onAddresses("service", addresses(1), T0);
+        for (var rules : List.of(routing, byAddress)) {
+            isSwitch(rules, 0, 1);
 
-        assertThat(routing.onAddresses("service", addresses(1, 2), T0)).isEqualTo(Routing.Answer.SAME_CLUSTER);
-        assertThat(routing.onAddresses("service", addresses(2), T0)).isEqualTo(Routing.Answer.OTHER_CLUSTER);
+            assertThat(isSwitch(rules, 0, 1, 2)).isFalse();
+            assertThat(isSwitch(rules, 0, 2)).isTrue();
+        }
+    }
+
+    @Test
+    void aLoadBalancerThatReplacesItsAddressesIsNoSwitch() throws Exception {
+        activeAfter(0, 1);
+        assertThat(isSwitch(routing, 1, 3)).isFalse();
+        routing.onAddresses("p", addresses(3), T0);
+
+        assertThat(isSwitch(routing, 2, 3)).isFalse();
+        assertThat(routing.addressesOf("primary")).isEqualTo(addresses(3));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60, standby", "601, primary"})
+    void remembersTheRecentAddressesOfACluster(int seconds, String active) throws Exception {
+        activeAfter(0, 1);
+        routing.onAddresses("s", addresses(4), T0.plusSeconds(seconds));
+
+        assertThat(activeAfter(seconds, 2)).isEqualTo(active);
+    }
+
+    @Test
+    void aNameThatMatchesBothOrNoClusterChangesNothing() throws Exception {
+        assertThat(activeAfter(0, 9)).isNull();
+        assertThat(routing.problem()).contains("neither");
+        assertThat(activeAfter(1, 2)).isEqualTo("standby");
+        assertThat(routing.problem()).isNull();
+        assertThat(activeAfter(2, 1, 2)).isEqualTo("standby");
+        assertThat(routing.problem()).contains("both");
+    }
+
+    private String activeAfter(int seconds, int... answer) throws UnknownHostException {
+        isSwitch(routing, seconds, answer);
+        return routing.active();
+    }
+
+    private static boolean isSwitch(Routing rules, int seconds, int... answer) throws UnknownHostException {
+        rules.onAddresses("service", addresses(answer), T0.plusSeconds(seconds));
+        return rules.update(false, T0.plusSeconds(seconds));
     }
 
     private static Set<InetAddress> addresses(int... lastBytes) throws UnknownHostException {

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import co.elastic.clients.elasticsearch._types.ElasticsearchException;
-import co.elastic.clients.transport.rest5_client.low_level.ResponseException;
+import co.elastic.clients.transport.TransportException;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,10 +34,10 @@ final class StaleAnswersTest {
         var during = FakeService.search(client.withTransportOptions(options -> options.setHeader("X-Opaque-Id", "2")));
         service.primary.play("200");
 
-        assertThat(cache.ageOf(before)).isEmpty();
-        assertThat(cache.ageOf(during).orElseThrow()).isPositive();
+        assertThat(ageOf(before)).isEmpty();
+        assertThat(ageOf(during).orElseThrow()).isPositive();
         assertThat(during).hasToString(before.toString());
-        assertThat(cache.ageOf(FakeService.search(client))).isEmpty();
+        assertThat(ageOf(FakeService.search(client))).isEmpty();
         assertThat(service.meters.get("evenkeel.client.calls").tag("outcome", "stale").timer().count()).isOne();
     }
 
@@ -51,8 +52,8 @@ final class StaleAnswersTest {
         assertNoAnswer(client.withTransportOptions(options -> options.setHeader("Authorization", "ApiKey bob")));
         assertNoAnswer(client.withTransportOptions(options -> options.setHeader("es-security-runas-user", "bob")));
         assertThatThrownBy(() -> client.search(search -> search.index("products").size(2), Object.class))
-                .isInstanceOf(ResponseException.class);
-        assertThat(cache.ageOf(FakeService.search(client))).isPresent();
+                .isInstanceOf(TransportException.class);
+        assertThat(ageOf(FakeService.search(client))).isPresent();
     }
 
     @Test
@@ -84,7 +85,11 @@ final class StaleAnswersTest {
         }
     }
 
+    private static Optional<Duration> ageOf(Object response) {
+        return FailoverClient.sourceOf(response).age();
+    }
+
     private static void assertNoAnswer(ElasticsearchClient caller) {
-        assertThatThrownBy(() -> FakeService.search(caller)).isInstanceOf(ResponseException.class);
+        assertThatThrownBy(() -> FakeService.search(caller)).isInstanceOf(TransportException.class);
     }
 }

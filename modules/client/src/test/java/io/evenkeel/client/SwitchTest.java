@@ -92,7 +92,8 @@ final class SwitchTest {
                 assertThat(FakeService.search(client).took()).isEqualTo(FakeService.STANDBY);
             }
             try (var client = secured.client("https://other.test").sslContext(tls).build()) {
-                assertThatThrownBy(() -> FakeService.search(client)).isInstanceOf(SSLException.class)
+                assertThatThrownBy(() -> FakeService.search(client)).isInstanceOf(NotSentException.class)
+                        .hasCauseInstanceOf(SSLException.class)
                         .hasMessageContaining("other.test");
                 assertThat(secured.standby.requests).as("nothing is sent before the check").hasSize(1);
             }

@@ -1,6 +1,7 @@
 package io.evenkeel.drills.load;
 
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
+import io.evenkeel.client.Cluster;
 import io.evenkeel.client.FailoverClient;
 import io.evenkeel.client.NameResolver;
 import io.evenkeel.client.QueuedWrites;
@@ -58,9 +59,16 @@ public final class DrillClient implements AutoCloseable {
         this.plan = plan;
         this.access = access;
         var builder = builder(TtlResolver.of(access.resolver())).metrics(meters);
+        var clusters = access.hosts()
+                .entrySet()
+                .stream()
+                .map(host -> Cluster.of(host.getKey(),
+                        plan.url().toString().replace(plan.url().getHost(), host.getValue())))
+                .toList();
         // An ordinary application follows every answer of DNS.
         index = new DrillIndex((plan.followsKafka()
-                ? builder.follow(access.kafka(), access.hosts())
+                ? builder.clusters(access.kafka().name(), clusters.getFirst(), clusters.getLast())
+                        .follow(access.kafka())
                 : builder.staleDnsWindow(Duration.ZERO)).build(), access, plan.index(), mark);
         queue = plan.writes() == WriteKind.QUEUED ? new QueuedWrites(access.kafka()) : null;
         var _ = clock.scheduleAtFixedRate(() -> callers.execute(this::playRound), 0, INTERVAL.toMillis(),

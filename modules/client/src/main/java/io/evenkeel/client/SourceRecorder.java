@@ -7,21 +7,24 @@ import co.elastic.clients.transport.http.TransportHttpClient.Response;
 import co.elastic.clients.transport.instrumentation.Instrumentation;
 import co.elastic.clients.transport.instrumentation.NoopInstrumentation;
 import co.elastic.clients.transport.instrumentation.OpenTelemetryForElasticsearch;
-import java.time.Duration;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Links a typed response, which has no headers, to the age of its stale answer. Only this hook sees both. The official
- * client's tracing continues to work.
+ * Links a typed response, which has no headers, to its {@link Source}. Only this hook sees both. The official client's
+ * tracing continues to work.
  */
-final class AgeRecorder implements Instrumentation {
+final class SourceRecorder implements Instrumentation {
+    /** Compares responses by identity, and keeps none of them alive. */
+    private static final Cache<Object, Source> SOURCES =
+            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+
     private final Instrumentation tracing =
             Objects.requireNonNullElse(OpenTelemetryForElasticsearch.getDefault(), NoopInstrumentation.INSTANCE);
-    private final StaleAnswers answers;
 
-    AgeRecorder(StaleAnswers answers) {
-        this.answers = answers;
+    static Source sourceOf(Object response) {
+        return Objects.requireNonNullElse(SOURCES.getIfPresent(response), Source.SERVICE);
     }
 
     @Override
@@ -29,9 +32,9 @@ final class AgeRecorder implements Instrumentation {
         return new CallContext(tracing.newContext(request, endpoint));
     }
 
-    private final class CallContext implements Context {
+    private static final class CallContext implements Context {
         private final Context span;
-        private @Nullable Duration age;
+        private Source source = Source.SERVICE;
 
         CallContext(Context span) {
             this.span = span;
@@ -39,14 +42,14 @@ final class AgeRecorder implements Instrumentation {
 
         @Override
         public void afterReceivingHttpResponse(Response response) {
-            age = response instanceof StaleResponse stale ? stale.age() : null;
+            source = response instanceof Answer answer ? answer.source() : Source.SERVICE;
             span.afterReceivingHttpResponse(response);
         }
 
         @Override
         public <T> void afterDecodingApiResponse(T response) {
-            if (age != null) {
-                answers.recordAge(response, age);
+            if (response != null && !source.equals(Source.SERVICE)) {
+                SOURCES.put(response, source);
             }
             span.afterDecodingApiResponse(response);
         }

@@ -1,0 +1,14 @@
+package io.evenkeel.client;
+
+import java.net.InetAddress;
+
+/** One address of a cluster: a node, or a node of its load balancer. */
+record Address(InetAddress ip, AddressHealth health) {
+    boolean isUp() {
+        return health.state() == AddressHealth.State.UP;
+    }
+
+    boolean isDown() {
+        return health.state() == AddressHealth.State.DOWN;
+    }
+}

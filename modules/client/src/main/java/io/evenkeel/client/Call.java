@@ -1,0 +1,280 @@
+package io.evenkeel.client;
+
+import io.evenkeel.client.ActiveCluster.Roles;
+import io.evenkeel.client.Outcome.Failure;
+import io.evenkeel.client.Outcome.Withdrawn;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of the application. It tries the active cluster until the deadline. A search may also go to the other
+ * cluster once, and then to the stale cache.
+ *
+ * <p>
+ * Each step starts when the one before it has ended, so the steps need no lock. Other threads only end an exchange.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // runStep passes every failure on to the result.
+final class Call {
+    private record Attempt(Exchange exchange, Side side, Address address, int switches, boolean isFallback,
+            Instant startedAt) {}
+
+    private final Dispatcher client;
+    private final PreparedRequest request;
+    private final RequestKind kind;
+    private final OptionalInt pinnedAt;
+    private final StaleAnswers.@Nullable Entry cached;
+    private final long startNanos = System.nanoTime();
+    private final CompletableFuture<Outcome> result = new CompletableFuture<>();
+    private final List<Address> tried = new CopyOnWriteArrayList<>();
+    private volatile @Nullable Attempt current;
+    private volatile @Nullable IOException abortReason;
+    private volatile boolean mayFallBack;
+    /** What the active cluster said before the search fell back. */
+    private @Nullable Outcome firstError;
+    private int failures;
+
+    /** @param pinnedAt the number of switches at which the client was pinned, if it was */
+    Call(Dispatcher client, PreparedRequest request, RequestKind kind, OptionalInt pinnedAt) {
+        this.client = client;
+        this.request = request;
+        this.kind = kind;
+        this.pinnedAt = pinnedAt;
+        mayFallBack = kind == RequestKind.SEARCH && pinnedAt.isEmpty();
+        var cache = client.settings.staleAnswers();
+        cached = mayFallBack && cache != null ? cache.entry(client.identity, request) : null;
+    }
+
+    /** An answer with any status, or a failure. */
+    CompletableFuture<Outcome> result() {
+        return result;
+    }
+
+    void start() {
+        runStep(this::send);
+    }
+
+    /** Ends the call at once. */
+    void abort(IOException reason) {
+        abortReason = reason;
+        var attempt = current;
+        if (attempt == null) {
+            start();
+        } else {
+            attempt.exchange().fail(reason);
+        }
+    }
+
+    /** Ends an attempt that has reached the deadline, or that has a better place to go. Runs several times a second. */
+    void supervise(Instant now) {
+        var attempt = current;
+        if (attempt == null) {
+            return;
+        }
+        attempt.side().onWaiting(attempt.address(), attempt.startedAt(), now);
+        if (isOverdue()) {
+            attempt.exchange().fail(timeout());
+        } else if (shouldLeave(attempt)) {
+            // A write that was sent stays, because only its answer shows whether it was applied.
+            attempt.exchange().withdraw(kind.isRead());
+        }
+    }
+
+    private boolean shouldLeave(Attempt attempt) {
+        if (attempt.isFallback()) {
+            return attempt.address().isDown();
+        }
+        return hasSwitchedSince(attempt.switches()) || (attempt.address().isDown()
+                && (attempt.side().hasLiveAddress(List.of()) || canFallBack(roles()) || staleAnswer() != null));
+    }
+
+    private void send() {
+        // The age comes first, because a new answer from DNS changes the roles before it counts as new.
+        boolean mustWait = mustWaitForDns();
+        var roles = roles();
+        var reason = abortReason;
+        if (reason != null) {
+            result.complete(new Failure(new NotSentException(reason.toString(), reason)));
+        } else if (pinnedAt.orElse(roles.switches()) != roles.switches()) {
+            finish(new Failure(new ClusterSwitchedException()));
+        } else if (mustWait) {
+            client.schedule(this::start, Dispatcher.TICK);
+        } else {
+            sendTo(roles);
+        }
+    }
+
+    private void sendTo(Roles roles) {
+        var side = roles.active();
+        var address = side == null ? null : side.choose(tried);
+        if (side != null && !side.isUp() && fallBack(roles)) {
+            return;
+        }
+        var stale = address == null || address.isDown() ? staleAnswer() : null;
+        var deadline = client.settings.deadline();
+        if (stale != null) {
+            complete(stale);
+        } else if (side == null || address == null) {
+            retryOrFinish(Failure.notSent(client.cluster.problem()));
+        } else if (address.isDown() && side.isSilentFor(deadline, client.clock.instant())) {
+            finish(Failure.notSent(side.cluster() + " has not answered for over " + deadline.toMillis() + " ms"));
+        } else {
+            attempt(side, address, roles.switches(), false);
+        }
+    }
+
+    private boolean canFallBack(Roles roles) {
+        var other = roles.other();
+        return mayFallBack && other != null && other.isReadable() && other.hasLiveAddress(tried);
+    }
+
+    /** Returns whether the search has gone to the other side. */
+    private boolean fallBack(Roles roles) {
+        var other = roles.other();
+        var address = other != null && canFallBack(roles) ? other.choose(tried) : null;
+        if (other == null || address == null) {
+            return false;
+        }
+        attempt(other, address, roles.switches(), true);
+        return true;
+    }
+
+    private void attempt(Side side, Address address, int switches, boolean isFallback) {
+        var exchange = new Exchange(() -> abortReason == null
+                && (isFallback ? side.isReadable() : !mustWaitForDns() && !hasSwitchedSince(switches)));
+        var attempt = new Attempt(exchange, side, address, switches, isFallback, client.clock.instant());
+        current = attempt;
+        if (!kind.isRead()) {
+            side.pool().closeDoubtful();
+        }
+        exchange.outcome().thenAccept(outcome -> onEnd(attempt, outcome));
+        var reason = abortReason;
+        if (reason == null) {
+            side.pool().send(address.ip(), request, exchange);
+        } else {
+            exchange.fail(reason);
+        }
+    }
+
+    private void onEnd(Attempt attempt, Outcome outcome) {
+        if (!(outcome instanceof Withdrawn) && abortReason == null) {
+            attempt.address().health().onCall(outcome.contact(), kind == RequestKind.SEARCH, client.clock.instant());
+        }
+        if (outcome instanceof Withdrawn || kind.canRepeatAfter(outcome)) {
+            tried.add(attempt.address());
+            current = null;
+        }
+        runStep(() -> {
+            if (abortReason != null && !(outcome instanceof Withdrawn)) {
+                result.complete(outcome);
+            } else if (attempt.isFallback()) {
+                afterFallback(attempt, outcome);
+            } else {
+                afterActive(attempt, outcome);
+            }
+        });
+    }
+
+    private void afterActive(Attempt attempt, Outcome outcome) {
+        if (outcome instanceof Withdrawn) {
+            send();
+        } else if (!kind.canRepeatAfter(outcome) || isOverdue()) {
+            finish(outcome);
+        } else if (hasSwitchedSince(attempt.switches())) {
+            // The new cluster has not seen this call, so it needs no protection from it.
+            retry(Duration.ZERO);
+        } else if (!outcome.hasStatus(429) && canFallBack(roles())) {
+            firstError = outcome;
+            if (!fallBack(roles())) {
+                retryOrFinish(outcome);
+            }
+        } else if ((outcome.isNotSent() || attempt.address().isDown()) && attempt.side().hasLiveAddress(tried)) {
+            retry(Duration.ZERO);
+        } else {
+            retryOrFinish(outcome);
+        }
+    }
+
+    private void afterFallback(Attempt attempt, Outcome outcome) {
+        if (outcome instanceof Answer answer && answer.isComplete()) {
+            finish(answer.from(answer.source().asFallback()));
+            return;
+        }
+        // Another address of that side may take a search that this one has not worked on.
+        mayFallBack = outcome instanceof Withdrawn || outcome.isNotSent();
+        if (isOverdue()) {
+            finish(firstError == null ? new Failure(timeout()) : firstError);
+        } else if (firstError == null || hasSwitchedSince(attempt.switches())) {
+            send();
+        } else if (!fallBack(roles())) {
+            finish(firstError);
+        }
+    }
+
+    private void retryOrFinish(Outcome outcome) {
+        client.budget.acquire(++failures, outcome.retryAfter(), timeLeft(), Instant.now())
+                .ifPresentOrElse(this::retry, () -> finish(outcome));
+    }
+
+    private void retry(Duration pause) {
+        client.meters.countRetry();
+        client.schedule(this::start, pause);
+    }
+
+    private void finish(Outcome last) {
+        var stale = last.isUnavailable() ? staleAnswer() : null;
+        if (cached != null && last instanceof Answer answer) {
+            cached.update(answer);
+        }
+        complete(stale == null ? last : stale);
+    }
+
+    private void complete(Outcome outcome) {
+        client.meters.recordCall(outcome, System.nanoTime() - startNanos);
+        result.complete(outcome);
+    }
+
+    private void runStep(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException e) {
+            result.completeExceptionally(e);
+        }
+    }
+
+    private @Nullable Answer staleAnswer() {
+        return cached == null ? null : cached.get();
+    }
+
+    /** A call keeps half of its time for the last addresses. */
+    private boolean mustWaitForDns() {
+        return client.cluster.mustWaitForDns(client.clock.instant())
+                && timeLeft().compareTo(client.settings.deadline().dividedBy(2)) > 0;
+    }
+
+    private Roles roles() {
+        return client.cluster.roles();
+    }
+
+    private boolean hasSwitchedSince(int switches) {
+        return roles().switches() != switches;
+    }
+
+    private Duration timeLeft() {
+        return client.settings.deadline().minusNanos(System.nanoTime() - startNanos);
+    }
+
+    private boolean isOverdue() {
+        return timeLeft().isNegative();
+    }
+
+    private SocketTimeoutException timeout() {
+        return new SocketTimeoutException("no answer within " + client.settings.deadline().toMillis() + " ms");
+    }
+}

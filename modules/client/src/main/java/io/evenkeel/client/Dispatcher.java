@@ -1,0 +1,91 @@
+package io.evenkeel.client;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the calls of one client, and holds what they share. One thread looks after all calls that wait, so a healthy
+ * call needs no timer of its own. Thread-safe.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // The tasks catch their failures.
+final class Dispatcher implements AutoCloseable {
+    static final Duration TICK = Duration.ofMillis(50);
+    private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
+
+    final Settings settings;
+    final ClientMeters meters;
+    final ActiveCluster cluster;
+    final InstantSource clock = new SteadyClock(System::nanoTime, System::currentTimeMillis);
+    final RetryBudget budget = new RetryBudget();
+    /** Stands for this client's service, logins and certificates in a cache that several clients share. */
+    final String identity = UUID.randomUUID().toString();
+    private final Set<Call> calls = ConcurrentHashMap.newKeySet();
+    private final ScheduledExecutorService timer =
+            new ScheduledThreadPoolExecutor(1, new DaemonThreads("timer"), new ThreadPoolExecutor.DiscardPolicy());
+
+    Dispatcher(Settings settings, ClientMeters meters) {
+        this.settings = settings;
+        this.meters = meters;
+        cluster = new ActiveCluster(settings, clock, meters);
+    }
+
+    void start() {
+        cluster.start();
+        if (!settings.clusters().isEmpty()) {
+            meters.watchFallback(cluster::isFallbackAvailable);
+        }
+        timer.scheduleWithFixedDelay(this::supervise, 0, TICK.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    CompletableFuture<Outcome> run(Call call) {
+        // Register before the check, so that the client cannot close unnoticed between the two.
+        calls.add(call);
+        call.result().whenComplete((outcome, error) -> calls.remove(call));
+        if (timer.isShutdown()) {
+            call.abort(closed());
+        } else {
+            budget.onCall();
+            call.start();
+        }
+        return call.result();
+    }
+
+    void schedule(Runnable step, Duration pause) {
+        timer.schedule(step, pause.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private void supervise() {
+        try {
+            var now = clock.instant();
+            cluster.supervise(now);
+            calls.forEach(call -> call.supervise(now));
+        } catch (RuntimeException e) {
+            // An exception would end this task, and with it all deadlines.
+            LOG.atError().setCause(e).log("failed to supervise calls");
+        }
+    }
+
+    private static IOException closed() {
+        return new IOException("the client was closed");
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+        // HttpClient never completes the requests that are in flight when it closes.
+        calls.forEach(call -> call.abort(closed()));
+        cluster.close();
+        meters.close();
+    }
+}

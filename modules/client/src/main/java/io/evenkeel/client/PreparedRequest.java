@@ -1,0 +1,57 @@
+package io.evenkeel.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import co.elastic.clients.transport.TransportOptions;
+import co.elastic.clients.transport.http.TransportHttpClient.Request;
+import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A request with the options of its call, ready to be sent to any cluster, and more than once. */
+@SuppressWarnings("ArrayRecordComponent") // The body is neither changed nor compared.
+record PreparedRequest(String method, String path, SortedMap<String, String> parameters,
+        List<Map.Entry<String, String>> headers, byte @Nullable [] body) {
+
+    static PreparedRequest of(Request request, TransportOptions options) {
+        var parameters = new TreeMap<>(request.queryParams());
+        parameters.putAll(options.queryParameters());
+        var headers = new ArrayList<>(request.headers().entrySet());
+        options.headers().forEach(own -> headers.removeIf(header -> header.getKey().equalsIgnoreCase(own.getKey())));
+        headers.addAll(options.headers());
+        var body = request.body();
+        return new PreparedRequest(request.method(), request.path(), parameters, headers,
+                body == null ? null : join(body));
+    }
+
+    /** The cheapest search. It needs no right but {@code read}. */
+    static PreparedRequest count(String index) {
+        return new PreparedRequest("GET", "/" + index + "/_count", new TreeMap<>(), List.of(), null);
+    }
+
+    private static byte[] join(Iterable<ByteBuffer> buffers) {
+        int size = 0;
+        for (var buffer : buffers) {
+            size += buffer.remaining();
+        }
+        var joined = ByteBuffer.allocate(size);
+        buffers.forEach(buffer -> joined.put(buffer.duplicate()));
+        return joined.array();
+    }
+
+    String pathAndQuery() {
+        var query = new StringJoiner("&", "?", "").setEmptyValue("");
+        parameters.forEach((name, value) -> query.add(encode(name) + "=" + encode(value)));
+        return path + query;
+    }
+
+    private static String encode(String text) {
+        return URLEncoder.encode(text, UTF_8).replace("+", "%20");
+    }
+}

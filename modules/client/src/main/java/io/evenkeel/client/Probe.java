@@ -1,0 +1,66 @@
+package io.evenkeel.client;
+
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the client's own cheap searches to one cluster. They have their own connections and thread, so that they never
+ * wait behind the application's calls.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // An outcome never completes exceptionally.
+final class Probe implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Probe.class);
+    /** For one probe, and for checks of the mark that overlap. */
+    private static final int CONNECTIONS = 8;
+
+    private final Cluster cluster;
+    private final PreparedRequest canary;
+    private final InstantSource clock;
+    private final ConnectionPool pool;
+
+    Probe(Cluster cluster, String index, InstantSource clock) {
+        this.cluster = cluster;
+        this.canary = PreparedRequest.count(index);
+        this.clock = clock;
+        this.pool = new ConnectionPool(cluster, Source.SERVICE, CONNECTIONS, 1, Duration.ofSeconds(30));
+    }
+
+    void sendIfDue(Address address, Instant now) {
+        var health = address.health();
+        health.startProbe(now).ifPresent(timeout -> send(address, canary, timeout).thenAccept(outcome -> {
+            var before = health.state();
+            health.onProbe(outcome.contact(), now, clock.instant());
+            if (health.state() != before) {
+                (address.isDown() ? LOG.atWarn() : LOG.atInfo()).addKeyValue("cluster", cluster)
+                        .addKeyValue("address", address.ip().getHostAddress())
+                        .addKeyValue("state", health.state())
+                        .log("address changed state");
+            }
+        }));
+    }
+
+    CompletableFuture<Outcome> send(Address address, PreparedRequest request, Duration timeout) {
+        var sentAt = clock.instant();
+        var exchange = new Exchange(() -> true);
+        pool.send(address.ip(), request, exchange);
+        CompletableFuture.delayedExecutor(timeout.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+                .execute(() -> exchange.fail(new SocketTimeoutException("no answer within " + timeout)));
+        return exchange.outcome().thenApply(outcome -> {
+            if (outcome.contact() == Contact.ANSWERED) {
+                address.health().onRoundTrip(Duration.between(sentAt, clock.instant()));
+            }
+            return outcome;
+        });
+    }
+
+    @Override
+    public void close() {
+        pool.close();
+    }
+}

@@ -1,0 +1,15 @@
+package io.evenkeel.client;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What {@link FailoverClient} was given.
+ *
+ * @param shared the service's URL, with the login and the CA for all clusters
+ * @param service the service's name in Evenkeel's configuration. Null if, and only if, there are no clusters
+ */
+record Settings(Cluster shared, @Nullable String service, List<Cluster> clusters, @Nullable KafkaService kafka,
+        NameResolver resolver, Duration staleDnsWindow, Duration deadline, int maxConnections, String probeIndex,
+        @Nullable StaleAnswers staleAnswers) {}

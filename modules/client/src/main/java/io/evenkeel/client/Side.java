@@ -1,0 +1,152 @@
+package io.evenkeel.client;
+
+import java.net.InetAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One cluster as the client sees it: its addresses, its connections and its mark. Thread-safe. */
+final class Side implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Side.class);
+    private static final Duration MARK_TIMEOUT = Duration.ofSeconds(3);
+
+    private final Cluster cluster;
+    private final InstantSource clock;
+    private final ConnectionPool pool;
+    private final Probe probe;
+    private final Mark mark;
+    private final AtomicInteger turn = new AtomicInteger();
+    private final AtomicBoolean isLoginRefused = new AtomicBoolean();
+    private volatile List<Address> addresses = List.of();
+
+    Side(Cluster cluster, Settings settings, InstantSource clock) {
+        this.cluster = cluster;
+        this.clock = clock;
+        var source = settings.clusters().isEmpty()
+                ? Source.SERVICE
+                : new Source(Optional.of(cluster.name()), false, Optional.empty());
+        pool = new ConnectionPool(cluster, source, settings.maxConnections(),
+                Runtime.getRuntime().availableProcessors(), settings.deadline().plusSeconds(1));
+        probe = new Probe(cluster, settings.probeIndex(), clock);
+        mark = new Mark(clock.instant());
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
+    ConnectionPool pool() {
+        return pool;
+    }
+
+    /** An address that stays keeps its health. */
+    void useAddresses(Set<InetAddress> latest) {
+        var known = addresses;
+        if (known.size() != latest.size() || !known.stream().allMatch(address -> latest.contains(address.ip()))) {
+            addresses = latest.stream()
+                    .map(ip -> known.stream()
+                            .filter(address -> address.ip().equals(ip))
+                            .findAny()
+                            .orElseGet(() -> new Address(ip, new AddressHealth(clock.instant()))))
+                    .toList();
+        }
+    }
+
+    /** The healthiest address, if possible one that is not among those tried. Equal ones take turns. */
+    @Nullable
+    Address choose(Collection<Address> tried) {
+        var all = addresses;
+        int start = turn.getAndIncrement();
+        Address best = null;
+        for (int i = 0; i < all.size(); i++) {
+            var address = all.get(Math.floorMod(start + i, all.size()));
+            if (best == null || rank(address, tried) < rank(best, tried)) {
+                best = address;
+            }
+        }
+        return best;
+    }
+
+    private static int rank(Address address, Collection<Address> tried) {
+        return (address.isDown() ? 4 : 0) + (tried.contains(address) ? 2 : 0) + (address.isUp() ? 0 : 1);
+    }
+
+    boolean isUp() {
+        return addresses.stream().anyMatch(Address::isUp);
+    }
+
+    /** Whether an address is neither down nor among those tried. */
+    boolean hasLiveAddress(Collection<Address> tried) {
+        return addresses.stream().anyMatch(address -> !address.isDown() && !tried.contains(address));
+    }
+
+    boolean isSilentFor(Duration time, Instant now) {
+        return addresses.stream().allMatch(address -> address.health().isSilentFor(time, now));
+    }
+
+    boolean hasOnlyFailedSince(Instant since) {
+        return addresses.stream().allMatch(address -> address.health().hasOnlyFailedSince(since));
+    }
+
+    void suspectAll() {
+        addresses.forEach(address -> address.health().suspect());
+    }
+
+    void probeIfDue(Instant now) {
+        addresses.forEach(address -> probe.sendIfDue(address, now));
+    }
+
+    /** The address may have left DNS since the request went to it. */
+    void onWaiting(Address address, Instant since, Instant now) {
+        address.health().onWaiting(since, now);
+        probe.sendIfDue(address, now);
+    }
+
+    boolean isReadable() {
+        return mark.isReadable(clock.instant());
+    }
+
+    /** Asks every address, so that one which hangs cannot let the mark expire. Completes at the first answer. */
+    @SuppressWarnings("FutureReturnValueIgnored") // An outcome never completes exceptionally.
+    CompletableFuture<?> checkMark(String service) {
+        var request = PreparedRequest.count("evenkeel-readable-" + service);
+        var sentAt = clock.instant();
+        var checked = new CompletableFuture<Boolean>();
+        var checks = addresses.stream().map(address -> probe.send(address, request, MARK_TIMEOUT).thenAccept(end -> {
+            address.health().onCall(end.contact(), false, clock.instant());
+            if (end instanceof Answer answer && end.contact() == Contact.ANSWERED) {
+                onMark(answer, sentAt);
+                checked.complete(true);
+            }
+        }));
+        return CompletableFuture.anyOf(checked, CompletableFuture.allOf(checks.toArray(CompletableFuture[]::new)));
+    }
+
+    private void onMark(Answer answer, Instant sentAt) {
+        mark.onAnswer(answer.isComplete(), sentAt, clock.instant());
+        boolean isRefused = answer.hasStatus(401) || answer.hasStatus(403);
+        if (isRefused && !isLoginRefused.getAndSet(true)) {
+            LOG.atWarn()
+                    .addKeyValue("cluster", cluster)
+                    .addKeyValue("status", answer.statusCode())
+                    .log("searches cannot fall back to this cluster: it needs a login with read on "
+                            + "evenkeel-canary and evenkeel-readable-*");
+        }
+    }
+
+    @Override
+    public void close() {
+        probe.close();
+        pool.close();
+    }
+}
