@@ -42,8 +42,8 @@ final class ClusterSession implements AutoCloseable {
 
     private final AdminAccess access;
     private final HttpClient http;
-    private final long deadlineNanos;
     private final List<URI> urls;
+    private long deadlineNanos;
 
     ClusterSession(AdminAccess access, Duration timeout) {
         this.access = access;
@@ -56,6 +56,11 @@ final class ClusterSession implements AutoCloseable {
         // A node that hangs must not get every attempt.
         urls = new ArrayList<>(access.urls());
         Collections.shuffle(urls);
+    }
+
+    /** Begins the next read or call on the same connection. */
+    void renew(Duration timeout) {
+        deadlineNanos = System.nanoTime() + timeout.toNanos();
     }
 
     ClusterId cluster() {
@@ -86,9 +91,13 @@ final class ClusterSession implements AutoCloseable {
         return send("GET", path, null);
     }
 
-    /** Returns when all nodes have acknowledged the change. */
     void put(String path, @Nullable Object body) throws CallFailedException {
-        if (!send("PUT", path, body).path("acknowledged").asBoolean()) {
+        change("PUT", path, body);
+    }
+
+    /** Returns when all nodes have acknowledged the change. */
+    void change(String method, String path, @Nullable Object body) throws CallFailedException {
+        if (!send(method, path, body).path("acknowledged").asBoolean()) {
             throw new CallFailedException(new CallResult.NoAnswer(cluster() + " has not acknowledged " + path));
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.actions.Effect;
+import io.evenkeel.actions.MarkAlias;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.Command.ClusterTask;
@@ -25,8 +26,10 @@ import io.evenkeel.testkit.process.FreePorts;
 import io.evenkeel.testkit.process.LabProcesses;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -39,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Write blocks and allocation exclusions on a real node, beside those that people have set. */
+/** Write blocks, allocation exclusions and marks on a real node, beside those that people have set. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("long")
 final class ClusterTasksFaultIT {
@@ -58,7 +61,11 @@ final class ClusterTasksFaultIT {
 
     ClusterTasksFaultIT() throws Exception {
         int port = FreePorts.find(List.of(HOST));
-        var spec = ElasticsearchNodeSpec.alone("n1", "it", HOST, port, port + 1, "zone-a");
+        var snapshots = Files.setPosixFilePermissions(Files.createDirectory(processes.folder().resolve("snapshots")),
+                PosixFilePermissions.fromString("rwxrwxrwx"));
+        var spec = new ElasticsearchNodeSpec("n1", "it", HOST, port, port + 1, List.of("master", "data", "ingest"),
+                "zone-a", Map.of(), List.of(HOST + ":" + (port + 1)), List.of("n1"),
+                ElasticsearchNodeSpec.DEFAULT_HEAP_MB, Map.of("path.repo", snapshots.toString()));
         node = new ElasticsearchNode(spec, ElasticsearchDistribution.unpack(processes.folder()), processes);
         node.start();
         ElasticsearchHealth.awaitGreen(List.of(node), Duration.ofMinutes(3), _ -> {});
@@ -73,7 +80,7 @@ final class ClusterTasksFaultIT {
     @AfterEach
     void reset() {
         call("PUT", "/_cluster/settings", "{'persistent': {'cluster.*': null}, 'transient': {'cluster.*': null}}");
-        call("DELETE", "/orders-1,orders-2,orders-3?ignore_unavailable=true", "");
+        call("DELETE", "/orders-1,orders-2,orders-3,canary-1,canary-2?ignore_unavailable=true", "");
     }
 
     private JsonNode call(String method, String path, String body) {
@@ -118,6 +125,84 @@ final class ClusterTasksFaultIT {
 
     private JsonNode settings() {
         return call("GET", "/_cluster/settings?flat_settings=true", "");
+    }
+
+    private MarkAlias mark(String canary, boolean isOwn, boolean isUnknown) {
+        var access = new AdminAccess(REAL, List.of(URI.create("http://127.0.0.1:1"), node.url()), Optional::empty,
+                () -> tls);
+        return new CanaryAlias(access, canary, SERVICE,
+                new CanaryAlias.Uuids(uuid -> isOwn && !uuid.isEmpty(), _ -> isUnknown));
+    }
+
+    private static MarkAlias.Seen read(MarkAlias mark) {
+        var found = mark.read();
+        assertThat(found).isInstanceOf(MarkAlias.Seen.class);
+        return (MarkAlias.Seen) found;
+    }
+
+    private int countThrough(String name) {
+        return call("GET", "/" + name + "/_count?ignore_unavailable=true", "").at("/_shards/total").asInt();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"canary-1", "canary"})
+    void theMarkIsSetAndRemovedOnAnIndexOrAnAliasDespiteAWriteBlock(String canary) {
+        call("PUT", "/canary-1", "{'aliases': {'canary': {}}}");
+        call("PUT", "/canary-1/_block/write", "");
+        try (var mark = mark(canary, true, false)) {
+            var before = read(mark);
+            assertThat(before.present()).isFalse();
+
+            assertThat(mark.set()).isInstanceOf(CallResult.Done.class);
+            assertThat(read(mark)).isEqualTo(new MarkAlias.Seen(true, before.canary()));
+            assertThat(countThrough("evenkeel-readable-search")).isOne();
+            assertThat(countThrough("*-search")).as("patterns do not match the mark").isZero();
+
+            assertThat(mark.remove()).isInstanceOf(CallResult.Done.class);
+            assertThat(read(mark)).isEqualTo(before);
+            assertThat(countThrough("evenkeel-readable-search")).isZero();
+        }
+    }
+
+    @Test
+    void aMarkThatAPersonHasSetOnAnotherIndexIsFoundAndRemoved() {
+        call("PUT", "/canary-2", "{'aliases': {'evenkeel-readable-search': {}}}");
+        try (var mark = mark("canary-1", true, false)) {
+            assertThat(read(mark).present()).isTrue();
+            assertThat(mark.remove()).isInstanceOf(CallResult.Done.class);
+
+            assertThat(mark.read()).isEqualTo(
+                    new MarkAlias.Unread(new CallResult.Denied("the admin login sees no index canary-1 on real")));
+        }
+    }
+
+    @Test
+    void aRestoreOfTheCanaryBringsTheMarkBackAndIsNoticed() {
+        call("PUT", "/canary-1", "{'aliases': {'evenkeel-readable-search': {}}}");
+        call("PUT", "/_snapshot/backup", "{'type': 'fs', 'settings': {'location': 'backup'}}");
+        call("PUT", "/_snapshot/backup/first?wait_for_completion=true", "{'indices': 'canary-1'}");
+        try (var mark = mark("canary-1", true, false)) {
+            var before = read(mark);
+            mark.remove();
+
+            call("POST", "/canary-1/_close", "");
+            call("POST", "/_snapshot/backup/first/_restore?wait_for_completion=true", "");
+
+            assertThat(read(mark).present()).isTrue();
+            assertThat(read(mark).canary()).isNotEqualTo(before.canary());
+        }
+    }
+
+    @Test
+    void anUnknownClusterLosesTheMarkAndAnotherConfiguredOneKeepsIt() {
+        call("PUT", "/canary-1", "{'aliases': {'evenkeel-readable-search': {}}}");
+        try (var other = mark("canary-1", false, false); var unknown = mark("canary-1", false, true)) {
+            assertThat(other.read()).isInstanceOf(MarkAlias.Unread.class);
+            assertThat(countThrough("evenkeel-readable-search")).isOne();
+
+            assertThat(unknown.read()).isInstanceOf(MarkAlias.Unread.class);
+            assertThat(countThrough("evenkeel-readable-search")).isZero();
+        }
     }
 
     @Test

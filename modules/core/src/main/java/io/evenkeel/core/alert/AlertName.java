@@ -60,6 +60,8 @@ public enum AlertName {
     WRITES_BLOCKED("WritesBlocked"),
     /** Evenkeel cannot remove its write block or its allocation exclusion. */
     CLEANUP_OVERDUE("CleanupOverdue"),
+    /** Evenkeel cannot set or remove the mark that lets searches fall back. */
+    MARK_STUCK("MarkStuck"),
     /** Queued writes wait, because a cluster or Kafka does not take them. */
     WRITES_DELAYED("WritesDelayed"),
     /** Queued writes became dead letters. */

@@ -3,6 +3,7 @@ package io.evenkeel.core.alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.time.Durations;
@@ -150,6 +151,22 @@ public final class RunProblems {
                                 + ". Check the seeds, the login and the firewall on the machines of run"),
                         new Remedy.Diagnose())
                 .withLabel(Labels.CLUSTER, cluster.value());
+    }
+
+    /** @param isStuck whether the problem of the reading keeps the mark from changing as it should */
+    public static ProblemReported mark(MarkReading reading, boolean isStuck) {
+        String source = reading.service() + "/" + reading.cluster();
+        if (!isStuck) {
+            return ProblemReported.resolved(AlertName.MARK_STUCK, source, "No change of the mark fails any more");
+        }
+        return ProblemReported
+                .firing(AlertName.MARK_STUCK, source, Severity.WARN,
+                        "Evenkeel cannot set or remove the mark of " + reading.service() + " on " + reading.cluster(),
+                        List.of("Searches cannot fall back to it, or may do so although it lacks data",
+                                "Reason: " + reading.problem()),
+                        new Remedy.Diagnose())
+                .withLabel(Labels.SERVICE, reading.service().value())
+                .withLabel(Labels.CLUSTER, reading.cluster().value());
     }
 
     /** @param evidence why Evenkeel thinks so */

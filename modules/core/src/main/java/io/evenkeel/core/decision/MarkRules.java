@@ -58,7 +58,7 @@ final class MarkRules {
     static void update(DecisionStep step, Optional<ClusterId> about) {
         for (var service : step.policy().services()) {
             var known = step.state().services().get(service.id().value());
-            if (known != null && about.map(service::uses).orElse(true)) {
+            if (known != null && (about.map(service::uses).orElse(true) || known.status().marks().isEmpty())) {
                 var marks = Stream.of(service.primary(), service.standby())
                         .map(cluster -> new MarkRules(step, service, cluster).decide(known.status().active()))
                         .toList();

@@ -20,9 +20,12 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.Freeze;
+import io.evenkeel.core.decision.state.MarkHistory;
 import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.health.HealthOutput;
+import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.notification.Notification;
@@ -122,7 +125,10 @@ class BrokenPartsTest {
                 arguments(Set.of(11), Worlds.MUCH_HAPPENS, 0, "forgets its write blocks",
                         decidesBy(state -> state.writeBlocks().removeIf(_ -> true))),
                 arguments(Set.of(11), Worlds.MUCH_HAPPENS, 0, "never removes an exclusion", keepsExclusions()),
-                arguments(Set.of(12), Worlds.CLOCKS_JUMP, 8, "believes every append time", believesAppendTimes()));
+                arguments(Set.of(12), Worlds.CLOCKS_JUMP, 8, "believes every append time", believesAppendTimes()),
+                arguments(Set.of(13), Worlds.MUCH_HAPPENS, 0, "marks a cluster that is behind", seesNoLag()),
+                arguments(Set.of(13), Worlds.MUCH_HAPPENS, 0, "removes the mark when the active cluster dies",
+                        decidesBy(BrokenPartsTest::doubtWhenTheActiveClusterFails)));
     }
 
     @ParameterizedTest(name = "rule {0}: {3}")
@@ -180,6 +186,30 @@ class BrokenPartsTest {
                 return change.apply(real);
             }
         };
+    }
+
+    private static PartsUnderTest seesNoLag() {
+        return decidesOn(real -> real instanceof DecisionInput.DataCompared(var read, var vantage, var at)
+                ? new DecisionInput.DataCompared(new DataComparison(read.service(), read.age(),
+                        read.sides()
+                                .stream()
+                                .map(side -> new DataComparison.Side(side.cluster(), read.sides().getFirst().indices(),
+                                        side.followers()))
+                                .toList(),
+                        null), vantage, at)
+                : real);
+    }
+
+    private static void doubtWhenTheActiveClusterFails(DecisionState state) {
+        for (var service : state.services().values()) {
+            var status = service.status();
+            if (state.cluster(status.active()).state() == ClusterState.FAILED) {
+                status.marks()
+                        .forEach(mark -> state.markHistories()
+                                .put(status.service() + "/" + mark.cluster(),
+                                        new MarkHistory(null, null, state.clock().now().orElseThrow())));
+            }
+        }
     }
 
     private static PartsUnderTest believesAppendTimes() {

@@ -41,6 +41,7 @@ import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.Cause;
 import io.evenkeel.core.health.event.ClusterCause;
@@ -247,6 +248,9 @@ public final class SampleAlerts {
             case WRITES_SPLIT -> sample.onStandby().compared(T0.plusSeconds(1), List.of());
             case FOLLOWER_ACTIVE -> sample.onStandby().compared(null, List.of("orders"));
             case WRITES_BLOCKED -> sample.blocked();
+            case MARK_STUCK -> sample.on(new AlertInput.Reported(
+                    RunProblems.mark(new MarkReading(new ServiceId("search"), new ClusterId("standby"), false,
+                            "standby answers 403. Check the login in clusters.admin"), true)));
             case CLEANUP_OVERDUE -> sample.progress(INCIDENT, "search", Action.FAIL_OVER, OperationStep.UNBLOCKING,
                     OperationProgress.Status.OVERDUE, "Elasticsearch refuses: primary answers 401");
             case PIPELINE_STALLED -> sample.report(RunProblems.stalled("decision", "host-1",

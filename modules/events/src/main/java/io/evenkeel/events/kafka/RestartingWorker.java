@@ -54,6 +54,34 @@ public final class RestartingWorker implements AutoCloseable {
         this.thread = Thread.ofPlatform().name(name).daemon(true).unstarted(this::run);
     }
 
+    /** Repeats a piece of work that keeps no state to renew. Stopping interrupts it. */
+    public static RestartingWorker repeating(String name, Duration pause, Runnable work) {
+        return new RestartingWorker(name, () -> new Repetition(Thread.currentThread(), pause, work));
+    }
+
+    private record Repetition(Thread thread, Duration pause, Runnable work) implements Task {
+
+        @Override
+        public void runOnce() {
+            work.run();
+            try {
+                Thread.sleep(pause);
+            } catch (InterruptedException _) {
+                // Only wakeup interrupts it, and the worker then stops.
+            }
+        }
+
+        @Override
+        public void wakeup() {
+            thread.interrupt();
+        }
+
+        @Override
+        public void close() {
+            // What the work uses belongs to the caller.
+        }
+    }
+
     public void start() {
         thread.start();
     }

@@ -1,19 +1,28 @@
 package io.evenkeel.server.run;
 
 import io.evenkeel.actions.ActionHandlers;
+import io.evenkeel.actions.BrakeFile;
 import io.evenkeel.actions.ClusterTasks;
 import io.evenkeel.actions.FailoverRehearsal;
+import io.evenkeel.actions.MarkAlias;
+import io.evenkeel.actions.MarkKeeper;
+import io.evenkeel.actions.MarkKeepers;
 import io.evenkeel.actions.PreflightCheck;
+import io.evenkeel.actions.ServiceStates;
 import io.evenkeel.actions.TrafficSwitch;
 import io.evenkeel.actions.aws.AwsAdapters;
 import io.evenkeel.actions.elasticsearch.AdminAccess;
+import io.evenkeel.actions.elasticsearch.CanaryAlias;
 import io.evenkeel.actions.elasticsearch.ElasticsearchTasks;
 import io.evenkeel.core.cluster.AwsPlace;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.facts.PreflightProbe;
 import io.evenkeel.core.facts.QueueProbe;
 import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.probe.discovery.TargetBook;
+import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.TlsTrust;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.EvenkeelConfig;
@@ -44,13 +53,33 @@ record ActionSetup(EvenkeelConfig config, AwsAdapters aws, PreflightProbe probe)
     }
 
     private ClusterTasks clusterTasks(PolicyTable policies, QueueProbe queues) {
-        var admins = config.clusters().stream().map(cluster -> {
-            var credentials = cluster.credentials(cluster.admin());
-            return new AdminAccess(cluster.id(), cluster.urls(), cluster.admin()::header,
-                    TlsTrust.context(credentials));
-        }).toList();
+        var admins = config.clusters().stream().map(ActionSetup::admin).toList();
         return new ElasticsearchTasks(admins, queues, revision -> policies.revision(revision).map(PolicySet::decision),
                 config.actions().times().callTimeout());
+    }
+
+    private static AdminAccess admin(EvenkeelConfig.Cluster cluster) {
+        return new AdminAccess(cluster.id(), cluster.urls(), cluster.admin()::header,
+                TlsTrust.context(cluster.credentials(cluster.admin())));
+    }
+
+    /** They run when this returns. */
+    MarkKeepers markKeepers(ServiceStates states, StopSignals signals, TargetBook targets) {
+        var inputs = new MarkKeeper.Inputs(states, signals, BrakeFile.in(config.actions().home()), System::nanoTime);
+        return new MarkKeepers(config.services()
+                .stream()
+                .flatMap(service -> config.clusters()
+                        .stream()
+                        .filter(cluster -> service.policy().uses(cluster.id()))
+                        .map(cluster -> new MarkKeeper(service.id(), cluster.id(),
+                                alias(service.id(), cluster, targets.known(cluster.id())), inputs)))
+                .toList());
+    }
+
+    private static MarkAlias alias(ServiceId service, EvenkeelConfig.Cluster cluster, ClusterIdentity known) {
+        return new CanaryAlias(admin(cluster), cluster.canaryIndex(), service,
+                new CanaryAlias.Uuids(uuid -> known.origin(uuid) == ClusterIdentity.Origin.OWN,
+                        uuid -> known.origin(uuid) == ClusterIdentity.Origin.UNKNOWN));
     }
 
     private AwsPlace place(ClusterId id) {

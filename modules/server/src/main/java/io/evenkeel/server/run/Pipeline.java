@@ -4,6 +4,7 @@ import io.evenkeel.actions.ActionConsumer;
 import io.evenkeel.actions.ActionHandlers;
 import io.evenkeel.actions.MetricPublishers;
 import io.evenkeel.actions.RehearsalLoop;
+import io.evenkeel.actions.ServiceStates;
 import io.evenkeel.channels.delivery.Deliverer;
 import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.decision.gate.StopSignals;
@@ -116,13 +117,19 @@ public final class Pipeline implements AutoCloseable {
         var probe = started(new ElasticsearchPreflight(clusters, groups, targets));
         var rehearsals =
                 config.services().stream().map(service -> Rehearsals.of(service, aws, probe, timeout)).toList();
-        var metrics = started(new MetricPublishers(rehearsals, config.policies().decision().armed()));
+        var setup = new ActionSetup(config, aws, probe);
+        var states = started(new ServiceStates());
+        var signals = new StopSignals(System::nanoTime, config.policies().decision().armed());
+        started(new MetricPublishers(rehearsals, states, config.policies().decision().armed()));
+        var marks = started(setup.markKeepers(states, signals, targets));
         var rules = startRules();
-        metrics.follow(kafka, topics, serdes, "evenkeel-services-" + instance);
+        states.follow(kafka, topics, serdes, "evenkeel-services-" + instance);
         discoverTargets(groups, rules.watchdog());
-        startActions(new ActionSetup(config, aws, probe).handlers(rules.policies(), watchQueues(rules.publisher()),
-                rehearsals));
+        startActions(setup.handlers(rules.policies(), watchQueues(rules.publisher()), rehearsals), signals);
         if (!rehearsals.isEmpty()) {
+            started(marks.reporter(reading -> {
+                var _ = rules.publisher().send(topics.decisionInputs(), reading);
+            }, rules.watchdog()::report)).start();
             started(new RestartingWorker("traffic-checks",
                     () -> new RehearsalLoop(kafka, topics, rules.publisher(), serdes.deserializer(), rehearsals)))
                     .start();
@@ -273,8 +280,7 @@ public final class Pipeline implements AutoCloseable {
         return config.metrics().enabled() ? runner.measuredBy(registry) : runner;
     }
 
-    private void startActions(ActionHandlers handlers) {
-        var signals = new StopSignals(System::nanoTime, config.policies().decision().armed());
+    private void startActions(ActionHandlers handlers, StopSignals signals) {
         var consumer = started(new ActionConsumer(kafka, topics, serdes, handlers, config.actions().times(),
                 config.actions().home(), signals));
         consumer.start();

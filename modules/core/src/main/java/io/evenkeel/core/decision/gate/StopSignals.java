@@ -1,9 +1,12 @@
 package io.evenkeel.core.decision.gate;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.action.Command.FailOver;
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.OrderRelease;
@@ -12,11 +15,13 @@ import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrderRecord;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,8 +126,27 @@ public final class StopSignals {
                 .findFirst()
                 .map(answer -> answer.gate() + ": " + answer.detail())
                 .or(() -> ofUnknownAge(request))
-                .or(() -> notArmed(request, tick.appendedAt()))
+                .or(() -> request.command().cleansUp()
+                        ? Optional.empty()
+                        : notArmed(request.command().action(), request.command().armingNames(), tick.appendedAt()))
                 .or(() -> staleEpoch(request, newestEpoch));
+    }
+
+    /** To be asked right before the mark is set on a cluster. Returns why it must not be; empty if it may. */
+    public Optional<String> refusalToMark(ServiceId service, ClusterId cluster, ClusterId active) {
+        var now = nowForClaims();
+        if (now.isEmpty()) {
+            return Optional.of("orders: the newest ones cannot be read");
+        }
+        var orders = new OrdersInForce(standingOrders.values(), now.get());
+        return Stream
+                .of(OrderGates.hold(orders, List.of(service.value(), cluster.value())),
+                        OrderGates.disarm(orders, Action.FAIL_OVER,
+                                List.of(service.value(), cluster.value(), active.value())))
+                .filter(answer -> !answer.isYes())
+                .findFirst()
+                .map(answer -> answer.gate() + ": " + answer.detail())
+                .or(() -> notArmed(Action.FAIL_OVER, List.of(service.value(), active.value()), now.get()));
     }
 
     /** The time stood still, so the request may be much older than its deadline allows. */
@@ -133,10 +157,8 @@ public final class StopSignals {
     }
 
     /** The policy that armed the request may be newer than the configuration file of this process. */
-    private Optional<String> notArmed(ActionRequest request, Instant now) {
-        var command = request.command();
-        var arming = new OrdersInForce(standingOrders.values(), now).arming(command.action(), command.armingNames());
-        return armed || command.cleansUp() || arming.isPresent()
+    private Optional<String> notArmed(Action action, List<String> armingNames, Instant now) {
+        return armed || new OrdersInForce(standingOrders.values(), now).arming(action, armingNames).isPresent()
                 ? Optional.empty()
                 : Optional.of("armed: the configuration file of this process says armed: false");
     }

@@ -1,0 +1,45 @@
+package io.evenkeel.actions;
+
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.MetricRules;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.TopicReader;
+import io.evenkeel.events.serde.EventSerdes;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The newest record of each service on {@code service-states}, for the parts that start before Kafka is reached. */
+public final class ServiceStates implements AutoCloseable {
+
+    private final Map<String, MetricRules.Known> states = new ConcurrentHashMap<>();
+    private @Nullable TopicReader reader;
+
+    /** Call this once the topics exist. */
+    public void follow(KafkaSettings kafka, Topics topics, EventSerdes serdes, String clientId) {
+        reader = TopicReader.fromBeginning(kafka, clientId, serdes.deserializer())
+                .follow(topics.serviceStates(), this::read)
+                .start();
+    }
+
+    void read(TopicReader.Entry<ServiceStatus> entry) {
+        var status = entry.value();
+        if (status != null) {
+            states.put(entry.key(), new MetricRules.Known(status, entry.appendedAt()));
+        }
+    }
+
+    /** Null until one has been read. */
+    MetricRules.@Nullable Known of(ServiceId service) {
+        return states.get(service.value());
+    }
+
+    @Override
+    public void close() {
+        if (reader != null) {
+            reader.close();
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package io.evenkeel.actions.elasticsearch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.actions.MarkAlias;
+import io.evenkeel.core.action.CallResult;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.event.Mark;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The mark in Elasticsearch. It stays with one address and its connection until a read fails there. */
+public final class CanaryAlias implements MarkAlias {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /**
+     * What is known about the {@code cluster_uuid} with which an address answers.
+     *
+     * @param isOwn it belongs to this cluster
+     * @param isUnknown it belongs to no configured cluster
+     */
+    public record Uuids(Predicate<String> isOwn, Predicate<String> isUnknown) {}
+
+    private final AdminAccess access;
+    private final String canary;
+    private final String alias;
+    private final Uuids uuids;
+    private final List<URI> urls;
+    private @Nullable ClusterSession session;
+    private List<String> canaries = List.of();
+    private List<String> marked = List.of();
+
+    /** @param canary name of an index, or of an alias */
+    public CanaryAlias(AdminAccess access, String canary, ServiceId service, Uuids uuids) {
+        this.access = access;
+        this.canary = canary;
+        this.alias = Mark.alias(service);
+        this.uuids = uuids;
+        urls = new ArrayList<>(access.urls());
+    }
+
+    /** Tries each address, because one node that hangs is no outage of the cluster. */
+    @Override
+    public Found read() {
+        CallResult failure = new CallResult.Denied(access.cluster() + " has neither seeds nor nodes");
+        for (int tried = 0; tried < urls.size(); tried++) {
+            try {
+                return read(session());
+            } catch (CallFailedException failed) {
+                // An answer of one node says more than the silence of another.
+                failure = tried == 0 || failure instanceof CallResult.NoAnswer ? failed.result() : failure;
+                close();
+                Collections.rotate(urls, -1);
+            }
+        }
+        return new Unread(failure);
+    }
+
+    private Found read(ClusterSession on) throws CallFailedException {
+        String uuid = on.get("/_cluster/state/master_node?filter_path=cluster_uuid").path("cluster_uuid").asText();
+        String identity = readIndices(on);
+        if (!uuids.isOwn().test(uuid)) {
+            // A cluster that was rebuilt from a snapshot has the old mark. No agent checks its data.
+            if (uuids.isUnknown().test(uuid) && !marked.isEmpty()) {
+                var _ = remove();
+            }
+            throw new CallFailedException(
+                    new CallResult.NoAnswer("an address of " + access.cluster() + " leads to another cluster"));
+        }
+        return canaries.isEmpty() && marked.isEmpty()
+                ? new Unread(
+                        new CallResult.Denied("the admin login sees no index " + canary + " on " + access.cluster()))
+                : new Seen(!marked.isEmpty(), identity);
+    }
+
+    /** Returns the identity of the canary. A restore over a closed index keeps its UUID, but starts a new history. */
+    private String readIndices(ClusterSession on) throws CallFailedException {
+        var indices = getIndices(on);
+        marked = names(indices, name -> indices.path(name).path("aliases").has(alias));
+        canaries = names(indices, name -> name.equals(canary) || indices.path(name).path("aliases").has(canary));
+        return canaries.stream().map(name -> indices.path(name).path("settings")).toList().toString();
+    }
+
+    /** The cluster has just answered, so it is at most overloaded. That must not cost it the mark. */
+    private JsonNode getIndices(ClusterSession on) throws CallFailedException {
+        try {
+            return on.get(ClusterSession.path(List.of(canary, alias)) + "?ignore_unavailable=true"
+                    + "&filter_path=*.aliases,*.settings.index.uuid,*.settings.index.history");
+        } catch (CallFailedException failed) {
+            throw failed.result() instanceof CallResult.NoAnswer(var why)
+                    ? new CallFailedException(new CallResult.TryLater(why))
+                    : failed;
+        }
+    }
+
+    private static List<String> names(JsonNode indices, Predicate<String> wanted) {
+        return indices.propertyStream().map(Map.Entry::getKey).filter(wanted).sorted().toList();
+    }
+
+    /** The alias is hidden, so that no pattern such as {@code *-search} matches the canary through it. */
+    @Override
+    public CallResult set() {
+        return change("add", Map.of("indices", canaries, "alias", alias, "is_hidden", true));
+    }
+
+    @Override
+    public CallResult remove() {
+        return change("remove", Map.of("indices", marked, "alias", alias));
+    }
+
+    private CallResult change(String action, Map<String, Object> what) {
+        try {
+            session().change("POST", "/_aliases", Map.of("actions", List.of(Map.of(action, what))));
+            return new CallResult.Done(action + " " + alias);
+        } catch (CallFailedException failed) {
+            return failed.result();
+        }
+    }
+
+    private ClusterSession session() {
+        if (session == null) {
+            session = new ClusterSession(
+                    new AdminAccess(access.cluster(), List.of(urls.getFirst()), access.authorization(), access.tls()),
+                    TIMEOUT);
+        }
+        session.renew(TIMEOUT);
+        return session;
+    }
+
+    @Override
+    public void close() {
+        if (session != null) {
+            session.close();
+            session = null;
+        }
+    }
+}

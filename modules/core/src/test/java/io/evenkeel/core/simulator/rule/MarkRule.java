@@ -1,0 +1,136 @@
+package io.evenkeel.core.simulator.rule;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.order.StandingOrder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rule 13: only an inactive cluster with the data gets the mark, and it loses the mark if it fails or stays behind.
+ * Nothing else takes it away, least of all the death of the active cluster. The mark follows each wish at once here.
+ */
+final class MarkRule extends Rule {
+
+    private static final Duration SHORT_LAG = Duration.ofMinutes(1);
+
+    /** One cluster of a service. */
+    private static final class Side {
+
+        private final Service service;
+        private final ClusterId cluster;
+        private boolean marked;
+        private @Nullable Instant comparedAt;
+        private @Nullable Instant behindSince;
+        /** Whether it has failed, lacked data or been active since the mark was last wanted. */
+        private boolean suspect;
+
+        Side(Service service, ClusterId cluster) {
+            this.service = service;
+            this.cluster = cluster;
+        }
+
+        void compared(DataComparison comparison, Instant at) {
+            if (comparison.service().equals(service.id()) && comparison.sides().size() == 2
+                    && (comparedAt == null || !at.isBefore(comparedAt))) {
+                boolean behind = documents(comparison, cluster) < documents(comparison, service.other(cluster));
+                comparedAt = at;
+                behindSince = behind ? Objects.requireNonNullElse(behindSince, at) : null;
+                suspect |= behind;
+            }
+        }
+
+        boolean staysBehind() {
+            return behindSince != null && behindSince.plus(SHORT_LAG).isBefore(comparedAt);
+        }
+
+        private static long documents(DataComparison comparison, ClusterId cluster) {
+            return comparison.side(cluster).orElseThrow().indices().getFirst().all().count();
+        }
+
+        @Override
+        public String toString() {
+            return cluster + " of " + service.id();
+        }
+    }
+
+    private final List<Side> sides;
+    private final Map<ClusterId, ClusterTransition> clusters = new HashMap<>();
+    /** Subjects by the key of the order. */
+    private final Map<String, String> holds = new HashMap<>();
+
+    MarkRule(RuleContext context) {
+        super(13, "the mark follows the data");
+        sides = context.policy()
+                .decision()
+                .services()
+                .stream()
+                .flatMap(service -> Stream.of(new Side(service, service.primary()),
+                        new Side(service, service.standby())))
+                .toList();
+    }
+
+    @Override
+    void on(PipelineEvent event, long now) {
+        switch (event) {
+            case PipelineEvent.InputRead(DecisionInput.DataCompared(var comparison, _, var at)) ->
+                sides.forEach(side -> side.compared(comparison, at));
+            case PipelineEvent.InputRead(DecisionInput.ClusterChanged(var transition)) -> {
+                clusters.merge(transition.cluster(), transition, (a, b) -> a.version() > b.version() ? a : b);
+                sides.forEach(side -> side.suspect |= hasFailed(side.cluster));
+            }
+            case PipelineEvent.InputRead(DecisionInput.StandingOrderSet(StandingOrder.Hold hold)) ->
+                holds.put(hold.key(), hold.subject().toString());
+            case PipelineEvent.InputRead(DecisionInput.StandingOrderReleased(var key)) -> holds.remove(key);
+            case PipelineEvent.DecisionStored(var state) ->
+                sides.forEach(side -> Optional.ofNullable(state.services().get(side.service.id().value()))
+                        .ifPresent(known -> check(side, known.status())));
+            default -> {
+                // Not about the mark.
+            }
+        }
+    }
+
+    private void check(Side side, ServiceStatus published) {
+        var mark = published.mark(side.cluster).orElseThrow();
+        boolean active = published.active().equals(side.cluster);
+        side.suspect |= active;
+        if (mark.wish() == Mark.Wish.SET) {
+            if (active || !side.service.checksData() || side.comparedAt == null || side.behindSince != null) {
+                violated(side + " gets the mark without proof of its data, or while it is active");
+            }
+            side.marked = true;
+            side.suspect = false;
+        } else if (mark.wish() == Mark.Wish.REMOVE) {
+            if (side.marked && !side.suspect && !isHeld(side)) {
+                violated(side + " loses the mark without evidence against it: " + mark.reason());
+            }
+            side.marked = false;
+        }
+        if (side.marked && (hasFailed(side.cluster) || (!active && side.staysBehind()))) {
+            violated(side + " keeps the mark, although it has failed or stays behind");
+        }
+    }
+
+    private boolean hasFailed(ClusterId cluster) {
+        var newest = clusters.get(cluster);
+        return newest != null && (newest.to() == ClusterState.FAILED || newest.to() == ClusterState.QUORUM_LOST);
+    }
+
+    private boolean isHeld(Side side) {
+        return holds.containsValue(side.cluster.value()) || holds.containsValue(side.service.id().value());
+    }
+}
