@@ -24,7 +24,9 @@ final class SourceRecorder implements Instrumentation {
             Objects.requireNonNullElse(OpenTelemetryForElasticsearch.getDefault(), NoopInstrumentation.INSTANCE);
 
     static Source sourceOf(Object response) {
-        return Objects.requireNonNullElse(SOURCES.getIfPresent(response), Source.SERVICE);
+        return response instanceof Answer raw
+                ? raw.source()
+                : Objects.requireNonNullElse(SOURCES.getIfPresent(response), Source.SERVICE);
     }
 
     @Override

@@ -24,8 +24,9 @@ record DrillPlan(DrillGates gates, DrillRun.Target target) {
         lines.addAll(fault());
         gates.site()
                 .clients()
-                .forEach(client -> lines
-                        .add(line("Client", "follows " + (client.followsKafka() ? "Kafka" : client.url().getHost())
+                .forEach(client -> lines.add(line("Client",
+                        "follows "
+                                + (client.isEvenkeel() ? "Kafka, and its searches fall back" : client.url().getHost())
                                 + ", " + client.writes().label() + " writes to " + client.index())));
         lines.add(line("Objectives",
                 "RTO " + Durations.text(drill.rto())

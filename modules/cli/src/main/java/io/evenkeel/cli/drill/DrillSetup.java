@@ -17,17 +17,18 @@ import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.run.Rehearsals;
 import io.evenkeel.writer.QueuedIndex;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the configuration into the {@link Site} of a drill. It opens the clients of AWS only if a fault needs them. */
 final class DrillSetup implements AutoCloseable {
 
     private static final String INDEX = "evenkeel-drill";
+    private static final Duration DEADLINE = Duration.ofSeconds(2);
 
     private final EvenkeelConfig config;
     private final EvenkeelConfig.Service service;
@@ -86,8 +87,8 @@ final class DrillSetup implements AutoCloseable {
         clients.add(Site.hasDirectWrites(policy)
                 ? new DrillClient.Plan("DNS", url, false, WriteKind.DIRECT, INDEX, true)
                 : new DrillClient.Plan("DNS", url, false, WriteKind.QUEUED, queue.orElseThrow().name(), true));
-        queue.ifPresent(
-                index -> clients.add(new DrillClient.Plan("Kafka", url, true, WriteKind.QUEUED, index.name(), true)));
+        clients.add(new DrillClient.Plan("Evenkeel", url, true, queue.isPresent() ? WriteKind.QUEUED : WriteKind.DIRECT,
+                queue.map(QueuedIndex::name).orElse(INDEX), true));
         if (compared != null) {
             clients.add(
                     new DrillClient.Plan(compared, url(compared), false, WriteKind.DIRECT, INDEX + ".compared", false));
@@ -99,15 +100,17 @@ final class DrillSetup implements AutoCloseable {
     }
 
     private ServiceAccess access() {
-        var login = config.drills().login();
-        var hosts = Stream.of(service.primary(), service.standby())
-                .collect(Collectors.toMap(ClusterId::value, id -> endpoint(id).getHost()));
-        return new ServiceAccess(hosts, service.resolver(), login::header,
-                TlsTrust.context(cluster(service.primary()).credentials(login)).get(),
+        return new ServiceAccess(side(service.primary()), side(service.standby()), service.resolver(),
+                config.drills().login()::header,
                 new KafkaService(service.id().value(),
                         new KafkaSettings(config.kafka().clientSettings()).admin("evenkeel-drill"),
                         config.kafka().topicPrefix()),
-                service.catchUp().map(CatchUp::timeField).orElse("at"));
+                service.catchUp().map(CatchUp::timeField).orElse("at"), DEADLINE);
+    }
+
+    private ServiceAccess.Side side(ClusterId id) {
+        return new ServiceAccess.Side(id.value(), endpoint(id).resolve("/"),
+                TlsTrust.context(cluster(id).credentials(config.drills().login())).get());
     }
 
     private String recordName() {

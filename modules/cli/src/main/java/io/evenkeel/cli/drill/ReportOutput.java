@@ -74,12 +74,13 @@ final class ReportOutput {
         report.course()
                 .stages()
                 .forEach(reached -> stages.row(reached.stage().title(), ReportTimes.seconds(reached.after())));
-        var clients =
-                new TextTable("CLIENT", "OUTAGE", "FAILED READS", "STALE READS", "WRITES", "LOST", "DOUBLED", "LATE");
+        var clients = new TextTable("CLIENT", "OUTAGE", "FAILED SEARCHES", "FALLBACK", "STALE", "WRITES", "LOST",
+                "DOUBLED", "LATE");
         for (var client : report.clients()) {
             var writes = client.writes();
             clients.row(client.name(), ReportTimes.seconds(client.outage()),
-                    client.reads().failed() + " of " + client.reads().total(), Integer.toString(client.reads().stale()),
+                    client.reads().failed() + " of " + client.reads().total(),
+                    Integer.toString(client.reads().fallback()), Integer.toString(client.reads().stale()),
                     writes.acknowledged() + " " + client.kind().label(), writes.describeLost(),
                     Integer.toString(writes.doubled()), Integer.toString(writes.late()));
         }

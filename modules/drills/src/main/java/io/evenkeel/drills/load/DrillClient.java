@@ -3,7 +3,6 @@ package io.evenkeel.drills.load;
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import io.evenkeel.client.Cluster;
 import io.evenkeel.client.FailoverClient;
-import io.evenkeel.client.NameResolver;
 import io.evenkeel.client.QueuedWrites;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -32,9 +31,6 @@ import org.jspecify.annotations.Nullable;
 public final class DrillClient implements AutoCloseable {
 
     public static final Duration INTERVAL = Duration.ofMillis(200);
-    /** A call that takes longer has failed. */
-    private static final Duration DEADLINE = Duration.ofSeconds(2);
-
     private final Plan plan;
     private final ServiceAccess access;
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
@@ -49,37 +45,48 @@ public final class DrillClient implements AutoCloseable {
     private volatile String lastError = "no call has ended yet";
 
     /**
-     * @param followsKafka whether it follows {@code service-states} instead of DNS
+     * @param isEvenkeel whether it follows {@code service-states} and lets searches fall back, or only follows DNS
      * @param judged whether the objectives apply to it
      */
-    public record Plan(String name, URI url, boolean followsKafka, WriteKind writes, String index, boolean judged) {}
+    public record Plan(String name, URI url, boolean isEvenkeel, WriteKind writes, String index, boolean judged) {}
 
     /** @param mark see {@link DrillIndex} */
     public DrillClient(Plan plan, ServiceAccess access, String mark) {
+        this(plan, access, mark, null);
+    }
+
+    /** @param given is used and closed instead of the client that the plan describes. Its moves are not counted */
+    public DrillClient(Plan plan, ServiceAccess access, String mark, @Nullable ElasticsearchClient given) {
         this.plan = plan;
         this.access = access;
-        var builder = builder(TtlResolver.of(access.resolver())).metrics(meters);
-        var clusters = access.hosts()
-                .entrySet()
-                .stream()
-                .map(host -> Cluster.of(host.getKey(),
-                        plan.url().toString().replace(plan.url().getHost(), host.getValue())))
-                .toList();
-        // An ordinary application follows every answer of DNS.
-        index = new DrillIndex((plan.followsKafka()
-                ? builder.clusters(access.kafka().name(), clusters.getFirst(), clusters.getLast())
-                        .follow(access.kafka())
-                : builder.staleDnsWindow(Duration.ZERO)).build(), access, plan.index(), mark);
+        index = new DrillIndex(given == null ? connect() : given, access, plan.index(), mark);
         queue = plan.writes() == WriteKind.QUEUED ? new QueuedWrites(access.kafka()) : null;
         var _ = clock.scheduleAtFixedRate(() -> callers.execute(this::playRound), 0, INTERVAL.toMillis(),
                 TimeUnit.MILLISECONDS);
     }
 
-    private FailoverClient builder(NameResolver resolver) {
-        return FailoverClient.builder(plan.url().toString())
-                .sslContext(access.tls())
-                .deadline(DEADLINE)
-                .resolver(resolver);
+    private ElasticsearchClient connect() {
+        var builder = builder(plan.url(), access.primary()).metrics(meters);
+        if (!plan.isEvenkeel()) {
+            // An ordinary application follows every answer of DNS.
+            return builder.staleDnsWindow(Duration.ZERO).build();
+        }
+        return builder.clusters(access.kafka().name(), cluster(access.primary()), cluster(access.standby()))
+                .follow(access.kafka())
+                .build();
+    }
+
+    private FailoverClient builder(URI url, ServiceAccess.Side trusted) {
+        return FailoverClient.builder(url.toString())
+                .sslContext(trusted.tls())
+                .deadline(access.deadline())
+                .resolver(TtlResolver.of(access.resolver()));
+    }
+
+    private Cluster cluster(ServiceAccess.Side side) {
+        var cluster = Cluster.of(side.cluster(), side.url().toString()).sslContext(side.tls());
+        // Each call brings the login, but the client's own check of the mark needs it too.
+        return access.authorization().get().map(cluster::authorization).orElse(cluster);
     }
 
     public Plan plan() {
@@ -91,10 +98,11 @@ public final class DrillClient implements AutoCloseable {
         var startedAt = Instant.now();
         var written = CompletableFuture.supplyAsync(() -> write(number), Thread::startVirtualThread);
         var due = ledger.due(startedAt);
-        var found = attempt(() -> search(Stream.concat(ledger.unseen().stream(), due.stream()).toList()));
-        boolean stale = found.isPresent() && due.isPresent() && !found.get().contains(due.get());
+        var answer = attempt(() -> search(Stream.concat(ledger.unseen().stream(), due.stream()).toList()))
+                .map(hits -> new Round.Answer(Instant.now(), hits.isFallback(),
+                        due.isPresent() && !hits.numbers().contains(due.get())));
         boolean acknowledged = written.join();
-        rounds.put(number, new Round(startedAt, Instant.now(), found.isPresent(), stale, acknowledged));
+        rounds.put(number, new Round(startedAt, Instant.now(), answer, acknowledged));
     }
 
     private boolean write(int number) {
@@ -103,7 +111,7 @@ public final class DrillClient implements AutoCloseable {
                 index.add(number);
             } else {
                 queue.index(plan.index(), idPrefix() + number, index.document(number))
-                        .get(DEADLINE.toMillis(), TimeUnit.MILLISECONDS);
+                        .get(access.deadline().toMillis(), TimeUnit.MILLISECONDS);
             }
             return Instant.now();
         });
@@ -115,10 +123,19 @@ public final class DrillClient implements AutoCloseable {
         return index.mark() + "-";
     }
 
-    private List<Integer> search(List<Integer> wanted) throws IOException {
-        var found = index.search(wanted).stream().map(DrillIndex.Found::number).toList();
-        ledger.see(found, Instant.now());
-        return found;
+    private DrillIndex.Hits search(List<Integer> wanted) throws IOException {
+        var hits = index.search(wanted);
+        ledger.see(hits.numbers(), Instant.now());
+        return hits;
+    }
+
+    /** Only the active cluster can show which writes are lost. */
+    private List<Integer> searchActive(List<Integer> wanted) throws IOException {
+        var hits = search(wanted);
+        if (hits.isFallback()) {
+            throw new IOException("the search fell back to the cluster that is not active");
+        }
+        return hits.numbers();
     }
 
     private <T> Optional<T> attempt(Callable<T> call) {
@@ -130,7 +147,7 @@ public final class DrillClient implements AutoCloseable {
         }
     }
 
-    /** Why it has not been served for all of this time; empty if it has. */
+    /** Why it has not been served for all of this time, and at last by the active cluster; empty if it has. */
     public Optional<String> whyNotServed(Duration time) {
         var all = rounds();
         var from = Instant.now().minus(time);
@@ -138,6 +155,9 @@ public final class DrillClient implements AutoCloseable {
                 && all.stream().filter(round -> round.endedAt().isAfter(from)).allMatch(Round::isServed);
         if (!served) {
             return Optional.of("the client '" + plan.name() + "' has failed: " + lastError);
+        }
+        if (all.getLast().isFallback()) {
+            return Optional.of("the searches of the client '" + plan.name() + "' still fall back");
         }
         return ledger.hasSeenAny()
                 ? Optional.empty()
@@ -168,7 +188,7 @@ public final class DrillClient implements AutoCloseable {
         /** Returns whether nothing is missing any more. */
         public boolean search() {
             complete = batches(missing.stream()).stream().allMatch(batch -> {
-                var found = attempt(() -> DrillClient.this.search(batch));
+                var found = attempt(() -> searchActive(batch));
                 found.ifPresent(numbers -> numbers.forEach(missing::remove));
                 return found.isPresent();
             });
@@ -191,16 +211,15 @@ public final class DrillClient implements AutoCloseable {
      * @param before only writes up to this time
      */
     public void deleteUncopied(String cluster, Instant before) throws IOException {
-        var names = TtlResolver.of(access.resolver());
-        String host = Objects.requireNonNull(access.hosts().get(cluster));
-        try (ElasticsearchClient pinned = builder(_ -> names.resolve(host)).build()) {
-            var old = new DrillIndex(pinned, access, index.name(), index.mark());
+        var side = access.side(cluster);
+        try (var client = builder(side.url(), side).build()) {
+            var old = new DrillIndex(client, access, index.name(), index.mark());
             for (var batch : batches(rounds.entrySet()
                     .stream()
                     .filter(round -> round.getValue().startedAt().isBefore(before))
                     .map(Map.Entry::getKey))) {
-                var copied = Set.copyOf(search(batch));
-                for (var found : old.search(batch)) {
+                var copied = Set.copyOf(searchActive(batch));
+                for (var found : old.search(batch).found()) {
                     if (!copied.contains(found.number())) {
                         old.delete(found.id());
                     }

@@ -6,6 +6,7 @@ import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import co.elastic.clients.transport.ElasticsearchTransportBase;
 import co.elastic.clients.transport.http.TransportHttpClient;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.client.FailoverClient;
 import io.evenkeel.events.json.Json;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,6 +29,16 @@ record DrillIndex(ElasticsearchClient client, ServiceAccess access, String name,
 
     record Found(String id, int number) {}
 
+    /** @param isFallback they came from the cluster that is not active */
+    record Hits(List<Found> found, boolean isFallback) {
+
+        List<Integer> numbers() {
+            return found.stream().map(Found::number).toList();
+        }
+    }
+
+    private record Answer(JsonNode body, boolean isFallback) {}
+
     Map<String, Object> document(int number) {
         return Map.of("mark", mark, "number", number, access.timeField(), Instant.now().toString());
     }
@@ -43,24 +54,25 @@ record DrillIndex(ElasticsearchClient client, ServiceAccess access, String name,
 
     /** Differs between the clusters, even if the index is replicated or restored. */
     String uuid() throws IOException {
-        return send("GET", "/_settings/index.uuid", null).findPath("uuid").asText();
+        return send("GET", "/_settings/index.uuid", null).body().findPath("uuid").asText();
     }
 
     /** @param numbers at most {@link Ledger#BATCH} and a few */
-    List<Found> search(Collection<Integer> numbers) throws IOException {
+    Hits search(Collection<Integer> numbers) throws IOException {
         var filters = List.of(Map.of("term", Map.of("mark", mark)), Map.of("terms", Map.of("number", numbers)));
         var answer = send("POST", "/_search", Json.bytes(Map.of("size", 2 * numbers.size(), "_source",
                 List.of("number"), "query", Map.of("bool", Map.of("filter", filters)))));
-        if (answer.path("timed_out").asBoolean() || answer.at("/_shards/failed").asInt() > 0) {
+        if (answer.body().path("timed_out").asBoolean() || answer.body().at("/_shards/failed").asInt() > 0) {
             throw new IOException("the search of " + name + " has only a partial result");
         }
-        return answer.at("/hits/hits")
+        return new Hits(answer.body()
+                .at("/hits/hits")
                 .valueStream()
                 .map(hit -> new Found(hit.path("_id").asText(), hit.at("/_source/number").asInt()))
-                .toList();
+                .toList(), answer.isFallback());
     }
 
-    private JsonNode send(String method, String path, byte @Nullable [] body) throws IOException {
+    private Answer send(String method, String path, byte @Nullable [] body) throws IOException {
         var headers = new HashMap<>(Map.of("Content-Type", JSON, "Accept", JSON));
         access.authorization().get().ifPresent(login -> headers.put("Authorization", login));
         var request = new TransportHttpClient.Request(method, "/" + name + path, Map.of(), headers,
@@ -75,7 +87,7 @@ record DrillIndex(ElasticsearchClient client, ServiceAccess access, String name,
                 throw new IOException((method + " " + request.path() + ": " + response.statusCode() + " "
                         + answer.at("/error/type").asText()).strip());
             }
-            return answer;
+            return new Answer(answer, FailoverClient.sourceOf(response).isFallback());
         }
     }
 }

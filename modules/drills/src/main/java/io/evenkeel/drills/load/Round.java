@@ -4,13 +4,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One search and one write, which a client sends at the same time.
  *
- * @param stale the search was answered, but without a write that is older than {@link Ledger#LATE_AFTER}
+ * @param answer empty if the search has failed
  */
-public record Round(Instant startedAt, Instant endedAt, boolean read, boolean stale, boolean written) {
+public record Round(Instant startedAt, Instant endedAt, Optional<Answer> answer, boolean written) {
+
+    /**
+     * @param isFallback it came from the cluster that is not active
+     * @param isStale it lacks a write that is older than {@link Ledger#LATE_AFTER}
+     */
+    public record Answer(Instant at, boolean isFallback, boolean isStale) {}
 
     /** A time in which the client was not served. */
     public record Outage(Instant from, Instant to) {
@@ -21,7 +28,15 @@ public record Round(Instant startedAt, Instant endedAt, boolean read, boolean st
     }
 
     public boolean isServed() {
-        return read && written;
+        return answer.isPresent() && written;
+    }
+
+    public boolean isFallback() {
+        return answer.filter(Answer::isFallback).isPresent();
+    }
+
+    public boolean isStale() {
+        return answer.filter(Answer::isStale).isPresent();
     }
 
     /**

@@ -1,7 +1,8 @@
 package io.evenkeel.drills.load;
 
 import io.evenkeel.client.KafkaService;
-import java.util.Map;
+import java.net.URI;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -10,11 +11,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * How an application reaches a service.
  *
- *
- * @param hosts of each cluster, by its id
  * @param resolver {@code host:port}; null for the name servers of this machine
  * @param authorization value of that header, which both clusters must accept; empty for none
  * @param timeField the field for the time of a write
+ * @param deadline a call that takes longer has failed
  */
-public record ServiceAccess(Map<String, String> hosts, @Nullable String resolver,
-        Supplier<Optional<String>> authorization, SSLContext tls, KafkaService kafka, String timeField) {}
+public record ServiceAccess(Side primary, Side standby, @Nullable String resolver,
+        Supplier<Optional<String>> authorization, KafkaService kafka, String timeField, Duration deadline) {
+
+    /** @param url the cluster's own, without a path */
+    public record Side(String cluster, URI url, SSLContext tls) {}
+
+    Side side(String cluster) {
+        return primary.cluster().equals(cluster) ? primary : standby;
+    }
+}

@@ -6,10 +6,13 @@ import io.evenkeel.drills.load.Round;
 import io.evenkeel.drills.load.WriteKind;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +29,33 @@ import org.jspecify.annotations.Nullable;
 public record ClientFigures(String name, WriteKind kind, Duration outage, Duration outageOnWayBack,
         @Nullable Duration rpo, int moves, Reads reads, Ledger.Counts writes, List<Second> seconds) {
 
-    /** @param stale answered, but without a write that is older than {@link Ledger#LATE_AFTER} */
-    public record Reads(int total, int failed, int stale) {}
+    /**
+     * @param fallback answered by the cluster that was not active
+     * @param stale answered, but without a write that is older than {@link Ledger#LATE_AFTER}
+     * @param longestPause between two answers
+     */
+    public record Reads(int total, int failed, int fallback, int stale, Duration longestPause) {
+
+        /** @param rounds in the order of their starts */
+        public static Reads of(List<Round> rounds) {
+            return new Reads(rounds.size(), count(rounds, round -> round.answer().isEmpty()),
+                    count(rounds, Round::isFallback), count(rounds, Round::isStale), longestPause(rounds));
+        }
+
+        private static Duration longestPause(List<Round> rounds) {
+            if (rounds.isEmpty()) {
+                return Duration.ZERO;
+            }
+            // Failures at either end are a pause too.
+            var ends = Stream.of(rounds.getFirst().startedAt(), rounds.getLast().startedAt());
+            return Stream.concat(ends, rounds.stream().flatMap(round -> round.answer().stream()).map(Round.Answer::at))
+                    .sorted()
+                    .gather(Gatherers.windowSliding(2))
+                    .map(pair -> Duration.between(pair.getFirst(), pair.getLast()).truncatedTo(ChronoUnit.MILLIS))
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+        }
+    }
 
     /** @param at seconds since the fault; negative before it */
     public record Second(long at, int rounds, int served, int stale) {}
@@ -40,8 +68,7 @@ public record ClientFigures(String name, WriteKind kind, Duration outage, Durati
         Predicate<Round.Outage> onWayBack = outage -> recoveredAt != null && !outage.from().isBefore(recoveredAt);
         return new ClientFigures(plan.name(), plan.writes(), total(outages.stream().filter(onWayBack.negate())),
                 total(outages.stream().filter(onWayBack)),
-                lost == null ? null : DrillClient.INTERVAL.multipliedBy(lost), moves,
-                new Reads(rounds.size(), count(rounds, round -> !round.read()), count(rounds, Round::stale)), writes,
+                lost == null ? null : DrillClient.INTERVAL.multipliedBy(lost), moves, Reads.of(rounds), writes,
                 seconds(rounds, faultAt));
     }
 
@@ -56,7 +83,7 @@ public record ClientFigures(String name, WriteKind kind, Duration outage, Durati
                 .entrySet()
                 .stream()
                 .map(second -> new Second(second.getKey(), second.getValue().size(),
-                        count(second.getValue(), Round::isServed), count(second.getValue(), Round::stale)))
+                        count(second.getValue(), Round::isServed), count(second.getValue(), Round::isStale)))
                 .toList();
     }
 

@@ -16,6 +16,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -28,12 +29,16 @@ class ReportTest {
     private static final DrillClient.Plan PLAN = new DrillClient.Plan("DNS", URI.create("http://search.test"), false,
             WriteKind.DIRECT, "evenkeel-drill", true);
 
-    /** One round a second from 2 s before the fault. A point is served, and an x has failed. */
+    /**
+     * One round a second from 2 s before the fault. A point is served, an x has failed, and an f is a stale fallback.
+     */
     private static ClientFigures figures(String history, int recoveredAfter) {
-        var rounds = IntStream.range(0, history.length())
-                .mapToObj(i -> new Round(FAULT.plusSeconds(i - 2L), FAULT.plusSeconds(i - 2L).plusMillis(100),
-                        history.charAt(i) == '.', false, true))
-                .toList();
+        var rounds = IntStream.range(0, history.length()).mapToObj(i -> {
+            char kind = history.charAt(i);
+            var start = FAULT.plusSeconds(i - 2L);
+            var answer = new Round.Answer(start.plusMillis(100), kind == 'f', kind == 'f');
+            return new Round(start, answer.at(), kind == 'x' ? Optional.empty() : Optional.of(answer), true);
+        }).toList();
         return ClientFigures.of(PLAN, rounds, new Ledger.Counts(50, 0, 10, 0, 0), 1, FAULT,
                 FAULT.plusSeconds(recoveredAfter));
     }
@@ -56,8 +61,21 @@ class ReportTest {
 
         assertThat(figures.outage()).hasMillis(2_100);
         assertThat(figures.outageOnWayBack()).hasMillis(1_100);
-        assertThat(figures.reads()).isEqualTo(new ClientFigures.Reads(11, 3, 0));
+        assertThat(figures.reads()).isEqualTo(new ClientFigures.Reads(11, 3, 0, 0, Duration.ofSeconds(3)));
         assertThat(figures.rpo()).hasSeconds(2);
+    }
+
+    @Test
+    void aFallbackThatLagsIsCountedAndIsNoFailure() {
+        var figures = figures("..fff..", 60);
+
+        assertThat(figures.outage()).isZero();
+        assertThat(figures.reads()).isEqualTo(new ClientFigures.Reads(7, 0, 3, 3, Duration.ofSeconds(1)));
+    }
+
+    @Test
+    void searchesThatFailUntilTheEndAreAPause() {
+        assertThat(figures("..xxxx", 60).reads().longestPause()).hasMillis(3_900);
     }
 
     @Test
