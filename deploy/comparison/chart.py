@@ -7,16 +7,16 @@ from pathlib import Path
 
 FAULTS = {
     "dead": "The primary dies",
-    "hanging": "The primary hangs",
+    "old-data": "The primary hangs, and returns with old data",
     "restart": "The primary restarts at once",
-    "old-data": "The primary returns with old data",
 }
 CLIENTS = {
-    "Kafka": ("Evenkeel with its client", "#1a58c2"),
-    "DNS": ("Evenkeel with DNS only", "#7ba7e8"),
     "plain.evenkeel.test": ("Route 53 health checks alone", "#8a94a3"),
+    "DNS": ("Evenkeel with DNS only", "#7ba7e8"),
+    "Evenkeel": ("Evenkeel with its client", "#1a58c2"),
 }
-BAR_LEFT, BAR_WIDTH, MOVES_RIGHT, LOST_RIGHT, ROW = 245, 295, 680, 780, 22
+BAR_LEFT, BAR_WIDTH, PAUSE_RIGHT, LOST_RIGHT, ROW = 245, 295, 680, 780, 22
+NOTE = "Default times, a TTL of 60 s, 5 searches and 5 writes a second, one run each. AWS is simulated."
 
 
 def seconds(duration):
@@ -28,30 +28,31 @@ def text(x, y, words, anchor="start", style=""):
     return f'<text x="{x:.0f}" y="{y}" text-anchor="{anchor}" class="{style}">{words}</text>'
 
 
-def row(y, name, client, longest):
+def row(y, name, client, most):
     label, colour = CLIENTS[name]
-    outage = seconds(client["outage"])
-    width = BAR_WIDTH * outage / longest
-    yield text(32, y, label)
+    failed, pause = client["reads"]["failed"], seconds(client["reads"]["longestPause"])
+    width = max(2, BAR_WIDTH * failed / most)
+    style = "strong" if name == "Evenkeel" else ""
+    yield text(32, y, label, style=style)
     yield f'<rect x="{BAR_LEFT}" y="{y - 13}" width="{width:.0f}" height="17" rx="2" fill="{colour}"/>'
-    yield text(BAR_LEFT + width + 6, y, f"{outage:.0f} s")
-    yield text(MOVES_RIGHT, y, client["moves"], "end")
-    yield text(LOST_RIGHT, y, f"{client['writes']['lost']:,}", "end")
+    yield text(BAR_LEFT + width + 6, y, f"{failed:,}", style=style)
+    yield text(PAUSE_RIGHT, y, f"{pause:.{0 if pause >= 10 else 1}f} s", "end", style)
+    yield text(LOST_RIGHT, y, f"{client['writes']['lost']:,}", "end", style)
 
 
 def draw(results):
-    longest = max(seconds(client["outage"]) for clients in results.values() for client in clients.values())
-    yield text(BAR_LEFT, 26, "Outage", style="muted")
-    yield text(MOVES_RIGHT, 26, "Moves of traffic", "end", "muted")
+    most = max(1, *(client["reads"]["failed"] for clients in results.values() for client in clients.values()))
+    yield text(BAR_LEFT, 26, "Failed searches", style="muted")
+    yield text(PAUSE_RIGHT, 26, "Longest pause", "end", "muted")
     yield text(LOST_RIGHT, 26, "Lost writes", "end", "muted")
     y = 26
-    for fault, title in FAULTS.items():
+    for fault, clients in results.items():
         y += ROW + 6
-        yield text(20, y, title, style="title")
+        yield text(20, y, FAULTS[fault], style="strong")
         for name in CLIENTS:
             y += ROW
-            yield from row(y, name, results[fault][name], longest)
-    yield text(20, y + 32, "Default times, a TTL of 60 s, 5 writes a second, one run each. AWS is simulated.", style="muted")
+            yield from row(y, name, clients[name], most)
+    yield text(20, y + 32, NOTE, style="muted")
 
 
 def read(report):
@@ -59,8 +60,11 @@ def read(report):
 
 
 if __name__ == "__main__":
-    print('<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 800 452" font-family="system-ui, sans-serif" font-size="13">')
-    print("<style>text { fill: #18212f } .muted { fill: #556173 } .title { font-weight: 600 }</style>")
-    print('<rect width="800" height="452" rx="8" fill="#fff"/>')
-    print("\n".join(draw({fault: read(Path(sys.argv[1]) / f"{fault}.json") for fault in FAULTS})))
+    reports = {fault: Path(sys.argv[1]) / f"{fault}.json" for fault in FAULTS}
+    results = {fault: read(report) for fault, report in reports.items() if report.exists()}
+    height = 76 + len(results) * (ROW + 6 + len(CLIENTS) * ROW)
+    print(f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 800 {height}" font-family="system-ui, sans-serif" font-size="13">')
+    print("<style>text { fill: #18212f } .muted { fill: #556173 } .strong { font-weight: 600 }</style>")
+    print(f'<rect width="800" height="{height}" rx="8" fill="#fff"/>')
+    print("\n".join(draw(results)))
     print("</svg>")

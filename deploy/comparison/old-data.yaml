@@ -1,7 +1,8 @@
-description: The primary dies, and returns with old data after 3 min.
+description: The primary hangs, and returns with old data after 150 s.
 before: {active: primary}
-fault: {name: kill-cluster, lasts: 3m}
-observe: 3m
+fault: {name: freeze-cluster, lasts: 150s}
+# The primary counts as healthy after 60 s. Route 53 needs up to 90 s to see it, and a client 60 s more to follow.
+observe: 100s
 objectives:
   rto: 4m
   rpo: {direct: 30s, queued: 0s}

@@ -1,17 +1,44 @@
 #!/usr/bin/env bash
-# Runs four drills in a lab with the default times, and draws docs/images/comparison.svg. Takes about 35 minutes. Needs Python 3.
-# Usage: deploy/comparison/run.sh [FOLDER FOR THE REPORTS]
+# Runs drills in labs with the default times, and draws docs/images/comparison.svg. Takes about 22 minutes. Needs Python 3.
+# Usage: deploy/comparison/run.sh [dead] [old-data] [restart]
+# The reports stay in deploy/comparison/target. The chart shows all that are there, so one drill can be repeated alone.
 set -euo pipefail
-reports=$(realpath "${1:-$(mktemp -d)}")
 cd "$(dirname "$0")/../.."
+reports=deploy/comparison/target
+mkdir -p "$reports"
+[ $# -gt 0 ] || set -- dead old-data restart
 
-./evenkeel lab --background --real-times
-trap './evenkeel lab stop' EXIT
-eval "$(./evenkeel lab env)"
+# Each drill has a new lab, which is faster than the way back, and depends on no earlier drill.
+measure() (
+  local report=$reports/$1 drill
+  ./evenkeel lab --background --real-times || exit
+  trap 'jobs -p | xargs -r kill 2>/dev/null || true; ./evenkeel lab stop' EXIT
+  eval "$(./evenkeel lab env)"
 
-for fault in dead hanging restart old-data; do
-  ./evenkeel drill run "deploy/comparison/$fault.yaml" --compare plain.evenkeel.test --yes --wait 10m \
-    --file "$reports/$fault.html" --output json >"$reports/$fault.json"
+  : >"$report.log"
+  ./evenkeel drill run "deploy/comparison/$1.yaml" --compare plain.evenkeel.test --yes --wait 3m \
+    --file "$report.html" --output json >"$report.new" 2>>"$report.log" &
+  drill=$!
+  tail -n +1 -f --pid=$drill "$report.log" &
+  # All figures are known when the last client has read its writes back. The report then says ABORTED.
+  while kill -0 $drill 2>/dev/null; do
+    if grep -q '[0-9] s  read back: plain' "$report.log"; then
+      kill $drill
+      wait
+      mv "$report.new" "$report.json"
+      exit
+    fi
+    sleep 0.2
+  done
+  exit 1
+)
+
+failed=()
+for fault; do
+  echo "=== $fault, after $SECONDS s"
+  measure "$fault" || failed+=("$fault")
+  [ ! -e "$reports/$fault.json" ] || { python3 deploy/comparison/chart.py "$reports" >"$reports/chart.svg" &&
+    cp "$reports/chart.svg" docs/images/comparison.svg; } || failed+=("the chart")
 done
-python3 deploy/comparison/chart.py "$reports" >docs/images/comparison.svg
-echo "The reports are in $reports"
+echo "The reports are in $reports. This took $SECONDS s"
+[ "${#failed[@]}" = 0 ] || { echo "failed: ${failed[*]}" >&2 && exit 1; }
