@@ -38,6 +38,7 @@ check 'the dashboard' '"services"' \
 check 'lab status' 'the lab is running' ./evenkeel lab status
 # Exit code 1 only means that an alert from the start of the lab still fires.
 check 'status' '^primary  *HEALTHY' sh -c './evenkeel status --all || [ $? = 1 ]'
+check 'the standby is readable' '"count":1' curl -fs "$SEARCH_STANDBY_URL/evenkeel-readable-$SEARCH_SERVICE/_count"
 check 'a reason survives the C locale' größe env -u HOME LC_ALL=C sh -c \
   './evenkeel alerts silence standby --reason größe --for 1m >/dev/null && ./evenkeel orders'
 check 'kcat lists the topics' evenkeel.node-transitions.v1 kcat -L -b "$EVENKEEL_BOOTSTRAP_SERVERS"

@@ -1,50 +1,35 @@
 """Searches and writes until SIGTERM, and then prints what each client saw, as one line of JSON.
 
-With PROXY_URL, the searches under test go through HAProxy. Otherwise they use Evenkeel's client.
+It reads the variables of "evenkeel lab env". PROXY_URL is HAProxy, and MARK names the documents of this run.
 """
 
+import asyncio
 import json
 import os
 import signal
-import socket
 import threading
 import time
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from itertools import pairwise
-from urllib.parse import urlsplit
 
-import dns.message
-import dns.query
 from elasticsearch import Elasticsearch
 
-from evenkeel_client import StaleAnswers, age_of, connect
+from evenkeel_client import connect, connect_async, source_of
 from evenkeel_client.queued import QueuedWrites
 
-URL = os.environ["SEARCH_URL"]
-NAME = urlsplit(URL).hostname
-WARM_UP_ROUNDS = 300
+MARK = os.environ["MARK"]
+WARM_UP_ROUNDS = 100
 stop = threading.Event()
 
 
-def resolve():
-    server, port = os.environ["SEARCH_DNS"].split(":")
-    response = dns.query.udp(dns.message.make_query(NAME, "A"), server, port=int(port), timeout=1)
-    return str(response.answer[-1][0])
-
-
-def use_the_name_server_of_the_lab():
-    system = socket.getaddrinfo
-    socket.getaddrinfo = lambda host, *rest, **options: system(resolve() if host == NAME else host, *rest, **options)
-
-
 class Load(threading.Thread):
-    """Makes calls at a fixed rate, however long each one takes. A call returns whether its answer is fresh."""
+    """Makes calls at a fixed rate, however long each one takes. A call returns whether it has fallen back."""
 
     def __init__(self, per_second, call):
         super().__init__()
         self.per_second, self.call = per_second, call
-        self.fresh, self.stale, self.failed = [], [], []
+        self.active, self.fallback, self.errors = [], [], []
         self.started_at = self.ended_at = time.monotonic()
         self.start()
 
@@ -55,58 +40,84 @@ class Load(threading.Thread):
                 callers.submit(self.count)
                 due += 1 / self.per_second
             self.ended_at = time.monotonic()
-            # On a busy machine, calls wait for a thread. They were never made, and are not counted.
-            callers.shutdown(cancel_futures=True)
 
     def count(self):
         try:
-            ended = self.fresh if self.call() else self.stale
-        except Exception:
-            ended = self.failed
-        ended.append(time.monotonic())
+            answers = self.fallback if self.call() else self.active
+        except Exception as error:
+            self.errors.append(repr(error))
+        else:
+            answers.append(time.monotonic())
 
     def report(self):
         self.join()
-        times = sorted([self.started_at, *self.fresh, self.ended_at])
-        gap = max(later - earlier for earlier, later in pairwise(times))
-        return {"ok": len(self.fresh), "stale": len(self.stale), "failed": len(self.failed), "gap": round(gap, 1)}
+        times = sorted([self.started_at, *self.active, *self.fallback, self.ended_at])
+        return {
+            "active": len(self.active),
+            "fallback": len(self.fallback),
+            "failed": len(self.errors),
+            "pause": round(max(later - earlier for earlier, later in pairwise(times)), 1),
+            "errors": self.errors[:1],
+        }
 
 
-def search(client):
-    return age_of(client.search(index="products", size=1)) is None
+class Application:
+    def __init__(self, client, wait=lambda response: response):
+        self.client, self.wait = client, wait
+
+    def search(self):
+        return self.is_fallback(self.wait(self.client.search(index="products", size=1)))
+
+    def is_fallback(self, response):
+        return source_of(response).is_fallback
+
+    def write(self):
+        self.wait(self.client.index(index=MARK, document={}))
+
+    def cluster(self):
+        return self.wait(self.client.info())["cluster_name"]
 
 
-def write(queue):
-    queue.index("products", str(uuid.uuid4()), {"name": os.environ["MARK"]}).result()
-    return True
+class BehindProxy(Application):
+    def is_fallback(self, response):
+        return "X-Evenkeel-Fallback" in response.meta.headers
+
+
+def applications():
+    url = os.environ["SEARCH_URL"]
+    clusters = {"primary": os.environ["SEARCH_PRIMARY_URL"], "standby": os.environ["SEARCH_STANDBY_URL"]}
+    loop = asyncio.new_event_loop()
+    threading.Thread(target=loop.run_forever, daemon=True).start()
+    return {
+        "blocking": Application(connect(url, service="search", clusters=clusters)),
+        "async": Application(
+            connect_async(url, service="search", clusters=clusters),
+            lambda call: asyncio.run_coroutine_threadsafe(call, loop).result(),
+        ),
+        "haproxy": BehindProxy(Elasticsearch(os.environ["PROXY_URL"], max_retries=0, request_timeout=15, connections_per_node=300)),
+    }
+
+
+def queue_write(queue):
+    queue.index("products", str(uuid.uuid4()), {"name": MARK}).result()
 
 
 def main():
     signal.signal(signal.SIGTERM, lambda *_: stop.set())
-    use_the_name_server_of_the_lab()
-    if "PROXY_URL" in os.environ:
-        tested = Elasticsearch(os.environ["PROXY_URL"], max_retries=0)
-    else:
-        tested = connect(URL, stale_answers=StaleAnswers(max_bytes=1 << 20, max_age=3600), stale_dns_window=5)
-    plain = Elasticsearch(URL)
+    apps = applications()
     for _ in range(WARM_UP_ROUNDS):
-        search(tested)
-        search(plain)
-    primary = resolve()
+        for app in apps.values():
+            app.search()
     with QueuedWrites("search", {"bootstrap.servers": os.environ["KAFKA_SERVERS"]}) as queue:
-        loads = {
-            "searches": Load(100, lambda: search(tested)),
-            "plain": Load(10, lambda: search(plain)),
-            "writes": Load(50, lambda: write(queue)),
-        }
-        lookups = Load(10, lambda: resolve() != primary)
+        loads = {name: {"searches": Load(20, app.search), "writes": Load(1, app.write)} for name, app in apps.items()}
+        queued = Load(20, lambda: queue_write(queue))
         print("the load runs", flush=True)
         stop.wait()
-        report = {name: load.report() for name, load in loads.items()}
-    moved_at = min(lookups.fresh)
-    report["delay"] = round(min(at for at in loads["searches"].fresh if at >= moved_at) - moved_at, 2)
-    report["cluster"] = tested.info()["cluster_name"]
-    print(json.dumps(report), flush=True)
+        report = {name: {kind: load.report() for kind, load in both.items()} for name, both in loads.items()}
+        report["queued"] = queued.report()
+    for name, app in apps.items():
+        report[name]["cluster"] = app.cluster()
+    print("report:", json.dumps(report), flush=True)
 
 
 main()

@@ -37,7 +37,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * A running lab. {@link #start} returns when both clusters are green and Evenkeel reports them as HEALTHY.
+ * A running lab. {@link #start} returns when Evenkeel reports both clusters as HEALTHY, and searches can fall back.
  * {@link #close} ends every process and removes the folder. All ports are on loopback.
  */
 public final class Lab implements AutoCloseable {
@@ -135,6 +135,7 @@ public final class Lab implements AutoCloseable {
             own.arm();
             options.progress().accept("Evenkeel is armed; waiting until it reports both clusters as healthy");
             awaitInOrder();
+            awaitReadableStandby();
             complete = true;
         } catch (IOException failed) {
             throw new LabException("can't write below " + folder + ": " + failed.getMessage(), failed);
@@ -183,11 +184,14 @@ public final class Lab implements AutoCloseable {
 
     private void addPlainName() {
         provision.addPlainName(made);
-        Indices.create(primaryUrl(), LabPlan.COMPARED_DRILL_INDEX, 1);
-        Indices.create(standby.url(), LabPlan.COMPARED_DRILL_INDEX, 0);
         // One way, as cross-cluster replication is. Evenkeel does not move back by itself, so only this name suffers
         // from it.
-        startCopier(LabPlan.PLAIN_NAME, LabPlan.COMPARED_DRILL_INDEX).resume(Copier.Direction.TO_STANDBY);
+        startCopier(LabPlan.PLAIN_NAME, Indices.COMPARED_DRILL_INDEX).resume(Copier.Direction.TO_STANDBY);
+    }
+
+    /** Copies from the active cluster, until the caller closes it. */
+    public Copier replicateComparedIndex() {
+        return startCopier(LabPlan.DNS_NAME, Indices.COMPARED_DRILL_INDEX);
     }
 
     private Copier startCopier(String name, String... indices) {
@@ -242,6 +246,13 @@ public final class Lab implements AutoCloseable {
         var healthyAt = Instant.now();
         await("the agents did not compare the data of the clusters", HEALTHY_WITHIN,
                 () -> view.comparisonTroubles(healthyAt));
+    }
+
+    /** Waits until Evenkeel has set the mark that lets searches fall back to the standby. */
+    public void awaitReadableStandby() {
+        await("Evenkeel did not mark the standby as readable", HEALTHY_WITHIN,
+                () -> Indices.call(standby.url(), "GET", "/" + Indices.CANARY_INDEX + "/_alias", "")
+                        .contains("evenkeel-readable-") ? List.of() : List.of("'evenkeel status' has the reason"));
     }
 
     /** @param lacking lists what is still missing; the wait ends when it is empty */

@@ -18,6 +18,10 @@ public record LabAddresses(long pid, String folder, String bootstrapServers, Str
         List<String> primaryUrls, URI primaryEndpoint, List<String> standbyUrls, String awsEndpointUrl, String dns,
         String serviceName, List<String> healthUrls, String config, String dashboardUrl) {
 
+    public URI serviceUrl() {
+        return URI.create(primaryEndpoint.getScheme() + "://" + serviceName);
+    }
+
     /** The addresses as shell variables. */
     public Map<String, String> environment() {
         var variables = new LinkedHashMap<String, String>();
@@ -38,7 +42,7 @@ public record LabAddresses(long pid, String folder, String bootstrapServers, Str
     /** The variables that the quick starts and HAProxy read. */
     private void addForApplications(Map<String, String> variables) {
         var standby = URI.create(standbyUrls.getFirst());
-        variables.put("SEARCH_URL", standby.getScheme() + "://" + serviceName);
+        variables.put("SEARCH_URL", serviceUrl().toString());
         variables.put("SEARCH_PRIMARY_URL", primaryEndpoint.toString());
         variables.put("SEARCH_STANDBY_URL", standby.toString());
         variables.put("KAFKA_SERVERS", bootstrapServers);

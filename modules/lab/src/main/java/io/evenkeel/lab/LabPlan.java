@@ -22,8 +22,6 @@ public final class LabPlan {
     public static final String DATA_GROUP = "lab-data";
     public static final String TOPIC = "evenkeel-events";
     public static final String EVENT_BUS = "evenkeel";
-    /** The index of a drill for the client of {@link #PLAIN_NAME}. */
-    static final String COMPARED_DRILL_INDEX = "evenkeel-drill.compared";
     public static final Duration MAX_LAG = Duration.ofSeconds(10);
 
     /** AWS's Region and zones, as far as the lab's endpoint is concerned. */

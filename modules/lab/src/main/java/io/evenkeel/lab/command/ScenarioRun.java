@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,7 +36,7 @@ final class ScenarioRun {
     private final Consumer<String> err;
 
     /** @param failure empty if it passed */
-    private record Played(Scenario scenario, List<StageRunner.Reached> stages, String failure) {}
+    private record Played(Scenario scenario, List<StageRunner.Reached> stages, List<String> summary, String failure) {}
 
     ScenarioRun(CommandSpec spec, LabFlags flags, boolean json) {
         this.spec = spec;
@@ -81,18 +82,19 @@ final class ScenarioRun {
         var stage = new Stage(lab, out);
         try {
             scenario.play(stage);
-            printPage(stage);
+            printResults(stage);
             if (anotherFollows) {
                 scenario.playWayBack(stage);
             }
             out.accept(scenario.title() + ": passed");
-            return new Played(scenario, stage.reached(), "");
+            return new Played(scenario, stage.reached(), stage.summary(), "");
         } catch (RuntimeException failed) {
             lab.keepLogs();
+            stage.summary().forEach(out);
             err.accept(scenario.title() + ": FAILED: " + describe(failed));
             err.accept("the logs are kept in " + lab.logs() + ". Begin with lab.log");
             LOG.atError().setMessage("scenario failed").setCause(failed).log();
-            return new Played(scenario, stage.reached(), describe(failed));
+            return new Played(scenario, stage.reached(), stage.summary(), describe(failed));
         }
     }
 
@@ -102,11 +104,13 @@ final class ScenarioRun {
                 : failed.toString();
     }
 
-    private void printPage(Stage stage) {
-        var page = stage.describePage();
-        if (!page.isEmpty()) {
+    private void printResults(Stage stage) {
+        var parts = Stream.of(stage.describePage(), stage.summary()).filter(lines -> !lines.isEmpty()).toList();
+        for (var lines : parts) {
             out.accept("");
-            page.forEach(out);
+            lines.forEach(out);
+        }
+        if (!parts.isEmpty()) {
             out.accept("");
         }
     }
@@ -121,6 +125,7 @@ final class ScenarioRun {
         report.put("passed", played.failure().isEmpty());
         report.put("reason", played.failure());
         report.put("stages", stages);
+        report.put("summary", played.summary());
         return report;
     }
 }

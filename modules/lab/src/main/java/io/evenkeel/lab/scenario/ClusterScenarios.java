@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /** Scenarios in which a cluster fails or seems to fail. */
 final class ClusterScenarios {
@@ -37,10 +38,31 @@ final class ClusterScenarios {
     private ClusterScenarios() {}
 
     static void killPrimary(Stage stage) throws InterruptedException {
-        failOver(stage);
-        PeopleNotified.awaitPaged(stage);
-        stage.stays("no node was replaced", () -> stage.calls("SetInstanceHealth") == 0,
-                LabPlan.ACT_AFTER.multipliedBy(2));
+        losePrimary(stage, "kill -9 every primary node", ElasticsearchNode::kill9);
+    }
+
+    static void freezePrimary(Stage stage) throws InterruptedException {
+        losePrimary(stage, "every primary node hangs", ElasticsearchNode::pause);
+    }
+
+    private static void losePrimary(Stage stage, String name, Consumer<ElasticsearchNode> fault)
+            throws InterruptedException {
+        try (var applications = new Applications(stage)) {
+            applications.awaitServed();
+            stage.fault(name, () -> stage.lab().primaryNodes().parallelStream().forEach(fault));
+            awaitFailover(stage);
+            PeopleNotified.awaitPaged(stage);
+            stage.stays("no node was replaced", () -> stage.calls("SetInstanceHealth") == 0,
+                    LabPlan.ACT_AFTER.multipliedBy(2));
+            applications.judge();
+        }
+    }
+
+    /** The way back after {@link #freezePrimary}. */
+    static void primaryResumes(Stage stage) throws InterruptedException {
+        stage.act("the primary resumes",
+                () -> stage.lab().primaryNodes().parallelStream().forEach(ElasticsearchNode::resume));
+        goBack(stage);
     }
 
     /** The way back after {@link #killPrimary}. */

@@ -10,7 +10,8 @@ import java.util.Set;
 /** The scenarios by name. */
 public enum Scenario {
     KILL_DATA_NODE("kill-data-node", "kill -9 a data node: detected, replaced, green again"),
-    KILL_PRIMARY("kill-primary", "kill -9 every primary node: traffic moves to the standby"),
+    KILL_PRIMARY("kill-primary", "kill -9 every primary node: no search fails, and traffic moves to the standby"),
+    FREEZE_PRIMARY("freeze-primary", "every primary node hangs: no search fails, and traffic moves to the standby"),
     KILL_PRIMARY_UNDER_LOAD("kill-primary-under-load",
             "the drill kill-primary, with 50 queued writes a second: none is lost"),
     KILL_MASTER("kill-master", "kill -9 one of three masters: an alert, no action"),
@@ -99,6 +100,7 @@ public enum Scenario {
         switch (this) {
             case KILL_DATA_NODE -> NodeScenarios.killDataNode(stage);
             case KILL_PRIMARY -> ClusterScenarios.killPrimary(stage);
+            case FREEZE_PRIMARY -> ClusterScenarios.freezePrimary(stage);
             case KILL_PRIMARY_UNDER_LOAD -> new DrillScenarios(stage).killPrimaryUnderLoad();
             case KILL_MASTER -> NodeScenarios.killMaster(stage);
             case KILL_QUORUM -> ClusterScenarios.killQuorum(stage);
@@ -139,6 +141,8 @@ public enum Scenario {
     public void playWayBack(Stage stage) throws InterruptedException {
         if (this == KILL_PRIMARY) {
             ClusterScenarios.primaryReturns(stage);
+        } else if (this == FREEZE_PRIMARY) {
+            ClusterScenarios.primaryResumes(stage);
         } else {
             stage.act("the lab is restored", stage.lab()::restore);
         }

@@ -27,6 +27,7 @@ public final class Stage {
     private int eventsBefore;
     private int paged;
     private int chatted;
+    private List<String> summary = List.of();
 
     public Stage(Lab lab, Consumer<String> out) {
         this.lab = lab;
@@ -139,6 +140,15 @@ public final class Stage {
     List<String> messages() {
         var all = lab.receiver().chat().messages();
         return all.subList(chatted, all.size());
+    }
+
+    void summarize(List<String> lines) {
+        summary = List.copyOf(lines);
+    }
+
+    /** What the scenario has measured, as lines for a terminal. Most scenarios have none. */
+    public List<String> summary() {
+        return summary;
     }
 
     /** Prints a detail of the last stage. */

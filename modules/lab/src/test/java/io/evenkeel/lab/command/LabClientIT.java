@@ -5,6 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.cli.Browser;
+import io.evenkeel.client.Cluster;
+import io.evenkeel.client.FailoverClient;
+import io.evenkeel.client.NameResolver;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabDnsStrategy;
@@ -14,6 +17,7 @@ import io.evenkeel.lab.LabOptions;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.lab.scenario.Scenario;
 import io.evenkeel.lab.scenario.Stage;
+import io.evenkeel.testkit.dns.LabResolver;
 import io.evenkeel.testkit.elasticsearch.Engine;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.process.ChildCommand;
@@ -28,6 +32,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -39,10 +48,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Programs of others against one lab: the Python client and HAProxy under load during {@code kill-primary}, and
- * Chromium. It takes 15 minutes, and needs .ci/install.sh.
+ * Programs of others against one lab: the quick starts, all clients under load while the primary fails, and Chromium.
+ * It takes 15 minutes, and needs .ci/install.sh.
  */
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -50,6 +61,8 @@ final class LabClientIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+    private static final String PYTHON = System.getProperty("user.home") + "/.cache/evenkeel/client-9/bin/python";
+    private static final String REPORT = "report: ";
 
     @AutoClose
     private static Lab lab;
@@ -66,27 +79,113 @@ final class LabClientIT {
     void restoreLab() throws IOException {
         processes = LabProcesses.over(Files.createTempDirectory("evenkeel-load"));
         lab.restore();
+        lab.awaitReadableStandby();
     }
 
     @Test
-    void thePythonClientStaysUpAndLosesNoWrite() throws Exception {
-        var report = killPrimaryUnderLoad("python", Map.of());
+    @Order(1)
+    void theQuickStartsNeedOnlyTheVariablesOfTheLab() throws Exception {
+        var source = Files.writeString(processes.folder().resolve("QuickStart.java"), quickStart("java"));
+        var java = start("java", Map.of(), Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
+                System.getProperty("java.class.path"), source.toString());
+        var python = start("python", Map.of(), PYTHON, "-c", quickStart("python"));
 
-        assertThat(report.at("/searches/stale").asInt()).isPositive();
+        for (var application : List.of(java, python)) {
+            int exitCode = application.onExit().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+            assertThat(Files.readString(application.log())).containsPattern("[1-9]\\d* hits");
+            assertThat(exitCode).as(Files.readString(application.log())).isZero();
+        }
+        assertThat(count(startHaproxy(), "name:product")).isEqualTo(5);
+        await().atMost(LIMIT).until(() -> count(lab.standby().url(), "name:anchor") == 1);
     }
 
-    @Test
-    void anApplicationBehindHaproxyFollowsAndLosesNoWrite() throws Exception {
-        String listen = "127.0.0.1:" + FreePorts.find();
-        var proxy = start("haproxy",
-                Map.of("SEARCH_HOST", LabPlan.DNS_NAME, "SEARCH_PORT", String.valueOf(lab.httpPort()), "SEARCH_LISTEN",
-                        listen, "SEARCH_TLS", "off"),
-                "sh", "-c", "PATH=$PATH:/usr/sbin; exec haproxy -f deploy/haproxy/haproxy.cfg");
-        await().atMost(LIMIT).ignoreExceptions().until(() -> count(URI.create("http://" + listen), "any") == 0);
+    /** The scenario searches with the Java client, and fails if one of these searches does. */
+    @ParameterizedTest
+    @EnumSource(names = {"KILL_PRIMARY", "FREEZE_PRIMARY"})
+    void noSearchFailsAndNoWriteReachesTheInactiveCluster(Scenario scenario) throws Exception {
+        String mark = scenario.title().replace("-", "");
+        Indices.create(lab.primaryUrl(), mark, 1);
+        Indices.create(lab.standby().url(), mark, 0);
+        await().atMost(LIMIT).until(() -> lab.command(List.of("can-failover")).exitCode() == 0);
+        long recordsBefore = countRecords();
+        var load = start("load", Map.of("MARK", mark, "PROXY_URL", startHaproxy().toString()), PYTHON,
+                "modules/lab/src/test/resources/clients/load.py");
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(Files.readString(load.log())).contains("the load runs"));
 
-        killPrimaryUnderLoad("haproxy", Map.of("PROXY_URL", "http://" + listen));
+        var stage = new Stage(lab, System.out::println);
+        JsonNode report;
+        try {
+            playWithDirectWrites(scenario, stage, mark);
+        } finally {
+            stage.summary().forEach(System.out::println);
+            report = stop(load);
+            scenario.playWayBack(stage);
+        }
 
-        assertThat(proxy.isAlive()).isTrue();
+        for (String name : List.of("blocking", "async", "haproxy")) {
+            var client = report.path(name);
+            assertThat(client.at("/searches/failed").asInt()).as("%s: %s", name, client).isZero();
+            assertThat(client.at("/searches/fallback").asInt()).as(name).isPositive();
+            assertThat(client.path("cluster").asText()).as(name).isEqualTo("lab-standby");
+        }
+        assertAppliedOnce(report.path("queued"), mark, recordsBefore);
+    }
+
+    /** The Java client writes to this index, as the others do. Nothing replicates it. */
+    private static void playWithDirectWrites(Scenario scenario, Stage stage, String index) throws Exception {
+        var variables = lab.addresses().environment();
+        try (var java = FailoverClient.builder(variables.get("SEARCH_URL"))
+                .clusters("search", Cluster.of("primary", variables.get("SEARCH_PRIMARY_URL")),
+                        Cluster.of("standby", variables.get("SEARCH_STANDBY_URL")))
+                .resolver(NameResolver.server(lab.dns().address()))
+                .buildAsync(); var timer = Executors.newScheduledThreadPool(2)) {
+            var _ = timer.scheduleAtFixedRate(() -> {
+                var _ = java.index(write -> write.index(index).document(Map.of()));
+            }, 0, 1, TimeUnit.SECONDS);
+            var early = new AtomicInteger();
+            var watch = timer.scheduleWithFixedDelay(() -> early.accumulateAndGet(countWhileInactive(index), Math::max),
+                    0, 200, TimeUnit.MILLISECONDS);
+
+            scenario.play(stage);
+
+            assertThat(watch.state()).isEqualTo(Future.State.RUNNING);
+            assertThat(early).as("writes on the standby before the name has moved").hasValue(0);
+            assertThat(countWrites(index)).as("writes on the standby afterwards").isPositive();
+        }
+    }
+
+    /** Looks at the name last, so that a write after the move never counts. */
+    private static int countWhileInactive(String index) {
+        int writes = countWrites(index);
+        var active = new LabResolver(lab.dns().address()).resolve(LabPlan.DNS_NAME).getFirst();
+        return active.getHostAddress().equals(lab.standby().spec().host()) ? 0 : writes;
+    }
+
+    private static int countWrites(String index) {
+        return Json.tree(Indices.call(lab.standby().url(), "GET", "/" + index + "/_stats/indexing", ""))
+                .requiredAt("/_all/total/indexing/index_total")
+                .asInt();
+    }
+
+    /** Prints the longest pauses. The goal is 2 s, but a busy machine must not fail the test. */
+    private static JsonNode stop(ChildProcess load) throws IOException {
+        load.stop(LIMIT);
+        String output = Files.readString(load.log());
+        var line = output.lines().filter(each -> each.startsWith(REPORT)).findFirst();
+        assertThat(line).as(output).isPresent();
+        var report = Json.tree(line.orElseThrow().substring(REPORT.length()));
+        report.properties().forEach(System.out::println);
+        return report;
+    }
+
+    private static void assertAppliedOnce(JsonNode queued, String mark, long recordsBefore) {
+        assertThat(queued.path("failed").asInt()).as(queued.toString()).isZero();
+        int written = queued.path("active").asInt();
+        for (var cluster : List.of(lab.primaryUrl(), lab.standby().url())) {
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(count(cluster, "name:" + mark)).isPositive().isEqualTo(written));
+        }
+        assertThat(countRecords() - recordsBefore).as("records in the topic").isEqualTo(written);
     }
 
     /** Last, because HEALTH was once far behind when the broker was killed after a long load. See limits.md. */
@@ -107,44 +206,34 @@ final class LabClientIT {
         assertThat(lab.command(List.of("switch", "search", "--unblock", "--reason", "test")).exitCode()).isZero();
     }
 
-    /** @param mark names the documents of this run */
-    private JsonNode killPrimaryUnderLoad(String mark, Map<String, String> variables) throws Exception {
-        long recordsBefore = countRecords();
-        var environment = new HashMap<>(variables);
-        environment.put("MARK", mark);
-        var load = start("load", environment, System.getProperty("user.home") + "/.cache/evenkeel/client-9/bin/python",
-                "modules/lab/src/test/resources/clients/load.py");
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(Files.readString(load.log())).contains("the load runs"));
+    private URI startHaproxy() throws IOException {
+        var proxy = URI.create("http://127.0.0.1:" + FreePorts.find());
+        start("haproxy", Map.of("SEARCH_LISTEN", proxy.getAuthority()), "sh", "-c",
+                "PATH=$PATH:/usr/sbin; exec " + quickStart("sh"));
+        await().atMost(LIMIT).ignoreExceptions().until(() -> count(proxy, "*") > 0);
+        return proxy;
+    }
 
-        var stage = new Stage(lab, System.out::println);
-        Scenario.KILL_PRIMARY.play(stage);
-        Scenario.KILL_PRIMARY.playWayBack(stage);
-        load.stop(LIMIT);
-
-        var report = Json.tree(Files.readAllLines(load.log()).getLast());
-        System.out.println(mark + ": " + report);
-        assertThat(report.path("cluster").asText()).as(Files.readString(load.log())).isEqualTo("lab-primary");
-        assertThat(report.at("/writes/failed").asInt()).isZero();
-        int written = report.at("/writes/ok").asInt();
-        for (var cluster : List.of(lab.primaryUrl(), lab.standby().url())) {
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(count(cluster, mark)).isPositive().isEqualTo(written));
-        }
-        long doubled = countRecords() - recordsBefore - written;
-        System.out.println(mark + ": " + written + " writes acknowledged, 0 lost, " + doubled + " doubled");
-        assertThat(doubled).isZero();
-        return report;
+    /** The first block in this language. */
+    private static String quickStart(String language) throws IOException {
+        String page = Files.readString(ROOT.resolve("docs/start/applications.md"));
+        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+                .matcher(page)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
     }
 
     private ChildProcess start(String name, Map<String, String> variables, String... command) {
-        var environment = new HashMap<>(variables);
-        environment.putAll(Map.of("SEARCH_URL", "http://" + lab.addresses().serviceName(), "SEARCH_DNS",
-                "127.0.0.1:" + lab.dns().address().getPort(), "KAFKA_SERVERS", lab.addresses().bootstrapServers()));
+        var environment = new HashMap<>(lab.addresses().environment());
+        environment.putAll(variables);
         return processes.start(
                 new ChildCommand(name, List.of(command), environment, ROOT, processes.folder().resolve(name + ".log")));
     }
 
-    private static int count(URI cluster, String mark) {
-        return Json.tree(Indices.call(cluster, "GET", "/products/_count?q=name:" + mark, "")).path("count").asInt();
+    private static int count(URI cluster, String query) {
+        return Json.tree(Indices.call(cluster, "GET", "/products/_count?q=" + query, "")).path("count").asInt();
     }
 
     private static long countRecords() {

@@ -36,7 +36,7 @@ final class LabFaultIT {
                     entry("nodes", new Plan("red-index,agent-dead,two-nodes-at-once,zone-out,no-capacity")),
                     entry("clusters", new Plan("kill-data-node,kill-master,kill-quorum,standby-dead,dns-changed-back")),
                     entry("orders", new Plan("balancer-dead,switch-killed,replace-on-purpose,replace-killed,failback")),
-                    entry("writes", new Plan("kill-primary-under-load,quorum-restored")),
+                    entry("writes", new Plan("freeze-primary,kill-primary-under-load,quorum-restored")),
                     entry("node-drills", new Plan("node-drills,drill-real-failure,drill-refused")),
                     entry("traffic-drills", new Plan("traffic-drills,drill-interrupted")),
                     entry("three-regions", new Plan("link-cut,region-dead,evenkeel-dead,region-drill")),
@@ -85,6 +85,7 @@ final class LabFaultIT {
             System.out.printf("%9.3f s  %-34s  %s%n", stage.path("afterMillis").asLong() / 1000.0,
                     stage.path("stage").asText(), stage.path("detail").asText());
         }
+        report.path("summary").forEach(line -> System.out.println(line.asText()));
         assertThat(report.path("passed").asBoolean()).isTrue();
         assertThat(stages).hasSizeGreaterThan(2).isSorted();
     }

@@ -21,11 +21,13 @@ public final class Indices {
     /** The indices of drills: for direct writes, and for queued ones. */
     public static final String DRILL_INDEX = "evenkeel-drill";
     public static final String QUEUED_DRILL_INDEX = "evenkeel-drill-queued";
+    /** For a client that is compared with Evenkeel's. Evenkeel does not check it. */
+    public static final String COMPARED_DRILL_INDEX = "evenkeel-drill.compared";
     public static final String REPOSITORY = "backups";
     public static final String TIME_FIELD = "at";
 
     private static final List<String> ALL =
-            List.of(CANARY_INDEX, PRODUCTS_INDEX, ORDERS_INDEX, DRILL_INDEX, QUEUED_DRILL_INDEX);
+            List.of(CANARY_INDEX, PRODUCTS_INDEX, ORDERS_INDEX, DRILL_INDEX, QUEUED_DRILL_INDEX, COMPARED_DRILL_INDEX);
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
 
     private Indices() {}

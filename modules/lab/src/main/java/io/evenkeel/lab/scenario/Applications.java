@@ -1,0 +1,122 @@
+package io.evenkeel.lab.scenario;
+
+import io.evenkeel.cli.TextTable;
+import io.evenkeel.client.KafkaService;
+import io.evenkeel.core.text.ReportTimes;
+import io.evenkeel.drills.load.DrillClient;
+import io.evenkeel.drills.load.ServiceAccess;
+import io.evenkeel.drills.load.WriteKind;
+import io.evenkeel.drills.report.ClientFigures;
+import io.evenkeel.drills.stage.StageRunner;
+import io.evenkeel.lab.Copier;
+import io.evenkeel.lab.LabAddresses;
+import io.evenkeel.lab.LabPlan;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.elasticsearch.NodeLogin;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Two applications that search and write during a failover. One has Evenkeel's Java client and queues its writes. The
+ * other has the official client and the service's name.
+ */
+final class Applications implements AutoCloseable {
+
+    /** The default of Evenkeel's client. */
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    private static final Duration WARM_UP = Duration.ofSeconds(3);
+    private static final Duration WITHIN = Duration.ofMinutes(2);
+
+    private final Stage stage;
+    /** These waits are no stages of the scenario, so they print nothing. */
+    private final StageRunner quietly = new StageRunner(_ -> {}, Duration.ofMillis(200), () -> {});
+    private final Copier replication;
+    private final DrillClient evenkeel;
+    private final DrillClient plain;
+
+    Applications(Stage stage) {
+        this.stage = stage;
+        var lab = stage.lab();
+        lab.awaitReadableStandby();
+        var access = access(lab.addresses());
+        var url = lab.addresses().serviceUrl();
+        long run = System.currentTimeMillis();
+        replication = lab.replicateComparedIndex();
+        evenkeel = new DrillClient(
+                new DrillClient.Plan("Evenkeel's", url, true, WriteKind.QUEUED, Indices.QUEUED_DRILL_INDEX, true),
+                access, "evenkeel" + run);
+        plain = new DrillClient(
+                new DrillClient.Plan("plain", url, false, WriteKind.DIRECT, Indices.COMPARED_DRILL_INDEX, false),
+                access, "plain" + run, NamedClient.official(lab, DEADLINE));
+    }
+
+    private static ServiceAccess access(LabAddresses lab) {
+        return new ServiceAccess(
+                new ServiceAccess.Side(LabPlan.PRIMARY.value(), lab.primaryEndpoint(), NodeLogin.tls()),
+                new ServiceAccess.Side(LabPlan.STANDBY.value(), URI.create(lab.standbyUrls().getFirst()),
+                        NodeLogin.tls()),
+                lab.dns(), () -> Optional.of(NodeLogin.HEADER),
+                new KafkaService(LabPlan.SERVICE.value(), Map.of("bootstrap.servers", lab.bootstrapServers())),
+                Indices.TIME_FIELD, DEADLINE);
+    }
+
+    /** Waits until the active cluster serves both. */
+    void awaitServed() throws InterruptedException {
+        quietly.awaitNone("the applications are served",
+                () -> evenkeel.whyNotServed(WARM_UP).or(() -> plain.whyNotServed(WARM_UP)), WITHIN);
+    }
+
+    /** Stops both, looks for each acknowledged write in the standby, and reports what they saw. */
+    void judge() throws InterruptedException {
+        awaitServed();
+        evenkeel.stop();
+        plain.stop();
+        Indices.call(stage.lab().standby().url(), "POST", "/" + Indices.COMPARED_DRILL_INDEX + "/_refresh", "");
+        readBack(plain, Duration.ZERO);
+        readBack(evenkeel, WITHIN.dividedBy(2));
+        stage.summarize(table());
+        stage.require("no search of Evenkeel's client failed",
+                () -> ClientFigures.Reads.of(evenkeel.rounds()).failed() == 0);
+        stage.require("no queued write failed or was lost",
+                () -> evenkeel.writes().failed() == 0 && Objects.equals(evenkeel.writes().lost(), 0));
+    }
+
+    /** @param patience for writes that may still be on their way */
+    private void readBack(DrillClient client, Duration patience) throws InterruptedException {
+        var readBack = client.readBack();
+        var givenUpAt = Instant.now().plus(patience);
+        quietly.await("the writes of the " + client.plan().name() + " client are read back",
+                () -> (readBack.search() || Instant.now().isAfter(givenUpAt)) && readBack.finish(), WITHIN);
+    }
+
+    private List<String> table() {
+        var table = new TextTable("CLIENT", "SEARCHES", "FAILED", "FALLBACK", "LONGEST PAUSE", "WRITES ACKNOWLEDGED",
+                "FAILED", "LOST");
+        for (var client : List.of(plain, evenkeel)) {
+            var reads = ClientFigures.Reads.of(client.rounds());
+            var writes = client.writes();
+            table.row(client.plan().name(), Integer.toString(reads.total()), Integer.toString(reads.failed()),
+                    Integer.toString(reads.fallback()), ReportTimes.seconds(reads.longestPause()),
+                    writes.acknowledged() + " " + client.plan().writes().label(), Integer.toString(writes.failed()),
+                    writes.describeLost());
+        }
+        var text = new StringWriter();
+        text.write("Two applications each sent five searches and five writes a second:\n");
+        table.print(new PrintWriter(text));
+        return text.toString().lines().toList();
+    }
+
+    @Override
+    public void close() {
+        evenkeel.close();
+        plain.close();
+        replication.close();
+    }
+}
