@@ -295,9 +295,10 @@ public final class Lab implements AutoCloseable {
         awaitInOrder();
     }
 
-    /** Restarts all killed processes but the standby, and waits until the primary is healthy. */
+    /** Restarts all killed processes but the standby, resumes frozen nodes, and waits until the primary is healthy. */
     public void restartPrimary() {
         var dead = primary.all().stream().filter(node -> !node.isAlive()).toList();
+        primary.all().stream().filter(ElasticsearchNode::isAlive).forEach(ElasticsearchNode::resume);
         dead.forEach(ElasticsearchNode::start);
         own.startMissing();
         balancer.restartIfClosed();

@@ -58,13 +58,6 @@ final class ClusterScenarios {
         }
     }
 
-    /** The way back after {@link #freezePrimary}. */
-    static void primaryResumes(Stage stage) throws InterruptedException {
-        stage.act("the primary resumes",
-                () -> stage.lab().primaryNodes().parallelStream().forEach(ElasticsearchNode::resume));
-        goBack(stage);
-    }
-
     /** The way back after {@link #killPrimary}. */
     static void primaryReturns(Stage stage) throws InterruptedException {
         goBack(stage);

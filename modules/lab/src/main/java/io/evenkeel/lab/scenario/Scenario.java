@@ -141,8 +141,6 @@ public enum Scenario {
     public void playWayBack(Stage stage) throws InterruptedException {
         if (this == KILL_PRIMARY) {
             ClusterScenarios.primaryReturns(stage);
-        } else if (this == FREEZE_PRIMARY) {
-            ClusterScenarios.primaryResumes(stage);
         } else {
             stage.act("the lab is restored", stage.lab()::restore);
         }

@@ -113,14 +113,13 @@ final class LabClientIT {
         await().atMost(LIMIT).untilAsserted(() -> assertThat(Files.readString(load.log())).contains("the load runs"));
 
         var stage = new Stage(lab, System.out::println);
-        JsonNode report;
         try {
             playWithDirectWrites(scenario, stage, mark);
         } finally {
             stage.summary().forEach(System.out::println);
-            report = stop(load);
-            scenario.playWayBack(stage);
         }
+        var report = stop(load);
+        scenario.playWayBack(stage);
 
         for (String name : List.of("blocking", "async", "haproxy")) {
             var client = report.path(name);
