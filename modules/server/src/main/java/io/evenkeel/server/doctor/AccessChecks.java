@@ -98,7 +98,9 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
             throws JsonProcessingException {
         String who = cluster.id() + ": " + name;
         if (login.equals(Login.NONE)) {
-            return List.of(Finding.warning(who + " is not set", "set it, or the commands that need it will fail")
+            return List.of(Finding
+                    .warning(who + " is not set",
+                            "set it. Write blocks, drains and the mark that lets searches fall back need it")
                     .when(!cluster.login().equals(Login.NONE)));
         }
         var wanted = Map.of("cluster", onCluster, "index",
