@@ -35,7 +35,7 @@ final class MarkRules {
 
     /** Clients that follow a move late still reach the new side as their fallback. */
     private static final Duration KEPT_AFTER_MOVE = Duration.ofMinutes(10);
-    /** A lag beyond {@code maxLag} that ends within this time removes nothing. */
+    /** A lag beyond {@code maxLag} removes nothing for this long after a check has passed. */
     private static final Duration SHORT_LAG = Duration.ofMinutes(1);
 
     private final Service service;
@@ -71,26 +71,17 @@ final class MarkRules {
         String key = service.id() + "/" + cluster;
         var before = Objects.requireNonNullElse(move.state().markHistories().get(key), MarkHistory.NONE);
         var activeSince = cluster.equals(active) ? Objects.requireNonNullElse(before.activeSince(), move.now()) : null;
-        var behindSince = activeSince == null ? behindSince(before.behindSince()) : null;
+        var passedAt = data instanceof DataVerdict.CaughtUp ? checkedAt.orElseThrow() : before.passedAt();
         var doubt = outage().or(() -> comparisons.describeLoss(service, cluster))
-                .or(() -> activeSince == null ? lastingLag(behindSince) : longActive(activeSince))
+                .or(() -> activeSince == null ? lastingLag(passedAt) : longActive(activeSince))
                 .or(() -> Optional.ofNullable(before.doubtedAt()).flatMap(this::unproven));
         var doubtedAt = doubt.isEmpty() ? null : Objects.requireNonNullElse(before.doubtedAt(), move.now());
-        move.state().markHistories().put(key, new MarkHistory(activeSince, behindSince, doubtedAt));
+        move.state().markHistories().put(key, new MarkHistory(activeSince, passedAt, doubtedAt));
         return hold(Predicate.not(StandingOrder.Hold::coversEverything)).or(() -> doubt)
                 .map(reason -> Mark.remove(cluster, reason))
                 .or(() -> obstacle(active).map(reason -> Mark.leave(cluster, reason)))
                 .orElseGet(() -> new Mark(cluster, Mark.Wish.SET, cluster + " has the data of " + active,
                         checkedAt.orElseThrow()));
-    }
-
-    private @Nullable Instant behindSince(@Nullable Instant before) {
-        return switch (data) {
-            case DataVerdict.Behind _ -> before == null ? checkedAt.orElse(null) : before;
-            case DataVerdict.Unknown _ -> before;
-            case DataVerdict.CaughtUp _,
-                    DataVerdict.NotChecked _ -> null;
-        };
     }
 
     /** It may return with other data. */
@@ -103,9 +94,8 @@ final class MarkRules {
      * The time of the checks counts, not the clock: after the active cluster has died, its last comparison stays. A
      * cluster that is behind and has less than before was restored, so it does not only lag.
      */
-    private Optional<String> lastingLag(@Nullable Instant behindSince) {
-        boolean lasts =
-                behindSince != null && checkedAt.filter(at -> !at.isBefore(behindSince.plus(SHORT_LAG))).isPresent();
+    private Optional<String> lastingLag(@Nullable Instant passedAt) {
+        boolean lasts = passedAt == null || checkedAt.filter(passedAt.plus(SHORT_LAG)::isBefore).isPresent();
         return data instanceof DataVerdict.Behind && (lasts || comparisons.hasShrunk(service, cluster))
                 ? Optional.of(data.detail())
                 : Optional.empty();

@@ -170,7 +170,7 @@ class MarkRulesTest {
         compare(14, 10);
         assertMark(STANDBY, LEAVE, "is behind");
 
-        compare(14, 14).later(30);
+        compare(14, 14);
         compare(16, 14).later(50);
         compare(18, 14);
         assertMark(STANDBY, LEAVE, "is behind");
@@ -182,6 +182,15 @@ class MarkRulesTest {
         assertMark(STANDBY, REMOVE, "last compared");
         compare(20, 20);
         assertMark(STANDBY, SET, "");
+    }
+
+    /** The cluster may have been away while Evenkeel was. */
+    @Test
+    void aLagAfterALongSilenceRemovesItAtOnce() {
+        compare(9, 9).later(3600);
+        compare(20, 9);
+
+        assertMark(STANDBY, REMOVE, "orders has 9 of 20 documents");
     }
 
     @Test

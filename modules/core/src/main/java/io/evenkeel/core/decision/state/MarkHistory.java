@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
  * What the rules for the mark remember about one cluster of a service.
  *
  * @param activeSince null while it is the inactive cluster
- * @param behindSince the first of the checks in a row that found it behind; null if the last one did not
+ * @param passedAt when the newest check began that found its data complete; null if none has
  * @param doubtedAt when its data came into doubt; null once a later check has passed
  */
-public record MarkHistory(@Nullable Instant activeSince, @Nullable Instant behindSince, @Nullable Instant doubtedAt) {
+public record MarkHistory(@Nullable Instant activeSince, @Nullable Instant passedAt, @Nullable Instant doubtedAt) {
 
     public static final MarkHistory NONE = new MarkHistory(null, null, null);
 }
