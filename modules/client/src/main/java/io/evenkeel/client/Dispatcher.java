@@ -26,7 +26,7 @@ final class Dispatcher implements AutoCloseable {
     final Settings settings;
     final ClientMeters meters;
     final ActiveCluster cluster;
-    final InstantSource clock = new SteadyClock(System::nanoTime, System::currentTimeMillis);
+    final InstantSource clock;
     final RetryBudget budget = new RetryBudget();
     /** Stands for this client's service, logins and certificates in a cache that several clients share. */
     final String identity = UUID.randomUUID().toString();
@@ -34,7 +34,8 @@ final class Dispatcher implements AutoCloseable {
     private final ScheduledExecutorService timer =
             new ScheduledThreadPoolExecutor(1, new DaemonThreads("timer"), new ThreadPoolExecutor.DiscardPolicy());
 
-    Dispatcher(Settings settings, ClientMeters meters) {
+    Dispatcher(Settings settings, InstantSource clock, ClientMeters meters) {
+        this.clock = clock;
         this.settings = settings;
         this.meters = meters;
         cluster = new ActiveCluster(settings, clock, meters);

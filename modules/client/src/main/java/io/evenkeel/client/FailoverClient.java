@@ -8,6 +8,7 @@ import co.elastic.clients.transport.ElasticsearchTransportBase;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.Future;
@@ -194,12 +195,16 @@ public final class FailoverClient {
     }
 
     ElasticsearchTransportBase buildTransport() {
+        return buildTransport(new SteadyClock(System::nanoTime, System::currentTimeMillis));
+    }
+
+    ElasticsearchTransportBase buildTransport(InstantSource clock) {
         if (kafka != null && !kafka.name().equals(service)) {
             throw new IllegalStateException("follow needs clusters(\"" + kafka.name() + "\", ...)");
         }
         var settings = new Settings(shared, service, clusters, kafka, resolver, staleDnsWindow, deadline,
                 maxConnections, probeIndex, staleAnswers);
-        var dispatcher = new Dispatcher(settings, new ClientMeters(registry, shared.host()));
+        var dispatcher = new Dispatcher(settings, clock, new ClientMeters(registry, shared.host()));
         dispatcher.start();
         return new FailoverTransport(new FailoverHttpClient(dispatcher, OptionalInt.empty()), null, mapper);
     }

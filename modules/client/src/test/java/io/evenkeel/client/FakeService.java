@@ -88,6 +88,14 @@ final class FakeService implements AutoCloseable {
         await().atMost(LIMIT).until(() -> lookups.get() >= before + 2);
     }
 
+    long calls(String outcome) {
+        return meters.get("evenkeel.client.calls").tag("outcome", outcome).timer().count();
+    }
+
+    boolean isFallbackAvailable() {
+        return meters.get("evenkeel.client.fallback.available").gauge().value() == 1;
+    }
+
     double count(String name) {
         return meters.get("evenkeel.client." + name).counter().count();
     }

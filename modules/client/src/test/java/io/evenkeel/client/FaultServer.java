@@ -33,6 +33,7 @@ final class FaultServer implements AutoCloseable {
     volatile String probe = "200";
     volatile String mark = "404";
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> dropped = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final ServerSocket listener;
     private List<String> steps = List.of("200");
@@ -63,7 +64,15 @@ final class FaultServer implements AutoCloseable {
         play(fault);
     }
 
+    /** Like a firewall that forgets idle connections: the client learns of it only when it sends. */
+    void dropConnections() {
+        dropped.addAll(connections);
+    }
+
     private synchronized String receive(Socket socket, String request) {
+        if (dropped.contains(socket)) {
+            return "reset";
+        }
         if (request.startsWith("GET /evenkeel-")) {
             checks.add(request);
             return request.startsWith("GET /evenkeel-readable-search/_count ") ? mark : probe;

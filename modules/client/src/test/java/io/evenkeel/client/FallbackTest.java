@@ -1,0 +1,189 @@
+package io.evenkeel.client;
+
+import static io.evenkeel.client.FailoverClient.sourceOf;
+import static io.evenkeel.client.FakeService.LIMIT;
+import static io.evenkeel.client.FakeService.search;
+import static io.evenkeel.client.FakeService.send;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import co.elastic.clients.elasticsearch.ElasticsearchClient;
+import co.elastic.clients.elasticsearch.core.MsearchRequest;
+import co.elastic.clients.elasticsearch.core.MsearchTemplateRequest;
+import co.elastic.clients.transport.TransportException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What searches do while the primary is active and fails. */
+@Tag("real-time")
+final class FallbackTest {
+    private static final Source FALLBACK = new Source(Optional.of("standby"), true, Optional.empty());
+    private static final String SEARCH = "POST /products/_search";
+
+    @AutoClose
+    private final FakeService service = new FakeService();
+    private final StaleAnswers cache = new StaleAnswers(1 << 20, Duration.ofHours(1));
+
+    @BeforeEach
+    void markTheStandby() {
+        service.standby.mark = "200";
+    }
+
+    @Test
+    void eachKindOfSearchFallsBackAndShowsItsSource() throws Exception {
+        service.primary.play("503");
+        var multi = MsearchRequest.of(all -> all.searches(one -> one.header(head -> head).body(body -> body)));
+        var templates = MsearchTemplateRequest
+                .of(all -> all.searchTemplates(one -> one.header(head -> head).body(body -> body.id("t"))));
+        try (var client = service.clusters().build(); var async = service.clusters().buildAsync()) {
+            var responses = List.of(search(client), client.count(), client.msearch(multi, Object.class),
+                    client.searchTemplate(template -> template.id("t"), Object.class),
+                    client.msearchTemplate(templates, Object.class), async.search(all -> all, Object.class).join(),
+                    async.count().join(), async.msearch(multi, Object.class).join(),
+                    async.searchTemplate(template -> template.id("t"), Object.class).join(),
+                    async.msearchTemplate(templates, Object.class).join());
+
+            assertThat(responses).extracting(FailoverClient::sourceOf).containsOnly(FALLBACK);
+            assertThat(service.calls("fallback")).isEqualTo(responses.size());
+        }
+    }
+
+    @Test
+    void waitingSearchesLeaveAHangingClusterAndWritesStay() throws Exception {
+        service.primary.fail("held");
+        try (var transport = service.clusters().maxConnections(5).buildTransport()) {
+            var write = send(transport, "PUT /products/_doc/1");
+            await().atMost(LIMIT).until(() -> service.primary.requests.size() == 1);
+            var searches = Stream.generate(() -> send(transport, SEARCH)).limit(40).toArray(CompletableFuture[]::new);
+
+            assertThat(CompletableFuture.allOf(searches)).succeedsWithin(LIMIT);
+            assertThat(write).isNotDone();
+            service.primary.release.countDown();
+
+            assertThat(write).succeedsWithin(LIMIT);
+            assertThat(service.standby.requests).hasSize(40).allMatch(request -> request.startsWith(SEARCH));
+        }
+    }
+
+    @Test
+    void searchesReturnWhenTheProbesHaveBeenGoodForAWhile() throws Exception {
+        var ahead = new AtomicLong();
+        service.primary.fail("reset");
+        try (var client = new ElasticsearchClient(
+                service.clusters().buildTransport(() -> Instant.now().plusSeconds(ahead.get())))) {
+            await().atMost(LIMIT).until(() -> {
+                service.primary.play("reset");
+                return sourceOf(search(client)).isFallback() && service.primary.requests.isEmpty();
+            });
+            service.primary.fail("200");
+            assertThat(sourceOf(search(client))).isEqualTo(FALLBACK);
+
+            await().atMost(LIMIT).until(() -> {
+                ahead.incrementAndGet();
+                return search(client).took() == FakeService.PRIMARY;
+            });
+        }
+    }
+
+    @Test
+    void aSearchLeavesAHangingAddressWithoutAMarkAndWritesAvoidIt() throws Exception {
+        service.addresses = Set.of(service.primary.address(), service.standby.address());
+        service.primary.fail("hang");
+        try (var transport = service.client().buildTransport()) {
+            var searches = CompletableFuture.allOf(send(transport, SEARCH), send(transport, SEARCH));
+            assertThat(searches).succeedsWithin(LIMIT);
+
+            var writes = CompletableFuture.allOf(send(transport, "POST /_bulk"), send(transport, "POST /_bulk"));
+
+            assertThat(writes).succeedsWithin(LIMIT);
+            assertThat(service.primary.requests).hasSize(1);
+            assertThat(service.calls("ok")).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void aSearchWithoutAnAlternativeOutlastsAPause() throws Exception {
+        service.primary.fail("held");
+        try (var transport = service.client().buildTransport()) {
+            var call = send(transport, SEARCH);
+            await().atMost(LIMIT).until(() -> service.primary.checks.size() > 2);
+
+            service.primary.release.countDown();
+
+            assertThat(call).succeedsWithin(LIMIT);
+            assertThat(service.primary.requests).hasSize(1);
+        }
+    }
+
+    @Test
+    void stopsSendingToASilentClusterUntilItAnswersAgain() throws Exception {
+        var ahead = new AtomicLong();
+        service.primary.fail("reset");
+        try (var transport = service.client().buildTransport(() -> Instant.now().plusSeconds(ahead.get()))) {
+            await().atMost(LIMIT).untilAsserted(() -> {
+                ahead.addAndGet(LIMIT.toSeconds());
+                assertThatThrownBy(() -> send(transport, "POST /_bulk").join())
+                        .hasCauseInstanceOf(NotSentException.class)
+                        .hasMessageContaining("has not answered");
+            });
+
+            service.primary.fail("200");
+            await().atMost(LIMIT).untilAsserted(() -> assertThat(send(transport, "POST /_bulk")).succeedsWithin(LIMIT));
+        }
+    }
+
+    @Test
+    void theCacheAnswersWithoutWaitingWhileBothSidesAreDown() throws Exception {
+        try (var client = service.clusters().staleAnswers(cache).build()) {
+            search(client);
+            service.primary.fail("hang");
+            service.standby.fail("503");
+
+            var waited = sourceOf(search(client));
+            assertThat(sourceOf(search(client)).age()).isPresent();
+
+            assertThat(waited.age()).isPresent();
+            assertThat(waited.cluster()).contains("primary");
+            assertThat(service.primary.requests).hasSize(1);
+        }
+    }
+
+    @Test
+    void aPinnedClientNeitherFallsBackNorUsesTheCache() throws Exception {
+        service.primary.play("200 503+600");
+        try (var client = service.clusters().staleAnswers(cache).build()) {
+            search(client);
+
+            assertThatThrownBy(() -> search(FailoverClient.pinned(client))).isInstanceOf(TransportException.class);
+            assertThat(service.standby.requests).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"404", "403", "partial"})
+    void noSearchFallsBackWhenTheMarkIsGone(String mark) throws Exception {
+        service.primary.play("503+600");
+        try (var client = service.clusters().build()) {
+            assertThat(service.isFallbackAvailable()).isTrue();
+
+            service.standby.mark = mark;
+            await().atMost(LIMIT).until(() -> !service.isFallbackAvailable());
+
+            assertThatThrownBy(() -> search(client)).isInstanceOf(TransportException.class);
+            assertThat(service.standby.requests).isEmpty();
+        }
+    }
+}
