@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
+import co.elastic.clients.elasticsearch._types.ElasticsearchException;
+import co.elastic.clients.elasticsearch._types.Refresh;
 import co.elastic.clients.elasticsearch.core.SearchResponse;
 import io.evenkeel.testkit.kafka.SharedKafka;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -33,11 +36,18 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class JavaClientFaultIT {
+    private static final String CANARY = "evenkeel-canary";
+    private static final String MARK = "evenkeel-readable-search";
+
     @AutoClose
     private final TwoClusters clusters;
 
     JavaClientFaultIT() throws Exception {
         clusters = new TwoClusters();
+        try (var primary = connectTo(TwoClusters.PRIMARY); var standby = connectTo(TwoClusters.STANDBY)) {
+            primary.indices().create(index -> index.index(CANARY));
+            standby.indices().create(index -> index.index(CANARY).aliases(MARK, alias -> alias));
+        }
     }
 
     @BeforeEach
@@ -49,10 +59,11 @@ final class JavaClientFaultIT {
     void theQuickStartRuns(@TempDir Path folder) throws Exception {
         var source = Files.writeString(folder.resolve("QuickStart.java"), TwoClusters.quickStart("java"));
 
-        String output = clusters.run(Map.of(), System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1",
-                "-cp", System.getProperty("java.class.path"), "--source", "17", source.toString());
+        String output = clusters.run(Map.of("SEARCH_URL", clusters.url), System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), "--source", "17",
+                source.toString());
 
-        assertThat(output).contains("1 hits, stale: false");
+        assertThat(output).contains("1 hits from primary");
         assertThat(clusters.queuedWrites("42")).hasSize(1);
     }
 
@@ -90,8 +101,8 @@ final class JavaClientFaultIT {
                 }
                 """);
 
-        String output = clusters.run(Map.of(), System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1",
-                "-cp", System.getProperty("java.class.path"), source.toString());
+        String output = clusters.run(Map.of("SEARCH_URL", clusters.url), System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), source.toString());
 
         assertThat(output).containsOnlyOnce("failed to queue a write").contains("id=too-large");
         assertThat(clusters.queuedWrites("careless-")).hasSize(202);
@@ -123,6 +134,43 @@ final class JavaClientFaultIT {
     }
 
     @Test
+    void searchesOnAFrozenPrimaryFallBackBeforeAnySwitchAndReturn() throws Exception {
+        try (var client = clientWithClusters().build()) {
+            awaitAnswerFrom("primary", client);
+            clusters.primary.pause();
+            try {
+                var found = search(client);
+                var multi = client.msearch(
+                        all -> all.searches(one -> one.header(head -> head.index("products")).body(body -> body)),
+                        Object.class);
+
+                assertThat(source(found)).isEqualTo("standby");
+                assertThat(List.of(found, multi, client.count()))
+                        .allMatch(response -> FailoverClient.sourceOf(response).isFallback());
+            } finally {
+                clusters.primary.resume();
+            }
+            awaitAnswerFrom("primary", client);
+        }
+    }
+
+    @Test
+    void sendsEncodedPathsParametersAndBulkBodiesAsTheOfficialClientDoes() throws Exception {
+        String id = "a/b +ö?";
+        try (var client = clientWithClusters().build()) {
+            client.bulk(bulk -> bulk.refresh(Refresh.True)
+                    .operations(
+                            one -> one.index(index -> index.index("encoded").id(id).document(Map.of("name", "ö&")))));
+
+            assertThat(client.exists(get -> get.index("encoded").id(id)).value()).isTrue();
+            assertThat(client.exists(get -> get.index("encoded").id("other")).value()).isFalse();
+            assertThat(client.count(count -> count.index("encoded").q("+name.keyword:\"ö&\" -name:x")).count()).isOne();
+            assertThatThrownBy(() -> client.create(create -> create.index("encoded").id(id).document(Map.of())))
+                    .isInstanceOfSatisfying(ElasticsearchException.class, e -> assertThat(e.status()).isEqualTo(409));
+        }
+    }
+
+    @Test
     void followsKafkaWhileEvenkeelDecidesAndItsStateIsFresh() throws Exception {
         String prefix = SharedKafka.topicPrefix();
         String topic = prefix + "service-states.v1";
@@ -130,8 +178,7 @@ final class JavaClientFaultIT {
         var fresh = Instant.now().plus(Duration.ofMinutes(30));
         publish(topic, "search", "standby", 1, "evenkeel", fresh);
         publish(topic, "other", "primary", 9, "evenkeel", fresh);
-        try (var client = client().staleDnsWindow(Duration.ZERO)
-                .clusters("search", cluster("primary", TwoClusters.PRIMARY), cluster("standby", TwoClusters.STANDBY))
+        try (var client = clientWithClusters().staleDnsWindow(Duration.ZERO)
                 .follow(new KafkaService("search", clusters.kafka, prefix))
                 .build()) {
             awaitAnswerFrom("standby", client);
@@ -151,15 +198,17 @@ final class JavaClientFaultIT {
     @Order(Integer.MAX_VALUE)
     void noSearchFailsBetweenTheDeathOfThePrimaryAndTheSwitch() throws Exception {
         var cache = new StaleAnswers(1 << 20, Duration.ofHours(1));
-        try (var client = client().staleAnswers(cache).build()) {
+        try (var client = client().staleAnswers(cache).build(); var withClusters = clientWithClusters().build()) {
             assertThat(FailoverClient.sourceOf(search(client)).age()).isEmpty();
 
             clusters.primary.kill9();
             for (int call = 0; call < 50; call++) {
                 assertThat(FailoverClient.sourceOf(search(client)).age()).isPresent();
+                assertThat(source(search(withClusters))).isEqualTo("standby");
             }
 
             clusters.pointNameAt(TwoClusters.STANDBY);
+            await().atMost(TwoClusters.LIMIT).until(() -> !FailoverClient.sourceOf(search(withClusters)).isFallback());
             awaitAnswerFrom("standby", client);
             assertThat(FailoverClient.sourceOf(search(client)).age()).isEmpty();
         }
@@ -171,8 +220,13 @@ final class JavaClientFaultIT {
                 .resolver(NameResolver.server(clusters.dns.address()));
     }
 
-    private Cluster cluster(String name, String address) {
-        return Cluster.of(name, "http://" + address + ":" + clusters.port);
+    private FailoverClient clientWithClusters() {
+        return client().clusters("search", Cluster.of("primary", clusters.primary.url().toString()),
+                Cluster.of("standby", clusters.standby.url().toString()));
+    }
+
+    private ElasticsearchClient connectTo(String address) {
+        return FailoverClient.builder("http://" + address + ":" + clusters.port).deadline(TwoClusters.LIMIT).build();
     }
 
     private void publish(String topic, String service, String active, long version, String decidedBy, Instant at)

@@ -154,7 +154,8 @@ final class TwoClusters implements PublishedZones, AutoCloseable {
 
     /** Starts an application with the variables of the quick starts. */
     ChildProcess start(Map<String, String> variables, String... command) {
-        var environment = new HashMap<>(Map.of("SEARCH_URL", standby.url().toString(), "KAFKA_SERVERS",
+        var environment = new HashMap<>(Map.of("SEARCH_URL", standby.url().toString(), "SEARCH_PRIMARY_URL",
+                primary.url().toString(), "SEARCH_STANDBY_URL", standby.url().toString(), "KAFKA_SERVERS",
                 SharedKafka.bootstrapServers(), "EVENKEEL_DNS", "127.0.0.1:" + dns.address().getPort()));
         environment.putAll(variables);
         String name = UUID.randomUUID().toString();
