@@ -2,7 +2,15 @@ package io.evenkeel.cli.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.actions.elasticsearch.AdminAccess;
+import io.evenkeel.actions.elasticsearch.CanaryAlias;
 import io.evenkeel.cli.Evenkeel;
+import io.evenkeel.core.action.CallResult;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.probe.http.Credentials;
+import io.evenkeel.probe.http.Login;
+import io.evenkeel.probe.http.TlsTrust;
 import io.evenkeel.testkit.elasticsearch.ApiKey;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
@@ -19,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,6 +80,28 @@ final class SecuredDoctorFaultIT {
         assertThat(doctor(ApiKey.AGENT, "sales")).contains("primary: the admin login lacks manage on the cluster",
                 "primary: the admin login lacks manage on evenkeel-readable-search",
                 "primary has indices that no check covers: orders, products, reviews.2026. ");
+        assertTheAdminLoginChangesTheMark();
+    }
+
+    /** What doctor accepts must be enough for the real requests. */
+    private void assertTheAdminLoginChangesTheMark() {
+        String key = "ApiKey " + ApiKey.ADMIN.create(node.url());
+        var access = new AdminAccess(new ClusterId("primary"), List.of(node.url()), () -> Optional.of(key),
+                TlsTrust.context(new Credentials(Login.NONE, distribution.certificate())));
+        try (var mark = new CanaryAlias(access, Indices.CANARY_INDEX, new ServiceId("search"),
+                new CanaryAlias.Uuids(_ -> true, _ -> false))) {
+            assertThat(mark.read()).hasFieldOrPropertyWithValue("present", false);
+            assertThat(mark.set()).isInstanceOf(CallResult.Done.class);
+            assertThat(mark.read()).hasFieldOrPropertyWithValue("present", true);
+            assertThat(mark.remove()).isInstanceOf(CallResult.Done.class);
+
+            // As standby.md sets it by hand.
+            Indices.call(node.url(), "PUT", "/evenkeel-canary/_alias/evenkeel-readable-search",
+                    "{\"is_hidden\": true}");
+            assertThat(mark.read()).hasFieldOrPropertyWithValue("present", true);
+            Indices.call(node.url(), "DELETE", "/evenkeel-canary/_alias/evenkeel-readable-search", "");
+            assertThat(mark.read()).hasFieldOrPropertyWithValue("present", false);
+        }
     }
 
     private String doctor(ApiKey admin, String compared) throws IOException {
