@@ -85,10 +85,8 @@ final class ActiveCluster implements AutoCloseable {
                 .forEach(CompletableFuture::join);
         // DNS comes first. If Kafka then names the other cluster, this answer is known to be stale.
         update();
-        hosts.forEach(host -> watcher.scheduleWithFixedDelay(() -> {
-            lookUp(host);
-            update();
-        }, DNS_MILLIS, DNS_MILLIS, TimeUnit.MILLISECONDS));
+        hosts.forEach(host -> watcher.scheduleWithFixedDelay(() -> lookUp(host), DNS_MILLIS, DNS_MILLIS,
+                TimeUnit.MILLISECONDS));
         String service = settings.service();
         if (service != null) {
             watcher.scheduleWithFixedDelay(() -> sides.forEach(side -> side.checkMark(service)), MARK_MILLIS,

@@ -22,6 +22,7 @@ final class AddressHealth {
 
     private static final Duration SUSPECT_AFTER = Duration.ofMillis(300);
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(250);
+    private static final Duration RECOVERY_INTERVAL = Duration.ofMillis(500);
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
     /** No search waits for this verdict, and a distant cluster needs the time to show its round trip. */
     private static final Duration PROBE_TIMEOUT_WHILE_DOWN = Duration.ofSeconds(2);
@@ -37,9 +38,9 @@ final class AddressHealth {
     private boolean isProbing;
     private int failedTries;
     private Duration recovery = FIRST_RECOVERY;
+    private Duration roundTrip = Duration.ZERO;
     private Instant searchedAt;
     private Instant nextProbeAt;
-    private @Nullable Duration roundTrip;
     private @Nullable Instant answeredAt;
     private @Nullable Instant failedAt;
     private @Nullable Instant silentSince;
@@ -80,9 +81,7 @@ final class AddressHealth {
 
     /** Takes the duration of a request that costs the cluster nothing. One slow answer changes little. */
     synchronized void onRoundTrip(Duration took) {
-        roundTrip = roundTrip == null
-                ? took
-                : Collections.min(List.of(took, roundTrip.plus(roundTrip.dividedBy(4)).plusMillis(1)));
+        roundTrip = Collections.min(List.of(took, roundTrip.multipliedBy(2).plusMillis(10)));
     }
 
     /** Returns the timeout of a probe if one is due. The caller must send it, and call {@link #onProbe}. */
@@ -94,7 +93,7 @@ final class AddressHealth {
         isSuspect = false;
         isProbing = true;
         var timeout = state == State.DOWN ? PROBE_TIMEOUT_WHILE_DOWN : PROBE_TIMEOUT;
-        return Optional.of(roundTrip == null ? timeout : timeout.plus(roundTrip.multipliedBy(ROUND_TRIPS)));
+        return Optional.of(timeout.plus(roundTrip.multipliedBy(ROUND_TRIPS)));
     }
 
     synchronized void onProbe(Contact contact, Instant sentAt, Instant now) {
@@ -109,7 +108,7 @@ final class AddressHealth {
         } else {
             onFailedProbe(now);
         }
-        nextProbeAt = failedTries == 1 ? now : sentAt.plus(PROBE_INTERVAL);
+        nextProbeAt = failedTries == 1 ? now : sentAt.plus(state == State.UP ? PROBE_INTERVAL : RECOVERY_INTERVAL);
     }
 
     private void onGoodProbe(Instant now) {

@@ -36,7 +36,7 @@ final class Call {
     private volatile @Nullable Attempt current;
     private volatile @Nullable IOException abortReason;
     private volatile boolean mayFallBack;
-    /** What the active cluster said before the search fell back. */
+    /** What the caller gets if the other side fails too. Null if only the probe has moved the search. */
     private @Nullable Outcome firstError;
     private int failures;
 
@@ -48,7 +48,9 @@ final class Call {
         this.pinnedAt = pinnedAt;
         mayFallBack = kind == RequestKind.SEARCH && pinnedAt.isEmpty();
         var cache = client.settings.staleAnswers();
-        cached = mayFallBack && cache != null ? cache.entry(client.identity, request) : null;
+        cached = mayFallBack && cache != null && !request.path().contains("/_msearch")
+                ? cache.entry(client.identity, request)
+                : null;
     }
 
     /** An answer with any status, or a failure. */
@@ -112,10 +114,10 @@ final class Call {
 
     private void sendTo(Roles roles) {
         var side = roles.active();
-        var address = side == null ? null : side.choose(tried);
         if (side != null && !side.isUp() && fallBack(roles)) {
             return;
         }
+        var address = side == null ? null : side.choose(tried);
         var stale = address == null || address.isDown() ? staleAnswer() : null;
         var deadline = client.settings.deadline();
         if (stale != null) {
@@ -168,6 +170,7 @@ final class Call {
         }
         if (outcome instanceof Withdrawn || kind.canRepeatAfter(outcome)) {
             tried.add(attempt.address());
+            // Otherwise the attempt stays, so that abort() cannot report a write as not sent.
             current = null;
         }
         runStep(() -> {
@@ -189,15 +192,13 @@ final class Call {
         } else if (hasSwitchedSince(attempt.switches())) {
             // The new cluster has not seen this call, so it needs no protection from it.
             retry(Duration.ZERO);
-        } else if (!outcome.hasStatus(429) && canFallBack(roles())) {
-            firstError = outcome;
-            if (!fallBack(roles())) {
-                retryOrFinish(outcome);
-            }
-        } else if ((outcome.isNotSent() || attempt.address().isDown()) && attempt.side().hasLiveAddress(tried)) {
+        } else if (outcome.isNotSent() && attempt.side().hasLiveAddress(tried)) {
             retry(Duration.ZERO);
         } else {
-            retryOrFinish(outcome);
+            firstError = firstError == null ? outcome : firstError;
+            if (outcome.hasStatus(429) || !fallBack(roles())) {
+                retryOrFinish(outcome);
+            }
         }
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Mark {
     /** No search may fall back later than 5 s after the mark is removed. */
-    private static final Duration VALID_FOR = Duration.ofSeconds(4);
+    private static final Duration VALID_FOR = Duration.ofMillis(4500);
     /** A cluster that was away for this long may have returned with old data and an old mark. */
     private static final Duration CONTACT_LOST_AFTER = Duration.ofSeconds(10);
     /** Gives Evenkeel the time to remove such a mark. */
@@ -28,12 +28,17 @@ final class Mark {
         newestCheck = now;
     }
 
-    /** Takes each check that the cluster has answered. Checks overlap, so they may end out of order. */
-    synchronized void onAnswer(boolean isMarked, Instant sentAt, Instant now) {
+    /** The cluster has answered a check, even if only with 429 or 500. These say nothing about the mark. */
+    synchronized void onContact(Instant now) {
         if (now.isAfter(contactAt.plus(CONTACT_LOST_AFTER))) {
             trustedFrom = now.plus(DISTRUSTED_FOR);
         }
         contactAt = now;
+    }
+
+    /** Checks overlap, so they may end out of order. */
+    synchronized void onAnswer(boolean isMarked, Instant sentAt, Instant now) {
+        onContact(now);
         if (!sentAt.isBefore(newestCheck)) {
             newestCheck = sentAt;
             validUntil = isMarked ? sentAt.plus(VALID_FOR) : null;

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** What a request does, as far as it matters for repeating it. */
 enum RequestKind {
-    /** A read that the other cluster or the cache may answer. */
+    /** A read that the other cluster may answer. */
     SEARCH,
     /** A read that stays on the active cluster. A get may guard a later write, and a point in time lives there. */
     READ,

@@ -133,7 +133,11 @@ final class Side implements AutoCloseable {
     }
 
     private void onMark(Answer answer, Instant sentAt) {
-        mark.onAnswer(answer.isComplete(), sentAt, clock.instant());
+        if (answer.hasStatus(429) || answer.statusCode() >= 500) {
+            mark.onContact(clock.instant());
+        } else {
+            mark.onAnswer(answer.isComplete(), sentAt, clock.instant());
+        }
         boolean isRefused = answer.hasStatus(401) || answer.hasStatus(403);
         if (isRefused && !isLoginRefused.getAndSet(true)) {
             LOG.atWarn()

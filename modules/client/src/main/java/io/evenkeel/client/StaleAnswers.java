@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the last answer to each search, and serves it only while no cluster can answer. Callers with different logins
- * never share an entry. Thread-safe.
+ * Keeps the last answer to each search, search template and count, and serves it only while no cluster can answer.
+ * Callers with different logins never share an entry. Thread-safe.
  */
 public final class StaleAnswers {
     /** All other headers are part of the key, because any of them may carry a login. */

@@ -41,13 +41,22 @@ final class AddressHealthTest {
 
     @Test
     void onlyOneProbeIsInFlightAndItsTimeoutGrowsWithTheRoundTrip() {
-        health.onRoundTrip(Duration.ofSeconds(1));
-        health.onRoundTrip(Duration.ofMillis(100));
+        for (int check = 0; check < 5; check++) {
+            health.onRoundTrip(Duration.ofMillis(100));
+        }
         health.suspect();
 
         assertThat(health.startProbe(now)).contains(Duration.ofMillis(900));
         health.suspect();
         assertThat(health.startProbe(now)).isEmpty();
+    }
+
+    @Test
+    void oneSlowAnswerHardlyDelaysTheNextVerdict() {
+        health.onRoundTrip(Duration.ofSeconds(2));
+        health.suspect();
+
+        assertThat(health.startProbe(now).orElseThrow()).isLessThan(Duration.ofMillis(600));
     }
 
     @Test

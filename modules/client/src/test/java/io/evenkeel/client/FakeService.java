@@ -104,13 +104,16 @@ final class FakeService implements AutoCloseable {
         return client.search(search -> search.index("products").size(1), Object.class);
     }
 
-    /** Takes a request as in faults.csv. */
+    /** Takes a request as in faults.csv and fallback.csv. */
     static CompletableFuture<Response> send(ElasticsearchTransportBase transport, String request) {
-        String[] parts = request.split(" ", 2);
-        var body = parts[0].startsWith("P") ? List.of(ByteBuffer.wrap("{}".getBytes(UTF_8))) : null;
+        String[] parts = request.split(" ");
+        String[] target = parts[1].split("[?=]");
+        Map<String, String> query = target.length > 1 ? Map.of(target[1], target[2]) : Map.of();
+        String json = request.endsWith(" pit") ? "{\"pit\":{\"id\":\"a\"}}" : "{}";
+        var body = parts[0].startsWith("P") ? List.of(ByteBuffer.wrap(json.getBytes(UTF_8))) : null;
         return transport.httpClient()
                 .performRequestAsync("test", null,
-                        new Request(parts[0], parts[1], Map.of(), Map.of("Content-Type", "application/json"), body),
+                        new Request(parts[0], target[0], query, Map.of("Content-Type", "application/json"), body),
                         transport.options());
     }
 

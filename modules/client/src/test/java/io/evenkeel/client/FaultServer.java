@@ -19,7 +19,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import javax.net.ServerSocketFactory;
 
-/** An HTTP server with the faults of faults.csv. The field "took" of its answers is the last byte of its address. */
+/**
+ * An HTTP server with the faults of faults.csv and fallback.csv. The field "took" of its answers is the last byte of
+ * its address.
+ */
 final class FaultServer implements AutoCloseable {
     private static final Pattern LENGTH = Pattern.compile("(?i)content-length: (\\d+)");
 
@@ -130,7 +133,7 @@ final class FaultServer implements AutoCloseable {
     private void answer(Socket socket, String request, String step) throws IOException, InterruptedException {
         var out = socket.getOutputStream();
         switch (step) {
-            case "hang" -> {
+            case "hang", "frozen" -> {
             }
             case "reset" -> {
                 socket.setSoLinger(true, 0);
@@ -144,21 +147,21 @@ final class FaultServer implements AutoCloseable {
             }
             case "held" -> {
                 release.await();
-                out.write(response(request, "200", 0));
+                out.write(response(request, "200"));
             }
-            case "partial" -> out.write(response(request, "200", 1));
-            default -> out.write(response(request, step, 0));
+            default -> out.write(response(request, step));
         }
     }
 
-    private byte[] response(String request, String step, int failedShards) {
-        String status = step.substring(0, 3);
-        String body = status.equals("200")
-                ? "{'took':%d,'timed_out':false,'_shards':{'total':2,'successful':1,'failed':%d},'hits':{'hits':[]},'count':0}"
-                        .formatted(address().getAddress()[3], failedShards)
+    private byte[] response(String request, String step) {
+        String status = Character.isDigit(step.charAt(0)) ? step.substring(0, 3) : "200";
+        int took = address().getAddress()[3];
+        String body = status.equals("200") && !step.equals("failed-item")
+                ? "{'took':%d,'timed_out':%b,'_shards':{'total':2,'successful':1,'failed':%d},'hits':{'hits':[]},'count':0}"
+                        .formatted(took, step.equals("timed-out"), step.equals("partial") ? 1 : 0)
                 : "{'error':{'type':'fault','reason':'fault'},'status':%s}".formatted(status);
         if (status.equals("200") && request.contains("/_msearch")) {
-            body = "{'took':%d,'responses':[%s]}".formatted(address().getAddress()[3], body);
+            body = "{'took':%d,'responses':[%s]}".formatted(took, body);
         }
         String retryAfter = step.contains("+") ? "Retry-After: " + step.substring(4) + "\r\n" : "";
         return ("HTTP/1.1 " + status + " -\r\nX-Elastic-Product: Elasticsearch\r\nContent-Type: application/json\r\n"

@@ -49,6 +49,30 @@ final class FaultsTest {
         }
     }
 
+    @ParameterizedTest(name = "{0}, {1}, {2}: {3}")
+    @CsvFileSource(resources = "/fallback.csv")
+    void fallsBackAsTheTableSays(String active, String other, String mark, String request, int moved, String result)
+            throws Exception {
+        var builder = service.clusters();
+        if (result.equals("timeout")) {
+            warmUp();
+            builder.deadline(Duration.ofSeconds(2));
+        }
+        switch (active) {
+            case "dead" -> service.primary.close();
+            case "frozen" -> service.primary.fail(active);
+            default -> service.primary.play(active);
+        }
+        service.standby.play(other);
+        service.standby.mark = mark;
+        try (var transport = builder.buildTransport()) {
+            var call = FakeService.send(transport, request).handle((response, error) -> describe(response, error));
+
+            assertThat(call).succeedsWithin(FakeService.LIMIT).isEqualTo(result);
+            assertThat(service.standby.requests).hasSize(moved);
+        }
+    }
+
     /** Loading classes must not use up a short deadline. */
     private void warmUp() throws IOException {
         try (var client = service.client().build()) {
@@ -58,7 +82,7 @@ final class FaultsTest {
 
     private static String describe(Response response, Throwable error) {
         return switch (error) {
-            case null -> String.valueOf(response.statusCode());
+            case null -> ((Answer) response).source().isFallback() ? "fallback" : String.valueOf(response.statusCode());
             case NotSentException _ -> "not-sent";
             case MaybeAppliedException write -> describe(response, write.getCause());
             case TransportException refused -> String.valueOf(refused.statusCode());

@@ -23,6 +23,19 @@ final class MarkTest {
     }
 
     @Test
+    void aBusyClusterKeepsItsMarkUntilThatExpiresAndItsTrustAfterwards() {
+        mark.onAnswer(true, T0, T0);
+        mark.onContact(at(1));
+        assertThat(mark.isReadable(at(1))).isTrue();
+        mark.onContact(at(9));
+        assertThat(mark.isReadable(at(9))).isFalse();
+
+        mark.onAnswer(true, at(15), at(15));
+
+        assertThat(mark.isReadable(at(15))).isTrue();
+    }
+
+    @Test
     void aLateAnswerDoesNotBringARemovedMarkBack() {
         mark.onAnswer(false, at(1), at(1));
         mark.onAnswer(true, T0, at(2));
