@@ -66,3 +66,9 @@ for version in 8.19.3 9.6.2; do
   "$python/bin/pip" install -q -e './modules/client-python[async,kafka,test]' "elasticsearch==$version" \
     -r deploy/examples/search-service/requirements.txt
 done
+
+# The class path of a Spring Boot application with our Java client, for each major version of Boot.
+for version in 3.5.16 4.2.1; do
+  maven -q -Dquick -f modules/client/src/test/spring-boot validate "-Dboot=$version" \
+    "-Dmdep.outputFile=$HOME/.cache/evenkeel/spring-boot-${version%%.*}.classpath"
+done

@@ -8,6 +8,7 @@ import java.util.Objects;
 import org.apache.hc.client5.http.async.AsyncExecCallback;
 import org.apache.hc.client5.http.async.AsyncExecChain;
 import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.config.TlsConfig;
 import org.apache.hc.client5.http.impl.async.CloseableHttpAsyncClient;
 import org.apache.hc.client5.http.impl.async.HttpAsyncClients;
@@ -67,7 +68,8 @@ final class ConnectionPool implements AutoCloseable {
                 .disableCookieManagement()
                 .disableAuthCaching()
                 .disableConnectionState()
-                .disableContentCompression()
+                // disableContentCompression() needs HttpClient 5.6, and Spring Boot 3.5 chooses 5.5.
+                .setDefaultRequestConfig(RequestConfig.custom().setContentCompressionEnabled(false).build())
                 .addExecInterceptorFirst("abort", ConnectionPool::closeOnCancel)
                 .addExecInterceptorLast("fence", ConnectionPool::fence)
                 .build();

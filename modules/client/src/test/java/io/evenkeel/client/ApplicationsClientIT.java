@@ -17,13 +17,16 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The Python client, the example and HAProxy with real Elasticsearch, Kafka and DNS. Needs .ci/install.sh. */
+/**
+ * The Python client, the example, Spring Boot and HAProxy with real Elasticsearch, Kafka and DNS. Needs .ci/install.sh.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ApplicationsClientIT {
@@ -115,6 +118,47 @@ final class ApplicationsClientIT {
                 assertThat(get(search)).contains("standby");
             }
         });
+    }
+
+    @Test
+    void springBoot4StaysUpThroughAFailover() throws Exception {
+        runSpringBootThroughAFailover(4);
+    }
+
+    @Test
+    @Tag("long")
+    void springBoot3StaysUpThroughAFailover() throws Exception {
+        runSpringBootThroughAFailover(3);
+    }
+
+    private void runSpringBootThroughAFailover(int version) throws Exception {
+        put(clusters.primary.url() + "/evenkeel-canary", "{}");
+        put(clusters.standby.url() + "/evenkeel-canary", "{\"aliases\":{\"evenkeel-readable-search\":{}}}");
+        try (var shop = new SpringBootShop(clusters, version)) {
+            String health = shop.url + "/actuator/health";
+            String metrics = shop.url + "/actuator/metrics/evenkeel.client.";
+            awaitAnswer(health, "200 ", "\"cluster\":\"primary\"", "\"fallback\":false");
+            awaitAnswer(shop.url + "/products", "200 primary primary");
+            awaitAnswer(metrics + "fallback.available", "\"value\":1.0");
+
+            clusters.primary.pause();
+
+            assertThat(get(shop.url + "/products")).isEqualTo("200 standby standby");
+            assertThat(get(health)).contains("200 ", "\"cluster\":\"standby\"", "\"fallback\":true");
+            assertThat(get(metrics + "calls?tag=outcome:fallback")).contains("\"COUNT\",\"value\":3.0");
+
+            clusters.pointNameAt(TwoClusters.STANDBY);
+
+            awaitAnswer(health, "200 ", "\"cluster\":\"standby\"", "\"fallback\":false");
+            assertThat(put(shop.url + "/orders", "")).startsWith("200");
+
+            // This also removes the mark, which the other tests do not expect.
+            send(http, HttpRequest.newBuilder(clusters.standby.url().resolve("/evenkeel-canary")).DELETE());
+
+            assertThat(get(health)).startsWith("200").contains("UNKNOWN", "index_not_found_exception");
+        } finally {
+            clusters.primary.resume();
+        }
     }
 
     @Test

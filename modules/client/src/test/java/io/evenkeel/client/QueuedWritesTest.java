@@ -75,7 +75,7 @@ final class QueuedWritesTest {
 
     @Test
     void theAlertRulesUseMetricsThatExist() throws IOException {
-        new ClientMeters(meters, "search.test").countRetry();
+        new ClientMeters(meters, "search.test").watchFallback(() -> true);
         String rules = Files.readString(Path.of("../../deploy/prometheus/evenkeel-client-alerts.yml"));
 
         assertThat(Pattern.compile("evenkeel_\\w+").matcher(rules).results()).isNotEmpty()
