@@ -105,6 +105,13 @@ final class AnswersIT {
     }
 
     @Test
+    void runReportsThatItCannotReadTheMark() {
+        eventually(() -> assertThat(
+                shared.fleet().decision().state().mark(new ServiceId("search"), new ClusterId("standby")))
+                .hasValueSatisfying(known -> assertThat(known.reading().problem()).contains("ConnectException")));
+    }
+
+    @Test
     void whatIfPredictsAReplacementAndWritesNothing() {
         agent.findCluster("assumed");
         List.of("n1", "n2", "n3").forEach(node -> agent.findNode("assumed", node, "data", "zone-" + node));

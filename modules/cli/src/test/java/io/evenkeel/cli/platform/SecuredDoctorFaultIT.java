@@ -2,6 +2,7 @@ package io.evenkeel.cli.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.actions.MarkAlias;
 import io.evenkeel.actions.elasticsearch.AdminAccess;
 import io.evenkeel.actions.elasticsearch.CanaryAlias;
 import io.evenkeel.cli.Evenkeel;
@@ -18,11 +19,14 @@ import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
 import io.evenkeel.testkit.elasticsearch.Engine;
 import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.elasticsearch.NodeLogin;
 import io.evenkeel.testkit.process.FreePorts;
 import io.evenkeel.testkit.process.LabProcesses;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,12 +34,15 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
-/** What {@code doctor} says about the logins of a real Elasticsearch 8. */
+/** What {@code doctor} says about the logins of a real Elasticsearch 8, and what they allow. */
 @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "downloads a server")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SecuredDoctorFaultIT {
 
     private static final List<String> HOSTS = List.of("127.79.1.1");
@@ -46,7 +53,7 @@ final class SecuredDoctorFaultIT {
     private ElasticsearchDistribution distribution;
     private ElasticsearchNode node;
 
-    @BeforeEach
+    @BeforeAll
     void startNode() throws IOException {
         processes = LabProcesses.over(Files.createTempDirectory("evenkeel-doctor-"));
         distribution = ElasticsearchDistribution.unpack(processes.folder(), Engine.ELASTICSEARCH_8, HOSTS);
@@ -101,6 +108,36 @@ final class SecuredDoctorFaultIT {
             assertThat(mark.read()).hasFieldOrPropertyWithValue("present", true);
             Indices.call(node.url(), "DELETE", "/evenkeel-canary/_alias/evenkeel-readable-search", "");
             assertThat(mark.read()).hasFieldOrPropertyWithValue("present", false);
+        }
+    }
+
+    @Test
+    void theMarkNeedsOnlyTheDocumentedPrivileges() throws IOException, InterruptedException {
+        try (var admin = mark(ApiKey.ADMIN); var agent = mark(ApiKey.AGENT)) {
+            assertThat(agent.read()).isInstanceOf(MarkAlias.Unread.class).asString().contains("Denied");
+            assertThat(admin.read()).isInstanceOf(MarkAlias.Seen.class);
+            assertThat(admin.set()).isInstanceOf(CallResult.Done.class);
+            assertThat(statusForAnApplication()).isEqualTo(200);
+
+            assertThat(admin.read()).isInstanceOfSatisfying(MarkAlias.Seen.class,
+                    seen -> assertThat(seen.present()).isTrue());
+            assertThat(admin.remove()).isInstanceOf(CallResult.Done.class);
+            assertThat(statusForAnApplication()).isEqualTo(404);
+        }
+    }
+
+    private MarkAlias mark(ApiKey key) {
+        var login = Optional.of("ApiKey " + key.create(node.url()));
+        return new CanaryAlias(
+                new AdminAccess(new ClusterId("primary"), List.of(node.url()), () -> login, NodeLogin::tls),
+                Indices.CANARY_INDEX, new ServiceId("search"), new CanaryAlias.Uuids(_ -> true, _ -> false));
+    }
+
+    private int statusForAnApplication() throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(node.url().resolve("/evenkeel-readable-search/_count"))
+                .header("Authorization", "ApiKey " + ApiKey.APPLICATION.create(node.url()));
+        try (var http = NodeLogin.http().build()) {
+            return http.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode();
         }
     }
 

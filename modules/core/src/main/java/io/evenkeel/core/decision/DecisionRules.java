@@ -55,7 +55,7 @@ public final class DecisionRules {
                 new GateEvaluator(step).evaluate(input.about());
                 new Operations(step).publishRequests();
                 new SteeringRules(step).update();
-                MarkRules.update(step, input.about());
+                MarkRules.update(step, input);
             }
         });
         return step.outputs();

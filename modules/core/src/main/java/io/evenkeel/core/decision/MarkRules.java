@@ -37,6 +37,8 @@ final class MarkRules {
     private static final Duration KEPT_AFTER_MOVE = Duration.ofMinutes(10);
     /** A lag beyond {@code maxLag} removes nothing for this long after a check has passed. */
     private static final Duration SHORT_LAG = Duration.ofMinutes(1);
+    /** Time alone changes nothing urgent. */
+    private static final int TICKS_APART = 5;
 
     private final Service service;
     private final ClusterId cluster;
@@ -54,17 +56,29 @@ final class MarkRules {
         checkedAt = comparisons.checkedAt(service, cluster);
     }
 
-    /** @param about the only cluster that has changed; empty if any may have */
-    static void update(DecisionStep step, Optional<ClusterId> about) {
+    static void update(DecisionStep step, DecisionInput input) {
         for (var service : step.policy().services()) {
             var known = step.state().services().get(service.id().value());
-            if (known != null && (about.map(service::uses).orElse(true) || known.status().marks().isEmpty())) {
+            if (known != null && (concerns(input, service, step.now()) || known.status().marks().isEmpty())) {
                 var marks = Stream.of(service.primary(), service.standby())
                         .map(cluster -> new MarkRules(step, service, cluster).decide(known.status().active()))
                         .toList();
                 step.state().put(known.with(marks));
             }
         }
+    }
+
+    /** Judging the data of every service at every input would make DECISION slow. */
+    private static boolean concerns(DecisionInput input, Service service, Instant now) {
+        return switch (input) {
+            case DecisionInput.DataCompared compared -> compared.comparison().service().equals(service.id());
+            case DecisionInput.QueueRead(var reading) -> reading.service().equals(service.id());
+            case DecisionInput.Ticked() -> now.getEpochSecond() % TICKS_APART == 0;
+            case DecisionInput.NodeChanged _,
+                    DecisionInput.FactsRead _,
+                    DecisionInput.MarkRead _ -> false;
+            case DecisionInput _ -> input.about().map(service::uses).orElse(true);
+        };
     }
 
     private Mark decide(ClusterId active) {
@@ -95,10 +109,12 @@ final class MarkRules {
      * cluster that is behind and has less than before was restored, so it does not only lag.
      */
     private Optional<String> lastingLag(@Nullable Instant passedAt) {
-        boolean lasts = passedAt == null || checkedAt.filter(passedAt.plus(SHORT_LAG)::isBefore).isPresent();
-        return data instanceof DataVerdict.Behind && (lasts || comparisons.hasShrunk(service, cluster))
-                ? Optional.of(data.detail())
-                : Optional.empty();
+        return checkedAt.filter(_ -> !data.allowsMove())
+                .filter(at -> passedAt == null || at.isAfter(passedAt.plus(SHORT_LAG))
+                        || comparisons.hasShrunk(service, cluster))
+                .map(at -> comparisons.judge(service, cluster, at))
+                .filter(DataVerdict.Behind.class::isInstance)
+                .map(DataVerdict::detail);
     }
 
     private Optional<String> longActive(Instant activeSince) {

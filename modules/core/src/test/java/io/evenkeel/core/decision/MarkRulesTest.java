@@ -27,6 +27,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +72,11 @@ class MarkRulesTest {
     private void assertMark(ClusterId cluster, Mark.Wish wish, String reason) {
         assertThat(mark(cluster).wish()).as(mark(cluster).reason()).isEqualTo(wish);
         assertThat(mark(cluster).reason()).contains(reason);
+    }
+
+    /** Without other inputs, the rules run only at every fifth tick. */
+    private void pass(int seconds) {
+        IntStream.range(0, seconds + 4).forEach(_ -> world.later(1));
     }
 
     private void route53LeadsTo(ClusterId cluster) {
@@ -159,6 +165,7 @@ class MarkRulesTest {
     @Test
     void silenceDoesNotRemoveIt() {
         compare(9, 9).cluster(STANDBY, ClusterState.UNKNOWN).later(3600);
+        pass(1);
 
         assertMark(STANDBY, LEAVE, "last compared");
     }
@@ -178,8 +185,8 @@ class MarkRulesTest {
         world.later(10);
         compare(20, 14);
         assertMark(STANDBY, REMOVE, "orders has 14 of 20 documents");
-        world.later(3600);
-        assertMark(STANDBY, REMOVE, "last compared");
+        pass(100);
+        assertMark(STANDBY, REMOVE, "orders has 14 of 20 documents");
         compare(20, 20);
         assertMark(STANDBY, SET, "");
     }
@@ -189,6 +196,16 @@ class MarkRulesTest {
     void aLagAfterALongSilenceRemovesItAtOnce() {
         compare(9, 9).later(3600);
         compare(20, 9);
+
+        assertMark(STANDBY, REMOVE, "orders has 9 of 20 documents");
+    }
+
+    @Test
+    void aLagCountsAlsoIfItsCheckArrivesLate() {
+        compare(9, 9).later(600);
+        world.apply(new DecisionInput.DataCompared(
+                new DataComparison(SERVICE, Duration.ZERO, List.of(side(PRIMARY, 20), side(STANDBY, 9)), null), "a",
+                world.now.minusSeconds(300)));
 
         assertMark(STANDBY, REMOVE, "orders has 9 of 20 documents");
     }
@@ -251,7 +268,7 @@ class MarkRulesTest {
         assertMark(STANDBY, REMOVE, "not compared since its outage");
         compare(9, 9);
         assertMark(STANDBY, REMOVE, "has not been HEALTHY for");
-        world.later(60);
+        pass(60);
         assertMark(STANDBY, SET, "");
     }
 
@@ -260,7 +277,7 @@ class MarkRulesTest {
         world = world(UNCHECKED, false).cluster(STANDBY, ClusterState.FAILED).cluster(STANDBY, ClusterState.HEALTHY);
         assertMark(STANDBY, REMOVE, "has not been HEALTHY for");
 
-        world.later(60);
+        pass(60);
         assertMark(STANDBY, LEAVE, "not checked");
     }
 
@@ -275,7 +292,7 @@ class MarkRulesTest {
         world.later(598);
         compare(12, 8);
         assertMark(STANDBY, LEAVE, "is the active cluster");
-        world.later(1);
+        pass(1);
         assertMark(STANDBY, REMOVE, "is the active cluster");
     }
 

@@ -18,6 +18,10 @@ public enum ApiKey {
               {"names": ["orders", "evenkeel-drill"], "privileges": ["manage", "read"]},
               {"names": ["evenkeel-canary", "evenkeel-readable-*"], "privileges": ["manage"]},
               {"names": ["products*", "evenkeel-drill-queued"], "privileges": ["maintenance"]}]}"""),
+    /** From standby.md. */
+    APPLICATION("""
+            {"indices": [{"names": ["evenkeel-canary", "evenkeel-readable-*"], "privileges": ["read"]}]}"""),
+
     /** From writes.md. */
     WRITER("""
             {"indices": [{"names": ["products*", "evenkeel-drill-queued"],
