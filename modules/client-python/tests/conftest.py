@@ -12,7 +12,7 @@ import evenkeel_client
 
 @pytest.fixture
 def service(monkeypatch):
-    monkeypatch.setattr("evenkeel_client._service.LOOKUP_INTERVAL", 0.01)
+    monkeypatch.setattr("evenkeel_client._active.LOOKUP_INTERVAL", 0.01)
     # Each test has its own name, and so its own metrics.
     with closing(FakeService(f"{uuid.uuid4().hex}.test")) as service:
         yield service
@@ -33,8 +33,8 @@ class Client:
         self.submit = submit
 
     def send(self, request, **options):
-        method, path = request.split()
-        body = {} if method.startswith("P") else None
+        method, path, *pit = request.split()
+        body = {"pit": {"id": "a"}} if pit else {} if method.startswith("P") else None
         client = self.official.options(**options)
         return self.submit(
             lambda: client.perform_request(method, path, body=body, headers={"content-type": "application/json"})

@@ -1,5 +1,6 @@
 """Two HTTP servers with the faults of faults.csv behind one name."""
 
+import json
 import socket
 import struct
 import threading
@@ -9,6 +10,11 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 LIMIT = 60
 PRIMARY, STANDBY, DEAD = "127.0.56.1", "127.0.56.2", "127.0.56.3"
+PARTIAL = {
+    "partial": {"_shards": {"failed": 1}},
+    "timed-out": {"timed_out": True},
+    "failed-item": {"responses": [{}, {"error": {}}]},
+}
 
 
 def wait_until(condition):
@@ -25,7 +31,9 @@ class FaultServer(ThreadingHTTPServer):
         super().__init__((address, port), Handler)
         self.connections = set()
         self.release = threading.Event()
-        self.tls = None
+        self.tls = self.login = None
+        self.mark = "404"
+        self.mark_checks = self.probes = 0
         self.play("200")
         threading.Thread(target=self.serve_forever, args=[0.005], daemon=True).start()
 
@@ -35,9 +43,25 @@ class FaultServer(ThreadingHTTPServer):
         self.socket.bind(self.server_address)
         self.server_address = self.socket.getsockname()
 
-    def play(self, fault):
+    def play(self, fault, probe="200"):
         self.steps = fault.split()
+        self.probe = probe
         self.requests = []
+
+    def next_step(self, path, headers):
+        is_mark, is_probe = path == "/evenkeel-readable-search/_count", path == "/evenkeel-canary/_count"
+        self.mark_checks += is_mark
+        self.probes += is_probe
+        if not (is_mark or is_probe):
+            self.headers = headers
+            self.requests.append(path)
+        if self.login not in (None, headers["authorization"]):
+            return "401"
+        if self.steps == ["frozen"]:
+            return "frozen"
+        if is_mark or is_probe:
+            return self.mark if is_mark else self.probe
+        return self.steps[min(len(self.requests), len(self.steps)) - 1]
 
     def process_request_thread(self, request, client):
         self.connections.add(client)
@@ -53,9 +77,8 @@ class Handler(BaseHTTPRequestHandler):
     def do_GET(self):
         server = self.server
         self.rfile.read(int(self.headers.get("content-length", 0)))
-        server.requests.append(self.path)
-        match step := server.steps[min(len(server.requests), len(server.steps)) - 1]:
-            case "hang":
+        match step := server.next_step(self.path, self.headers):
+            case "hang" | "frozen":
                 pass
             case "reset":
                 self.connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
@@ -67,15 +90,16 @@ class Handler(BaseHTTPRequestHandler):
             case "held":
                 server.release.wait()
                 self.answer("200")
-            case "partial":
-                self.answer("200", failed_shards=1)
+            case _ if step in PARTIAL:
+                self.answer("200", **PARTIAL[step])
             case _:
                 self.answer(*step.split("+"))
 
     do_POST = do_PUT = do_DELETE = do_GET
 
-    def answer(self, status, retry_after=None, failed_shards=0):
-        body = f'{{"_shards":{{"failed":{failed_shards}}},"from":"{self.server.server_address[0]}"}}'
+    def answer(self, status, retry_after=None, **fields):
+        answer = {"_shards": {"failed": 0}, "from": self.server.server_address[0], "hits": {"hits": []}}
+        body = json.dumps(answer | ({"responses": [answer]} if "_msearch" in self.path else {}) | fields)
         self.send_response_only(int(status))
         self.send_header("X-Elastic-Product", "Elasticsearch")
         self.send_header("Content-Type", "application/json")
@@ -94,8 +118,12 @@ class FakeService:
         self.standby = FaultServer(STANDBY, self.port)
         self.addresses = [PRIMARY]
         self.lookups = 0
+        self.hosts = {"primary.test": [PRIMARY], "standby.test": [STANDBY]}
+        self.clusters = {name: f"http://{name}.test:{self.port}" for name in ("primary", "standby")}
 
-    def resolve(self, _host):
+    def resolve(self, host):
+        if host in self.hosts:
+            return self.hosts[host]
         self.lookups += 1
         return self.addresses
 

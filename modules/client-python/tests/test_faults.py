@@ -3,32 +3,36 @@ from pathlib import Path
 
 import pytest
 from elasticsearch import ApiError, ConnectionError, ConnectionTimeout
-from fake_service import DEAD, LIMIT, wait_until
+from fake_service import DEAD, LIMIT, STANDBY, wait_until
 from prometheus_client import REGISTRY, generate_latest
 
 import evenkeel_client
-from evenkeel_client import NotSentError
+from evenkeel_client import NotSentError, source_of
 from evenkeel_client.queued import QueuedWrites
 
 ROOT = Path(__file__).parents[3]
-LINES = (ROOT / "modules/client/src/test/resources/faults.csv").read_text().splitlines()
-TABLE = [re.split(", +", line) for line in LINES if not line.startswith("#")]
+
+
+def table(name):
+    lines = (ROOT / "modules/client/src/test/resources" / name).read_text().splitlines()
+    return [re.split(", +", line) for line in lines if not line.startswith("#")]
 
 
 def describe(call):
     try:
-        return str(call.result(LIMIT).meta.status)
+        response = call.result(LIMIT)
+        return "fallback" if source_of(response).is_fallback else str(response.meta.status)
     except ApiError as error:
         return str(error.status_code)
-    except NotSentError:
-        return "not-sent"
     except ConnectionTimeout:
         return "timeout"
+    except NotSentError:
+        return "not-sent"
     except ConnectionError:
         return "no-answer"
 
 
-@pytest.mark.parametrize("fault, sent, received, retries, result", TABLE)
+@pytest.mark.parametrize("fault, sent, received, retries, result", table("faults.csv"))
 def test_follows_the_table(service, connect, fault, sent, received, retries, result):
     client = connect()
     if fault == "dead":
@@ -37,13 +41,32 @@ def test_follows_the_table(service, connect, fault, sent, received, retries, res
         client.search()  # HTTP libraries repeat requests on a reused connection.
     service.primary.play(fault)
 
-    call = client.send(sent, request_timeout=1 if result == "timeout" else LIMIT, max_retries=5)
+    call = client.send(sent, request_timeout=1 if result == "timeout" else LIMIT)
 
     assert describe(call) == result
     if result == "timeout":
-        wait_until(lambda: not service.primary.connections)
+        wait_until(lambda: len(service.primary.connections) <= min(1, service.primary.probes))
     assert len(service.primary.requests) == int(received)
     assert REGISTRY.get_sample_value("evenkeel_client_retries_total", {"service": service.host}) == int(retries)
+
+
+@pytest.mark.parametrize("active, other, mark, sent, moved, result", table("fallback.csv"))
+def test_follows_the_table_of_fallbacks(service, connect, active, other, mark, sent, moved, result):
+    if active == "dead":
+        service.addresses = service.hosts["primary.test"] = [DEAD]
+    service.primary.play(active)
+    service.standby.play(other)
+    service.standby.mark = mark
+    client = connect(service="search", clusters=service.clusters)
+
+    call = client.send(sent, request_timeout=1 if result == "timeout" else LIMIT)
+
+    assert describe(call) == result
+    assert len(service.standby.requests) == int(moved)
+    if result == "fallback":
+        assert (call.result()["from"], source_of(call.result())) == (STANDBY, ("standby", True, None))
+        labels = {"service": service.host, "outcome": "fallback"}
+        assert REGISTRY.get_sample_value("evenkeel_client_calls_seconds_count", labels) == 1
 
 
 def test_the_deadline_includes_the_wait_for_a_connection(service, connect):
@@ -63,9 +86,9 @@ def test_the_deadline_includes_the_first_lookup(service, connect):
 
 
 def test_stops_sending_to_a_silent_cluster_until_it_answers_again(service, connect):
-    client = connect()
-    service.primary.play("reset")
-    wait_until(lambda: "the last 10 requests" in str(client.send("PUT /_bulk").exception()))
+    client = connect(deadline=0.1)
+    service.primary.play("reset", probe="reset")
+    wait_until(lambda: "does not answer its probes" in str(client.send("PUT /_bulk").exception()))
 
     service.primary.play("200")
     wait_until(lambda: describe(client.send("PUT /_bulk")) == "200")

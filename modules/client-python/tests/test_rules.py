@@ -1,6 +1,7 @@
 import pytest
 
-from evenkeel_client._rules import Answer, RetryBudget, Routing
+from evenkeel_client._rules.retries import RetryBudget
+from evenkeel_client._rules.routing import Answer, NameRouting
 
 
 def test_allows_one_jittered_retry_for_ten_calls_after_its_reserve():
@@ -19,9 +20,9 @@ def test_waits_as_long_as_retry_after_says(header, seconds):
 
 @pytest.mark.parametrize("now, expected", [(119, Answer.STALE), (120, Answer.OTHER_CLUSTER)])
 def test_dns_leads_back_only_after_the_window(now, expected):
-    routing = Routing(120)
-    routing.on_addresses(frozenset("a"), 0)
+    routing = NameRouting(120)
+    routing.on_service_addresses(frozenset("a"), 0)
 
-    assert routing.on_addresses(frozenset("ab"), 0) is Answer.SAME_CLUSTER
-    assert routing.on_addresses(frozenset("b"), 0) is Answer.OTHER_CLUSTER
-    assert routing.on_addresses(frozenset("a"), now) is expected
+    assert routing.on_service_addresses(frozenset("ab"), 0) is Answer.SAME_CLUSTER
+    assert routing.on_service_addresses(frozenset("b"), 0) is Answer.OTHER_CLUSTER
+    assert routing.on_service_addresses(frozenset("a"), now) is expected

@@ -2,7 +2,7 @@ import pytest
 from elasticsearch import ApiError
 from prometheus_client import REGISTRY
 
-from evenkeel_client import StaleAnswers, age_of
+from evenkeel_client import StaleAnswers, source_of
 
 DOWN = "503+600"  # The long Retry-After saves the time of retries.
 
@@ -29,10 +29,10 @@ def test_serves_the_last_answer_with_its_age_only_while_the_service_is_down(serv
     during = client.search(opaque_id="2")
     service.primary.play("200")
 
-    assert age_of(before) is None
-    assert age_of(during) > 0
+    assert source_of(before).age is None
+    assert source_of(during).age > 0
     assert during.body == before.body
-    assert age_of(client.search()) is None
+    assert source_of(client.search()).age is None
     labels = {"service": service.host, "outcome": "stale"}
     assert REGISTRY.get_sample_value("evenkeel_client_calls_seconds_count", labels) == 1
 
@@ -45,7 +45,7 @@ def test_other_logins_and_other_queries_do_not_share_an_entry(service, connect, 
     assert_no_answer(client, basic_auth=("bob", "b"))
     assert_no_answer(client, headers={"es-security-runas-user": "bob"})
     assert_no_answer(client, size=2)
-    assert age_of(client.search()) > 0
+    assert source_of(client.search()).age > 0
 
 
 def test_a_refused_login_removes_the_entry(service, client):

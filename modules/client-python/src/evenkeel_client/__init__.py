@@ -1,93 +1,142 @@
-"""The official Elasticsearch client, set up to follow a failover. The Java client has the same rules."""
+"""The official Elasticsearch client, set up to follow a failover. The Java client has the same rules.
 
+To read the code, start at ``_call``, the course of a call. ``_rules`` has the decisions, without I/O.
+"""
+
+from collections.abc import Mapping
 from typing import Any
-from urllib.parse import urlsplit
 
-from elastic_transport import AsyncTransport, Transport
 from elasticsearch import AsyncElasticsearch, Elasticsearch
+from elasticsearch.dsl.serializer import serializer as _dsl_serializer
 
-from ._cache import StaleAnswers, age_of
-from ._rules import NotSentError
-from ._service import Resolver, Settings, system_resolver
-from ._sync import FailoverNode
+from ._blocking import BlockingPool
+from ._cache import StaleAnswers
+from ._dns import Resolver, default_resolver
+from ._errors import ClusterSwitchedError, NotSentError, may_have_been_applied
+from ._service import ServicePerProcess
+from ._settings import Cluster, Endpoint, Settings
+from ._side import PoolFactory
+from ._source import Source, source_of
+from ._transport import AsyncioTransport, AsyncNode, BlockingNode, BlockingTransport, OneNode, pinned
 
-__all__ = ["NotSentError", "Resolver", "StaleAnswers", "age_of", "connect", "connect_async"]
+__all__ = [
+    "Cluster",
+    "ClusterSwitchedError",
+    "NotSentError",
+    "Resolver",
+    "Source",
+    "StaleAnswers",
+    "connect",
+    "connect_async",
+    "may_have_been_applied",
+    "pinned",
+    "source_of",
+]
 
 _REFUSED_OPTIONS = {
-    "sniff_": "sniffing keeps the nodes of the old cluster",
+    "sniff": "sniffing keeps the nodes of the old cluster",
     "max_retries": "this client decides which requests are safe to repeat",
     "retry_": "this client decides which requests are safe to repeat",
     "request_timeout": "use deadline",
     "ssl_assert_fingerprint": "use ca_certs, which can hold the certificates of both clusters",
+    "ssl_version": "use ssl_context",
+    "http_compress_level": "this client uses gzip's default",
 }
 
 
 def connect(
     url: str,
     *,
+    service: str | None = None,
+    clusters: Mapping[str, Cluster | str] | None = None,
     deadline: float = 10,
     stale_answers: StaleAnswers | None = None,
     stale_dns_window: float = 120,
-    resolver: Resolver = system_resolver,
+    probe_index: str = "evenkeel-canary",
+    resolver: Resolver | None = None,
     **options: Any,
 ) -> Elasticsearch:
     """Returns a client that always uses the active cluster. Create one for each service, and share it.
 
     :param url: the service's URL, such as ``https://search.example.com:9200``
+    :param service: the service's name in Evenkeel's configuration, such as ``search``. Needed with ``clusters``
+    :param clusters: both clusters by name. With them, searches fall back while the active cluster is down
     :param deadline: seconds for each call, including retries. ``options(request_timeout=...)`` overrides it
-    :param stale_answers: serves the last answer to a search while the service is down
+    :param stale_answers: serves the last answer to a search while no cluster answers
     :param stale_dns_window: seconds in which DNS cannot lead back to a cluster that the client has left
-    :param resolver: returns the addresses of a host. A background thread calls it twice a second
+    :param probe_index: the index whose count shows whether an address answers searches
+    :param resolver: returns the addresses of a host. Background threads call it twice a second. The default asks the
+        name server in the environment variable ``EVENKEEL_DNS``, or the system
     :param options: those of ``Elasticsearch``, such as ``api_key``, ``ca_certs`` and ``connections_per_node``
     """
-    _validate(url, deadline, options)
-
-    class Node(FailoverNode):
-        settings = Settings(deadline, stale_answers, stale_dns_window, resolver)
-
-    return Elasticsearch(url, node_class=Node, transport_class=_NoRetries, **options)
+    client = Elasticsearch(url, node_class=BlockingNode, transport_class=BlockingTransport, **_official(url, options))
+    _attach(
+        client, BlockingPool, url, service, clusters, deadline, stale_answers, stale_dns_window, probe_index, resolver
+    )
+    return client
 
 
 def connect_async(
     url: str,
     *,
+    service: str | None = None,
+    clusters: Mapping[str, Cluster | str] | None = None,
     deadline: float = 10,
     stale_answers: StaleAnswers | None = None,
     stale_dns_window: float = 120,
-    resolver: Resolver = system_resolver,
+    probe_index: str = "evenkeel-canary",
+    resolver: Resolver | None = None,
     **options: Any,
 ) -> AsyncElasticsearch:
     """Like :func:`connect`, for asyncio. Needs the extra ``async``."""
-    from ._async import AsyncFailoverNode
+    from ._async import AsyncPool
 
-    _validate(url, deadline, options)
-
-    class Node(AsyncFailoverNode):
-        settings = Settings(deadline, stale_answers, stale_dns_window, resolver)
-
-    return AsyncElasticsearch(url, node_class=Node, transport_class=_AsyncNoRetries, **options)
+    client = AsyncElasticsearch(url, node_class=AsyncNode, transport_class=AsyncioTransport, **_official(url, options))
+    _attach(client, AsyncPool, url, service, clusters, deadline, stale_answers, stale_dns_window, probe_index, resolver)
+    return client
 
 
-def _validate(url: str, deadline: float, options: dict[str, Any]) -> None:
-    if not isinstance(url, str) or urlsplit(url).scheme not in ("http", "https"):
+def _official(url: str, options: dict[str, Any]) -> dict[str, Any]:
+    if not isinstance(url, str) or not url.startswith(("http://", "https://")):
         raise ValueError("url must be the one URL of the service, such as https://search.example.com:9200")
+    for name in options:
+        for part, reason in _REFUSED_OPTIONS.items():
+            if part in name:
+                raise ValueError(f"remove the option {name}: {reason}")
+    if "serializer" not in options:
+        options["serializers"] = {"application/json": _dsl_serializer, **options.get("serializers", {})}
+    return options | {"node_pool_class": OneNode}
+
+
+def _attach(
+    client: Elasticsearch | AsyncElasticsearch,
+    create_pool: PoolFactory,
+    url: str,
+    service: str | None,
+    clusters: Mapping[str, Cluster | str] | None,
+    deadline: float,
+    stale_answers: StaleAnswers | None,
+    stale_dns_window: float,
+    probe_index: str,
+    resolver: Resolver | None,
+) -> None:
     if deadline <= 0:
         raise ValueError(f"deadline must be positive, was {deadline}")
-    for name in options:
-        for prefix, reason in _REFUSED_OPTIONS.items():
-            if name.startswith(prefix):
-                raise ValueError(f"remove the option {name}: {reason}")
-
-
-class _NoRetries(Transport):
-    """The official retries repeat writes, so not even ``options(max_retries=...)`` turns them on."""
-
-    def perform_request(self, *args: Any, **kwargs: Any) -> Any:
-        kwargs["max_retries"] = 0
-        return super().perform_request(*args, **kwargs)
-
-
-class _AsyncNoRetries(AsyncTransport):
-    async def perform_request(self, *args: Any, **kwargs: Any) -> Any:  # type: ignore[override]
-        kwargs["max_retries"] = 0
-        return await super().perform_request(*args, **kwargs)
+    if clusters is not None and len(clusters) != 2:
+        raise ValueError(f"clusters must name both clusters of the service, named {list(clusters)}")
+    if clusters and not service:
+        raise ValueError(
+            'clusters needs the name of the service in Evenkeel\'s configuration, such as service="search"'
+        )
+    node: Any = client.transport.node_pool.get()
+    named: Mapping[Any, Cluster | str] = clusters or {None: url}
+    endpoints = {
+        name: Endpoint(Cluster(cluster) if isinstance(cluster, str) else cluster, node.config, client._headers)
+        for name, cluster in named.items()
+    }
+    # The endpoints now have the shared login. A login that still arrives with a call is that call's own, and wins.
+    client._headers = client._headers.copy()
+    client._headers.pop("authorization", None)
+    resolver = resolver or default_resolver()
+    settings = Settings(node.host, service, endpoints, deadline, stale_answers, stale_dns_window, probe_index, resolver)
+    node.services = ServicePerProcess(settings, create_pool)

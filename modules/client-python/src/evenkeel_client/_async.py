@@ -1,140 +1,129 @@
-"""The asyncio client. Each attempt is a task, which a switch or the deadline cancels."""
+"""Connections for asyncio. Another thread aborts an attempt by letting its timeout expire."""
 
 import asyncio
-import socket
+import sys
 from concurrent.futures import Future
+from contextlib import suppress
 from contextvars import ContextVar
-from typing import Any, ClassVar
+from typing import Any
+from weakref import WeakKeyDictionary
 
 import aiohttp
-from aiohttp.abc import AbstractResolver, ResolveResult
-from elastic_transport import AiohttpHttpNode, BaseAsyncNode, ConnectionError, HttpHeaders, NodeConfig, TransportError
-from elastic_transport.client_utils import DEFAULT
+from urllib3.util import wait_for_read
+from yarl import URL
 
-from ._rules import NotSentError, Outcome, Response
-from ._service import INACTIVE, Call, Pool, Service, Settings
+from ._clock import clock
+from ._pool import CONNECT_TIMEOUT, Attempt, Pool
+from ._rules.requests import Outcome, RequestKind, Response
+from ._settings import Endpoint
 
-_attempt: ContextVar[tuple[Pool, Call]] = ContextVar("attempt")
+if sys.version_info >= (3, 11):
+    from asyncio import Timeout, timeout
+else:
+    from async_timeout import Timeout, timeout
 
-
-class AsyncFailoverNode(BaseAsyncNode):
-    settings: ClassVar[Settings]
-
-    def __init__(self, config: NodeConfig) -> None:
-        super().__init__(config)
-        self._service = Service(config, self.settings, _AsyncPool)
-
-    async def perform_request(  # type: ignore[override]
-        self,
-        method: str,
-        target: str,
-        body: bytes | None = None,
-        headers: HttpHeaders | None = None,
-        request_timeout: Any = DEFAULT,
-    ) -> Any:
-        call = Call(self._service, method, target, body, headers, request_timeout)
-        # Polls, because waiting in the loop's executor would take its threads from the application.
-        while not self._service.first_lookup.is_set() and call.time_left() > 0:
-            await asyncio.sleep(0.005)
-        while True:
-            pool = self._service.pool
-            outcome = call.begin_attempt(pool) or call.end_attempt(pool, await pool.send(call))
-            if (pause := call.pause_after(pool, outcome)) is None:
-                return call.finish(outcome)
-            await asyncio.sleep(pause)
-
-    async def close(self) -> None:  # type: ignore[override]
-        self._service.close()
-        if closing := self._service.pool.closing:
-            await asyncio.wrap_future(closing)
+_attempt: ContextVar[Attempt] = ContextVar("attempt")
 
 
-class _AsyncPool(Pool):
-    def __init__(self, config: NodeConfig) -> None:
-        super().__init__()
+class AsyncPool(Pool):
+    def __init__(self, endpoint: Endpoint, ip: str) -> None:
+        super().__init__(endpoint, ip)
         self.closing: Future[None] | None = None
-        self._node = _Node(config)
-        self._in_flight: dict[asyncio.Task[Outcome], Call] = {}
+        self._origin = f"{endpoint.url.scheme}://{f'[{ip}]' if ':' in ip else ip}:{endpoint.url.port}"
         self._loop: asyncio.AbstractEventLoop | None = None
+        self._session: aiohttp.ClientSession | None = None
+        self._in_flight: dict[Attempt, Timeout] = {}
+        self._is_closed = False
 
-    async def send(self, call: Call) -> Outcome:
-        self._loop = asyncio.get_running_loop()
-        if self.is_retired:
-            return NotSentError(INACTIVE)
-        task = asyncio.create_task(self._exchange(call))
-        self._in_flight[task] = call
+    async def send(self, attempt: Attempt) -> Outcome:
+        token = _attempt.set(attempt)
         try:
-            await asyncio.wait([task], timeout=call.time_left())
-            return task.result() if task.done() and not task.cancelled() else ConnectionError("the request was aborted")
+            async with timeout(attempt.time_left() + 0.001) as self._in_flight[attempt]:
+                return await self._request(attempt)
+        except (aiohttp.ClientError, OSError, asyncio.TimeoutError) as error:
+            return attempt.error(error)
         finally:
-            task.cancel()
-            del self._in_flight[task]
+            _attempt.reset(token)
+            self._in_flight.pop(attempt, None)
+            if self._is_closed:
+                await self._close_if_idle()
 
-    async def _exchange(self, call: Call) -> Outcome:
-        _attempt.set((self, call))
-        try:
-            return Response(*await self._node.perform_request(*call.request, request_timeout=None))
-        except TransportError as error:
-            return error
+    async def _request(self, attempt: Attempt) -> Response:
+        target, headers, body = self._encode(attempt.request)
+        async with self._open_session().request(
+            attempt.request.method,
+            URL(self._origin + target, encoded=True),
+            data=body,
+            headers=headers,
+            allow_redirects=False,
+            server_hostname=self._endpoint.server_name if self._endpoint.tls else None,
+        ) as response:
+            return self._response(attempt, response.status, response.headers.items(), await response.read())
 
-    def retire(self) -> None:
-        self.is_retired = True
+    def _open_session(self) -> aiohttp.ClientSession:
+        loop = asyncio.get_running_loop()
+        if self._session is None or self._loop is not loop:
+            self._loop = loop
+            self._session = aiohttp.ClientSession(
+                skip_auto_headers=("accept", "accept-encoding", "user-agent"),
+                cookie_jar=aiohttp.DummyCookieJar(),
+                timeout=aiohttp.ClientTimeout(total=None, sock_connect=CONNECT_TIMEOUT),
+                connector=_Connector(self._endpoint),
+            )
+        return self._session
+
+    def abort(self, attempt: Attempt) -> None:
+        if self._loop:
+            with suppress(RuntimeError):  # The loop is closed.
+                self._loop.call_soon_threadsafe(self._expire, attempt)
+
+    def _expire(self, attempt: Attempt) -> None:
+        if attempt in self._in_flight and attempt.can_abort():
+            attempt.is_aborted = True
+            with suppress(RuntimeError):  # The timeout has expired already.
+                self._in_flight[attempt].reschedule(0)
+
+    def close(self) -> None:
+        self._is_closed = True
         if self._loop and not self._loop.is_closed():
-            self.closing = asyncio.run_coroutine_threadsafe(self._drain(), self._loop)
+            self.closing = asyncio.run_coroutine_threadsafe(self._close_if_idle(), self._loop)
 
-    async def _drain(self) -> None:
-        for task, call in self._in_flight.items():
-            if call.can_move():
-                task.cancel()
-        await asyncio.gather(*self._in_flight, return_exceptions=True)
-        await self._node.close()
-
-
-class _Node(AiohttpHttpNode):
-    def _create_aiohttp_session(self) -> None:
-        """The official session, with our connector. The official node has no option for one."""
-        self._loop = asyncio.get_running_loop()
-        self.session = aiohttp.ClientSession(
-            headers=self.headers,
-            skip_auto_headers=("accept", "accept-encoding", "user-agent"),
-            cookie_jar=aiohttp.DummyCookieJar(),
-            connector=_Connector(
-                limit=self.config.connections_per_node,
-                resolver=_KnownAddresses(),
-                use_dns_cache=False,
-                ssl=self._ssl_context or True,
-            ),
-        )
+    async def _close_if_idle(self) -> None:
+        if self._session and not self._in_flight:
+            session, self._session = self._session, None
+            await session.close()
 
 
 class _Connector(aiohttp.TCPConnector):
+    """Skips connections that may be dead, and reports the moment from which a request counts as sent."""
+
+    def __init__(self, endpoint: Endpoint) -> None:
+        super().__init__(
+            limit=endpoint.connections_per_node, ssl=endpoint.tls or True, keepalive_timeout=RequestKind.READ.max_idle
+        )
+        self._idle_since: WeakKeyDictionary[Any, float] = WeakKeyDictionary()
+
     async def connect(self, *args: Any, **kwargs: Any) -> aiohttp.connector.Connection:
-        pool, call = _attempt.get()
-        if call.is_sent:
+        attempt = _attempt.get()
+        if attempt.is_sent:
             # After a reset, aiohttp repeats PUT and DELETE by itself, and a bulk request is a PUT.
-            raise aiohttp.ClientConnectionError("the connection was lost after the request was sent")
-        connection = await super().connect(*args, **kwargs)
-        if pool.is_retired:
+            raise aiohttp.ClientConnectionError("the server closed the connection")
+        while self._may_be_dead(connection := await super().connect(*args, **kwargs), attempt.request.kind):
             connection.close()
-            raise aiohttp.ClientConnectionError(INACTIVE)
-        call.is_sent = True
+        try:
+            attempt.begin_sending()
+        except OSError:
+            connection.close()
+            raise
+        protocol = connection.protocol
+        connection.add_callback(lambda: self._idle_since.__setitem__(protocol, clock()))
         return connection
 
-
-class _KnownAddresses(AbstractResolver):
-    async def resolve(self, host: str, port: int = 0, family: int = 0) -> list[ResolveResult]:
-        pool, _ = _attempt.get()
-        return [
-            ResolveResult(
-                hostname=host,
-                host=address,
-                port=port,
-                family=socket.AF_INET6 if ":" in address else socket.AF_INET,
-                proto=0,
-                flags=socket.AI_NUMERICHOST,
-            )
-            for address in pool.shuffled_addresses()
-        ]
-
-    async def close(self) -> None:
-        pass
+    def _may_be_dead(self, connection: aiohttp.connector.Connection, kind: RequestKind) -> bool:
+        if (idle_since := self._idle_since.get(connection.protocol)) is None:
+            return False
+        if clock() - idle_since > kind.max_idle or connection.transport is None:
+            return True
+        # A busy loop has not yet noticed that the other end closed the connection.
+        sock = connection.transport.get_extra_info("socket")
+        return not kind.is_read and (sock is None or wait_for_read(sock, timeout=0))

@@ -1,39 +1,34 @@
 import dataclasses
 import hashlib
+import os
 import re
 import threading
-import time
 from collections.abc import Mapping
-from typing import Any
+from typing import cast
+from weakref import WeakSet
 
 from cachetools import TTLCache
-from elastic_transport import ApiResponse
 
-from ._rules import Outcome, Response, is_unavailable
+from ._clock import clock
+from ._rules.requests import Outcome, Response, is_unavailable
+from ._source import Meta, Source
 
-AGE_HEADER = "x-evenkeel-age"
 # All other headers are part of the key, because any of them may carry a login.
 _TRACING_HEADERS = ("x-opaque-id", "traceparent", "tracestate")
 # Elasticsearch writes both fields before the hits.
-_PARTIAL = re.compile(rb'"timed_out":true|"_shards":\{[^}]*"failed":[1-9]')
+_PARTIAL = re.compile(rb'"timed_out" ?: ?true|"_shards" ?: ?\{[^}]*"failed" ?: ?[1-9]')
 # An estimate for the key, the headers and the objects of an entry.
 _OVERHEAD_BYTES = 2048
 
 
-def age_of(response: ApiResponse[Any]) -> float | None:
-    """Returns the age of a stale answer in seconds, or None if the answer is fresh."""
-    age = response.meta.headers.get(AGE_HEADER)
-    return None if age is None else float(age)
-
-
 def cache_key(client: str, target: str, headers: Mapping[str, str], body: bytes | None) -> bytes:
     """A digest, so that the cache holds neither logins nor large queries."""
-    relevant = sorted(header for header in headers.items() if header[0].lower() not in _TRACING_HEADERS)
+    relevant = sorted(header for header in headers.items() if header[0] not in _TRACING_HEADERS)
     return hashlib.sha256(repr((client, target, relevant)).encode() + (body or b"")).digest()
 
 
 class StaleAnswers:
-    """Keeps the last answer to each search, and serves it only while the service is down. Thread-safe.
+    """Keeps the last answer to each search, and serves it only while no cluster answers. Thread-safe.
 
     Callers with different logins never share an entry.
 
@@ -45,13 +40,18 @@ class StaleAnswers:
         if max_bytes <= 0 or max_age <= 0:
             raise ValueError(f"max_bytes and max_age must be positive, were {max_bytes} and {max_age}")
         self._lock = threading.Lock()
-        self._answers: TTLCache[bytes, tuple[Response, float]] = TTLCache(max_bytes, max_age, getsizeof=_size_of)
+        self._answers: TTLCache[bytes, tuple[Response, float]] = TTLCache(max_bytes, max_age, clock, _size_of)
+        _caches.add(self)
+
+    def _has(self, key: bytes) -> bool:
+        with self._lock:
+            return key in self._answers
 
     def _store_or_serve(self, key: bytes, outcome: Outcome) -> Outcome:
         with self._lock:
             if not isinstance(outcome, Response) or is_unavailable(outcome):
                 return self._serve(key) or outcome
-            entry = (outcome, time.monotonic())
+            entry = (outcome, clock())
             # After a 4xx, the caller has lost its rights or the index is gone.
             if outcome.meta.status // 100 == 4 or _size_of(entry) > self._answers.maxsize:
                 self._answers.pop(key, None)
@@ -63,10 +63,23 @@ class StaleAnswers:
         if (entry := self._answers.get(key)) is None:
             return None
         response, stored_at = entry
-        headers = response.meta.headers.copy()
-        headers[AGE_HEADER] = str(time.monotonic() - stored_at)
-        return Response(dataclasses.replace(response.meta, headers=headers), response.body)
+        meta = cast(Meta, response.meta)
+        source = Source(meta.source.cluster, age=clock() - stored_at)
+        return Response(dataclasses.replace(meta, source=source), response.body)
 
 
 def _size_of(entry: tuple[Response, float]) -> int:
     return _OVERHEAD_BYTES + len(entry[0].body)
+
+
+def _unlock_after_fork() -> None:
+    """If a thread of the parent held the lock, it may have left its change half done."""
+    for cache in _caches:
+        if cache._lock.locked():
+            cache._lock = threading.Lock()
+            cache._answers = TTLCache(cache._answers.maxsize, cache._answers.ttl, clock, _size_of)
+
+
+_caches: WeakSet[StaleAnswers] = WeakSet()
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_unlock_after_fork)

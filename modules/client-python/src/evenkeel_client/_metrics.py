@@ -1,12 +1,38 @@
 """The metrics of docs/reference/clients.md, in the default registry of prometheus_client."""
 
-from prometheus_client import Counter, Histogram
+import os
+import threading
+
+from prometheus_client import Counter, Gauge, Histogram
 
 _BUCKETS = (0.005, 0.025, 0.1, 0.25, 1, 2.5, 10)
 
 CALLS = Histogram("evenkeel_client_calls_seconds", "Calls, including retries", ["service", "outcome"], buckets=_BUCKETS)
 RETRIES = Counter("evenkeel_client_retries", "Attempts after the first", ["service"])
-SWITCHES = Counter("evenkeel_client_switches", "Moves to other addresses", ["service"])
+SWITCHES = Counter("evenkeel_client_switches", "Moves to another cluster", ["service"])
+FALLBACK_AVAILABLE = Gauge(
+    "evenkeel_client_fallback_available", "1 if searches could fall back now", ["service"], multiprocess_mode="livemin"
+)
 QUEUED_WRITES = Histogram(
     "evenkeel_client_queued_writes_seconds", "Writes to Kafka", ["service", "outcome"], buckets=_BUCKETS
 )
+
+
+class Meters:
+    """Creates the series of one service, so that they start at 0."""
+
+    def __init__(self, service: str) -> None:
+        self.calls = {outcome: CALLS.labels(service, outcome) for outcome in ("ok", "fallback", "stale", "error")}
+        self.retries = RETRIES.labels(service)
+        SWITCHES.labels(service)
+
+
+def _start_again() -> None:
+    """Each series has a lock, which a thread of the parent may have held at the fork."""
+    for metric in (CALLS, RETRIES, SWITCHES, FALLBACK_AVAILABLE, QUEUED_WRITES):
+        metric._lock = threading.Lock()
+        metric._metrics = {}
+
+
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_start_again)

@@ -1,227 +1,205 @@
-"""What the blocking and the async client share: following the name, and the course of a call."""
+"""The state of a client in one process, and its background work: probes, checks of the mark, and aborts."""
 
 import logging
 import os
-import random
 import socket
-import threading
 import time
-import uuid
 import weakref
-from abc import ABC, abstractmethod
-from collections.abc import Callable, Iterable
-from dataclasses import dataclass
-from typing import Any, Generic, TypeVar
-
-from elastic_transport import ConnectionTimeout, HttpHeaders, NodeConfig, TlsError, TransportError
-from elastic_transport.client_utils import DEFAULT
+from collections.abc import Callable
+from functools import partial
+from typing import NamedTuple
 
 from . import _metrics
-from ._cache import AGE_HEADER, StaleAnswers, cache_key
-from ._rules import Answer, CircuitBreaker, NotSentError, Outcome, RequestKind, Response, RetryBudget, Routing
+from ._active import ActiveCluster
+from ._clock import clock
+from ._errors import NotSentError
+from ._pool import Attempt, Pool, Request
+from ._rules.health import State
+from ._rules.requests import Outcome, RequestKind, Response, is_failure
+from ._rules.retries import RetryBudget
+from ._rules.routing import ClusterRouting, NameRouting, Routing
+from ._settings import Settings
+from ._side import Address, PoolFactory, Side
+from ._threads import Threads
 
 _log = logging.getLogger("evenkeel_client")
-_NO_DEADLINE = 7 * 24 * 3600
-LOOKUP_INTERVAL = 0.5
-INACTIVE = "the cluster is no longer active"
-
-Resolver = Callable[[str], Iterable[str]]
+WATCH_INTERVAL = 0.1
+PROBE_INTERVAL = 0.5
+MARK_INTERVAL = 1.0
 
 
-def system_resolver(host: str) -> list[str]:
-    return [str(address[0]) for *_, address in socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)]
+class InFlight(NamedTuple):
+    address: Address
+    pool: Pool
+    should_move: Callable[[], bool] | None
+    """None for a probe or a check of the mark."""
 
 
-def repeat(step: Callable[[], bool], interval: float) -> None:
-    """Calls a method on a background thread until it returns False, or its object is garbage."""
-    reference = weakref.WeakMethod(step)
-
-    def run() -> None:
-        while (method := reference()) and method():
-            del method
-            time.sleep(interval)
-
-    threading.Thread(target=run, name="evenkeel-client", daemon=True).start()
-
-
-@dataclass(frozen=True)
-class Settings:
-    deadline: float
-    stale_answers: StaleAnswers | None
-    stale_dns_window: float
-    resolver: Resolver
-
-
-class Pool(ABC):
-    """The connections to one cluster. Requests carry the service's name, so TLS verifies that name on every cluster."""
-
-    def __init__(self) -> None:
-        self.addresses: frozenset[str] = frozenset()
-        self.breaker = CircuitBreaker()
-        self.is_retired = False
-
-    def shuffled_addresses(self) -> list[str]:
-        addresses = list(self.addresses)
-        random.shuffle(addresses)
-        return addresses
-
-    @abstractmethod
-    def retire(self) -> None:
-        """Sends nothing more, and aborts reads. Sent writes may finish: only their answer shows what happened."""
-
-
-P = TypeVar("P", bound=Pool)
-
-
-class Service(Generic[P]):
-    """Keeps a pool of connections to the active cluster, and replaces it at a switch."""
-
-    def __init__(self, config: NodeConfig, settings: Settings, create_pool: Callable[[NodeConfig], P]) -> None:
-        self.config = config
+class Service:
+    def __init__(self, settings: Settings, routing: Routing, create_pool: PoolFactory) -> None:
         self.settings = settings
-        self.pool = create_pool(config)
+        self.active = ActiveCluster(settings, routing, create_pool)
         self.budget = RetryBudget()
-        self.first_lookup = threading.Event()
+        self.meters = _metrics.Meters(settings.host)
+        self.in_flight: dict[Attempt, InFlight] = {}
+        self.threads = Threads()
         self.is_closed = False
-        # Stands for this client's service and certificate in a cache that several clients share.
-        self.identity = uuid.uuid4().hex
-        self.calls = {outcome: _metrics.CALLS.labels(config.host, outcome) for outcome in ("ok", "stale", "error")}
-        self.retries = _metrics.RETRIES.labels(config.host)
-        self._switches = _metrics.SWITCHES.labels(config.host)
-        self._create_pool = create_pool
-        self._routing = Routing(settings.stale_dns_window)
-        self._is_dns_failing = False
-        self._start_lock = threading.Lock()
-        self._pid: int | None = None
+        self._refused_logins: set[Side] = set()
 
-    def start_in_this_process(self) -> None:
-        """A forked worker, as in Gunicorn or Celery, inherits no threads and must not use its parent's sockets."""
-        if self._pid == os.getpid():
-            return
-        with self._start_lock:
-            if self._pid != os.getpid():
-                if self._pid is not None:
-                    self._replace_pool(self.pool.addresses)
-                self._pid = os.getpid()
-                repeat(self._refresh, LOOKUP_INTERVAL)
+    def start(self) -> None:
+        self.active.start(self.threads)
+        self.threads.repeat(self._watch)
+        if self.settings.has_clusters:
+            for side in self.active.sides.values():
+                self.threads.repeat(partial(self._check_mark, side))
 
-    def _refresh(self) -> bool:
-        if self.is_closed:
-            return False
-        try:
-            self._follow(frozenset(self.settings.resolver(self.config.host)))
-            self._is_dns_failing = False
-        except Exception as error:  # The application's own resolver may raise anything.
-            if not self._is_dns_failing:
-                _log.warning("failed to resolve %s, keeping the last addresses: %s", self.config.host, error)
-            self._is_dns_failing = True
-        self.first_lookup.set()
-        return True
+    def record(self, address: Address, outcome: Outcome) -> None:
+        """Learns from the outcome of a call or a probe."""
+        if isinstance(outcome, Response):
+            address.health.on_response(outcome.meta.duration)
+        if failed := is_failure(outcome):
+            address.health.suspect()
+        if address.side is self.active.side and not address.is_retired:
+            self.active.routing.on_active_outcome(is_answer=not failed)
 
-    def _follow(self, addresses: frozenset[str]) -> None:
-        if not addresses:
-            raise OSError("no address")
-        match self._routing.on_addresses(addresses, time.monotonic()):
-            case Answer.SAME_CLUSTER:
-                self.pool.addresses = addresses
-            case Answer.STALE:
-                _log.debug("ignored a stale DNS answer: %s", sorted(addresses))
-            case Answer.OTHER_CLUSTER:
-                old = self.pool
-                self._replace_pool(addresses)
-                self._switches.inc()
-                old.retire()
-                _log.info("switched %s to %s", self.config.host, sorted(addresses))
+    def _watch(self) -> float:
+        if self.is_closed and not self.in_flight:
+            self.active.close()
+            self.threads.is_stopped = True
+        self.active.refresh()
+        addresses = {address for side in self.active.sides.values() for address in side.addresses}
+        for attempt, (address, _, should_move) in self.in_flight.copy().items():
+            if should_move:
+                address.health.on_waiting(attempt.started_at, time.monotonic())
+                addresses.add(address)
+        for address in addresses:
+            if address.health.needs_probe and not (address.is_being_probed or address.is_retired):
+                address.is_being_probed = True
+                self.threads.repeat(partial(self._probe, address))
+        self._abort_attempts()
+        if self.settings.has_clusters and not self.is_closed:
+            self._report_fallback()
+        return WATCH_INTERVAL
 
-    def _replace_pool(self, addresses: frozenset[str]) -> None:
-        pool = self._create_pool(self.config)
-        pool.addresses = addresses
-        self.pool = pool
+    def _abort_attempts(self) -> None:
+        for attempt, (_, pool, should_move) in self.in_flight.copy().items():
+            # A socket's timeout applies to each read, so a slow answer could outlast the deadline.
+            if attempt.time_left() <= 0 or self.is_closed or (should_move and should_move()):
+                pool.abort(attempt)
 
-    def close(self) -> None:
-        self.is_closed = True
-        self.first_lookup.set()
-        self.pool.retire()
+    def _report_fallback(self) -> None:
+        other = self.active.side and self.active.other(self.active.side)
+        if other and other.mark.is_known(clock()):
+            _metrics.FALLBACK_AVAILABLE.labels(self.settings.host).set(other.mark.is_readable(clock()))
+        elif not other and not self.active.is_starting():
+            _metrics.FALLBACK_AVAILABLE.labels(self.settings.host).set(0)
 
-
-class Call:
-    """Attempts on the active cluster until the deadline, then a stale answer if there is one."""
-
-    def __init__(
-        self,
-        service: Service[Any],
-        method: str,
-        target: str,
-        body: bytes | None,
-        headers: HttpHeaders | None,
-        timeout: Any,
-    ) -> None:
-        self.request = (method, target, body, headers)
-        self.kind = RequestKind.of(method, target)
-        self.is_sent = False
-        self._service = service
-        self._attempts = 0
-        self._start = time.monotonic()
-        self._limit: float = service.settings.deadline if timeout is DEFAULT else timeout or _NO_DEADLINE
-        service.start_in_this_process()
-        service.budget.on_call()
-
-    def time_left(self) -> float:
-        return self._start + self._limit - time.monotonic()
-
-    def can_move(self) -> bool:
-        return self.kind.is_read or not self.is_sent
-
-    def begin_attempt(self, pool: Pool) -> NotSentError | None:
-        """Returns an error if the request must not be sent."""
-        if self._service.is_closed:
-            raise NotSentError("the client was closed")
-        self._attempts += 1
-        self.is_sent = False
-        if not pool.addresses:
-            return NotSentError(f"{self._service.config.host} has no address")
-        if not pool.breaker.acquire(time.monotonic(), self._start + self._limit):
-            return NotSentError("the last 10 requests got no answer")
+    def _probe(self, address: Address) -> float | None:
+        health, before = address.health, address.health.state
+        health.on_probe_sent(time.monotonic())
+        outcome = self._count(address, self.settings.probe_index, health.probe_timeout)
+        if address.is_retired or self.is_closed:
+            return None
+        self.record(address, outcome)
+        (health.on_probe_failed if is_failure(outcome) else health.on_probe_passed)(time.monotonic())
+        if health.state is State.DOWN and before is not State.DOWN:
+            reason = outcome.meta.status if isinstance(outcome, Response) else outcome
+            _log.warning("%s at %s is down: %s", address.side.endpoint.url.host, address.ip, reason)
+            self._abort_attempts()
+        elif health.state is State.UP and before is not State.UP:
+            _log.info("%s at %s is up again", address.side.endpoint.url.host, address.ip)
+        if health.state is State.UP and health.needs_probe:
+            return 0 if is_failure(outcome) else WATCH_INTERVAL
+        if health.needs_probe and address in address.side.addresses:
+            return PROBE_INTERVAL
+        address.is_being_probed = False
         return None
 
-    def end_attempt(self, pool: Pool, outcome: Outcome) -> Outcome:
-        """Returns the outcome, with an error that says whether the request may have been applied."""
-        pool.breaker.report(isinstance(outcome, Response), time.monotonic())
-        if isinstance(outcome, Response):
-            return outcome
-        if self.time_left() <= 0:
-            warning = "" if self.can_move() else ". The request may have been applied"
-            return ConnectionTimeout(f"no answer within {self._limit} s{warning}", errors=outcome.errors)
-        if self.is_sent or (isinstance(outcome, TlsError) and not pool.is_retired):
-            return outcome
-        return NotSentError(outcome.message, errors=outcome.errors)
+    def _check_mark(self, side: Side) -> float:
+        if not side.addresses and not self.active.is_fresh():
+            return 0.01
+        alias = f"evenkeel-readable-{self.settings.service}"
+        started_at = sent_at = clock()
+        outcome: Outcome = NotSentError("no address")
+        for address in sorted(side.addresses, key=lambda it: it.health.state):
+            sent_at = clock()
+            outcome = self._count(address, alias, MARK_INTERVAL + address.health.probe_timeout)
+            if isinstance(outcome, Response):
+                address.health.on_response(outcome.meta.duration)
+            if not is_failure(outcome):
+                break
+            address.health.suspect()
+        side.mark.on_check(outcome, sent_at, clock())
+        if isinstance(outcome, Response) and outcome.meta.status in (401, 403) and side not in self._refused_logins:
+            self._refused_logins.add(side)
+            _log.warning(
+                "searches cannot fall back to %s: it answered %d for %s. Check the login, and give its role read on "
+                "evenkeel-readable-* and %s",
+                *(side.name, outcome.meta.status, alias, self.settings.probe_index),
+            )
+        return max(0, started_at + MARK_INTERVAL - clock())
 
-    def pause_after(self, pool: Pool, outcome: Outcome) -> float | None:
-        """Returns the seconds before the next attempt, or None if the call must end."""
-        if not self.kind.can_repeat_after(outcome) or self.time_left() <= 0:
-            return None
-        # After a switch, the new cluster has not seen this call, so it needs no protection from it.
-        pause: float | None = 0
-        if not pool.is_retired:
-            retry_after = outcome.meta.headers.get("retry-after") if isinstance(outcome, Response) else None
-            pause = self._service.budget.acquire(self._attempts, retry_after or "", self.time_left(), time.time())
-        if pause is not None:
-            self._service.retries.inc()
-        return pause
+    def _count(self, address: Address, index: str, timeout: float) -> Outcome:
+        request = Request(RequestKind.SEARCH, "GET", f"/{index}/_count", {"accept": "application/json"})
+        attempt = Attempt(request, address.side.source, time.monotonic() + timeout, lambda: not self.is_closed)
+        self.in_flight[attempt] = InFlight(address, address.probe_pool, None)
+        try:
+            return address.probe_pool.exchange(attempt)
+        finally:
+            del self.in_flight[attempt]
 
-    def finish(self, outcome: Outcome) -> Response:
-        cache = self._service.settings.stale_answers
-        if cache and self.kind is RequestKind.SEARCH:
-            _, target, body, headers = self.request
-            outcome = cache._store_or_serve(cache_key(self._service.identity, target, headers or {}, body), outcome)
-        self._service.calls[_label(outcome)].observe(time.monotonic() - self._start)
-        if isinstance(outcome, TransportError):
-            raise outcome
-        return outcome
+    def close(self) -> list[Address]:
+        """Aborts reads, and lets sent writes finish. Returns the addresses whose connections it closes."""
+        self.is_closed = True
+        self._abort_attempts()
+        return self.active.close()
 
 
-def _label(outcome: Outcome) -> str:
-    """A refused login is an error, because a standby that lacks a user is an outage for that application."""
-    if isinstance(outcome, TransportError) or outcome.meta.status >= 500 or outcome.meta.status in (401, 403, 429):
-        return "error"
-    return "stale" if AGE_HEADER in outcome.meta.headers else "ok"
+class ServicePerProcess:
+    """Starts a service at the first call in each process.
+
+    A forked worker has none of its parent's threads, must not use its sockets, and may find any of its locks held.
+    So it inherits only the routing, which has no lock. gevent's monkey patching counts as a new process.
+    """
+
+    def __init__(self, settings: Settings, create_pool: PoolFactory) -> None:
+        self.settings = settings
+        self._create_pool = create_pool
+        self._routing = (ClusterRouting if settings.has_clusters else NameRouting)(settings.stale_dns_window)
+        self._services: dict[tuple[int, type], Service] = {}
+        # The garbage collector would close their connections, which in asyncio also affects the parent.
+        self._inherited: list[Service] = []
+        self._is_closed = False
+        _metrics.Meters(settings.host)
+        weakref.finalize(self, _abandon, self._services).atexit = False
+
+    def running(self) -> Service | None:
+        return self._services.get((os.getpid(), socket.socket))
+
+    def get(self) -> Service:
+        return self.running() or self._start()
+
+    def _start(self) -> Service:
+        if self._is_closed:
+            raise NotSentError("the client was closed")
+        for endpoint in self.settings.endpoints.values():
+            endpoint.prepare_tls()
+        process = (os.getpid(), socket.socket)
+        created = Service(self.settings, self._routing, self._create_pool)
+        # Of several threads, one wins. That needs no lock, which a fork could leave held.
+        if (service := self._services.setdefault(process, created)) is created:
+            for earlier in self._services.keys() - {process}:
+                self._inherited.append(self._services.pop(earlier))
+                self._inherited[-1].is_closed = True
+            service.start()
+        return service
+
+    def close(self) -> list[Address]:
+        self._is_closed = True
+        return service.close() if (service := self.running()) else []
+
+
+def _abandon(services: dict[tuple[int, type], Service]) -> None:
+    """The garbage collector may call this while its thread holds a lock, so the service's own thread does the rest."""
+    for service in services.values():
+        service.is_closed = True

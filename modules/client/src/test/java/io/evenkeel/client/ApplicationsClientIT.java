@@ -50,7 +50,7 @@ final class ApplicationsClientIT {
     @ValueSource(ints = {8, 9})
     void thePythonQuickStartRuns(int version) throws Exception {
         assertThat(clusters.run(Map.of(), python(version), "-c", TwoClusters.quickStart("python")))
-                .contains("1 hits, stale: False");
+                .contains("1 hits from standby");
     }
 
     @Test

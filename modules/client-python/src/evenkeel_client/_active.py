@@ -1,0 +1,130 @@
+"""Follows DNS to the active cluster."""
+
+import ipaddress
+import logging
+import threading
+from functools import partial
+
+from . import _metrics
+from ._clock import clock
+from ._rules.routing import Answer, ClusterRouting, Freshness, Routing
+from ._settings import Settings
+from ._side import Address, PoolFactory, Side
+from ._threads import Threads
+
+_log = logging.getLogger("evenkeel_client")
+LOOKUP_INTERVAL = 0.5
+
+
+class ActiveCluster:
+    """Each name has its own thread, so the name of a dead cluster cannot hold up the others."""
+
+    def __init__(self, settings: Settings, routing: Routing, create_pool: PoolFactory) -> None:
+        self.sides = {name: Side(name, endpoint, create_pool) for name, endpoint in settings.endpoints.items()}
+        self.side: Side | None = None
+        self.switches = routing.switches
+        """Unlike the count of the routing, it rises only when ``side`` shows the switch."""
+        self.routing = routing
+        self._settings = settings
+        self._hosts = {settings.host, *(endpoint.url.host for endpoint in settings.endpoints.values())}
+        self._freshness = Freshness(self._hosts)
+        self._is_current = False
+        self._answers: dict[str, frozenset[str]] = {}
+        """The latest answer for each name. It is empty if the lookup failed."""
+        self._is_unclear = False
+        self._is_closed = False
+        self._lock = threading.Lock()
+
+    def start(self, threads: Threads) -> None:
+        for host in self._hosts:
+            threads.repeat(partial(self._look_up, host))
+
+    def is_fresh(self) -> bool:
+        return self._freshness.is_fresh(clock()) and self._is_current
+
+    def is_starting(self) -> bool:
+        return self.side is None and len(self._answers) < len(self._hosts)
+
+    def other(self, side: Side) -> Side | None:
+        return next((other for other in self.sides.values() if other is not side), None)
+
+    def why_unknown(self) -> str:
+        host = self._settings.host
+        if not (addresses := self._answers.get(host)):
+            return f"{host} has no address"
+        clusters = "; ".join(f"{name} has {sorted(self.routing.addresses.get(name, ()))}" for name in self.sides)
+        return (
+            f"{host} has the addresses {sorted(addresses)}, which must belong to exactly one cluster, but {clusters}. "
+            "Give each cluster the host that the service's DNS record points to"
+        )
+
+    def _look_up(self, host: str) -> float:
+        started_at = self.refresh()
+        addresses = self._resolve(host)
+        with self._lock:
+            self._is_current &= self._freshness.is_fresh(now := clock())
+            self._freshness.on_awake(now)
+            self._freshness.on_lookup(host, started_at)
+            for name, side in self.sides.items():
+                if addresses and name and side.endpoint.url.host == host and isinstance(self.routing, ClusterRouting):
+                    self.routing.on_cluster_addresses(name, addresses, now)
+            self._answers[host] = addresses
+            self._follow(now)
+        return LOOKUP_INTERVAL if clock() - started_at < LOOKUP_INTERVAL else 0
+
+    def _resolve(self, host: str) -> frozenset[str]:
+        try:
+            if addresses := frozenset([host] if _is_ip(host) else self._settings.resolver(host)):
+                return addresses
+            raise OSError("no address")
+        except Exception as error:  # The application's own resolver may raise anything.
+            if self._answers.get(host, True):
+                _log.warning("failed to resolve %s, keeping the last addresses: %s", host, error)
+            return frozenset()
+
+    def refresh(self) -> float:
+        """Notes that the process is running, and judges the latest answers again. Returns the time."""
+        with self._lock:
+            self._is_current &= self._freshness.is_fresh(now := clock())
+            self._freshness.on_awake(now)
+            self._follow(now)
+            return now
+
+    def _follow(self, now: float) -> None:
+        if self._is_closed or not self._freshness.is_fresh(now):
+            return
+        addresses = self._answers.get(self._settings.host)
+        answer = self.routing.on_service_addresses(addresses, now) if addresses else None
+        if answer is Answer.UNCLEAR and not self._is_unclear:
+            _log.warning("the active cluster stays unchanged: %s", self.why_unknown())
+        self._is_unclear = answer is Answer.UNCLEAR
+        if answer is Answer.OTHER_CLUSTER and self.side:
+            self.side.retire_addresses()
+        for name, ips in self.routing.addresses.items():
+            self.sides[name].update(ips, now)
+        if self.routing.active in self.routing.addresses:
+            self.side = self.sides[self.routing.active]
+            if answer is Answer.OTHER_CLUSTER:
+                self._on_switch(self.side)
+        self.switches = self.routing.switches
+        self._is_current = True
+
+    def _on_switch(self, side: Side) -> None:
+        # The answer may have been a stale one. The probe shows that before a call has to.
+        for address in side.addresses:
+            address.health.suspect()
+        _metrics.SWITCHES.labels(self._settings.host).inc()
+        _log.info("switched %s to %s", self._settings.host, side.name or sorted(it.ip for it in side.addresses))
+
+    def close(self) -> list[Address]:
+        with self._lock:
+            self._is_closed = True
+            return [address for side in self.sides.values() for address in side.retire_addresses()]
+
+
+def _is_ip(host: str) -> bool:
+    try:
+        ipaddress.ip_address(host)
+    except ValueError:
+        return False
+    return True

@@ -1,0 +1,114 @@
+"""Blocking connections. Another thread aborts an attempt by shutting down its socket.
+
+urllib3's pool is of no use here: it waits without a deadline, and does not know how long a connection was idle.
+"""
+
+import gzip
+import socket
+import threading
+import zlib
+from contextlib import suppress
+from http.client import HTTPConnection, HTTPException
+
+from urllib3.util import wait_for_read
+
+from ._clock import clock
+from ._pool import CONNECT_TIMEOUT, Attempt, Pool
+from ._rules.requests import Outcome, Response
+from ._settings import Endpoint
+
+
+class BlockingPool(Pool):
+    def __init__(self, endpoint: Endpoint, ip: str) -> None:
+        super().__init__(endpoint, ip)
+        self._changed = threading.Condition(threading.Lock())
+        self._idle: list[tuple[HTTPConnection, float]] = []
+        self._in_use: dict[Attempt, HTTPConnection] = {}
+        self._is_closed = False
+
+    async def send(self, attempt: Attempt) -> Outcome:
+        return self.exchange(attempt)
+
+    def exchange(self, attempt: Attempt) -> Outcome:
+        outcome: Outcome | None = None
+        try:
+            connection = self._acquire(attempt)
+            if connection.sock is None:
+                self._connect(connection, attempt)
+            outcome = self._request(connection, attempt)
+        except (OSError, HTTPException, EOFError, zlib.error) as error:
+            outcome = attempt.error(error)
+        finally:
+            self._release(attempt, is_reusable=isinstance(outcome, Response))
+        return outcome
+
+    def _acquire(self, attempt: Attempt) -> HTTPConnection:
+        with self._changed:
+            while len(self._in_use) >= self._endpoint.connections_per_node:
+                if attempt.is_aborted or attempt.time_left() <= 0:
+                    raise TimeoutError("all connections are busy")
+                self._changed.wait(attempt.time_left())
+            connection, idle_since = self._idle.pop() if self._idle else (HTTPConnection(self._endpoint.url.host), 0)
+            self._in_use[attempt] = connection
+        # An idle connection is readable only if the other end has closed it.
+        sock = connection.sock
+        if sock and (clock() - idle_since > attempt.request.kind.max_idle or wait_for_read(sock, timeout=0)):
+            connection.close()
+        return connection
+
+    def _release(self, attempt: Attempt, *, is_reusable: bool) -> None:
+        with self._changed:
+            connection = self._in_use.pop(attempt, None)
+            self._changed.notify()
+            if connection and is_reusable and not attempt.is_aborted and not self._is_closed:
+                self._idle.append((connection, clock()))
+                return
+        if connection:
+            connection.close()
+
+    def _connect(self, connection: HTTPConnection, attempt: Attempt) -> None:
+        connection.sock = sock = socket.socket(socket.AF_INET6 if ":" in self._ip else socket.AF_INET)
+        sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        sock.settimeout(min(CONNECT_TIMEOUT, _timeout(attempt)))
+        sock.connect((self._ip, self._endpoint.url.port))
+        if tls := self._endpoint.tls:
+            name = self._endpoint.server_name
+            connection.sock = sock = tls.wrap_socket(sock, server_hostname=name, do_handshake_on_connect=False)
+            sock.settimeout(_timeout(attempt))
+            sock.do_handshake()
+
+    def _request(self, connection: HTTPConnection, attempt: Attempt) -> Response:
+        target, headers, body = self._encode(attempt.request)
+        connection.sock.settimeout(_timeout(attempt))
+        with self._changed:
+            attempt.begin_sending()
+        # A server may answer, for example with 413, and close the connection before it has read the body.
+        with suppress(BrokenPipeError, ConnectionResetError):
+            connection.request(attempt.request.method, target, body, headers)
+        with connection.getresponse() as response:
+            body = response.read()
+        if body and response.getheader("content-encoding") == "gzip":
+            body = gzip.decompress(body)
+        return self._response(attempt, response.status, response.getheaders(), body)
+
+    def abort(self, attempt: Attempt) -> None:
+        with self._changed:
+            if not attempt.can_abort():
+                return
+            attempt.is_aborted = True
+            self._changed.notify_all()
+            if (connection := self._in_use.get(attempt)) and (sock := connection.sock):
+                with suppress(OSError):
+                    # SSLSocket.shutdown would drop the TLS state that the caller's thread is using.
+                    socket.socket.shutdown(sock, socket.SHUT_RDWR)
+
+    def close(self) -> None:
+        with self._changed:
+            self._is_closed = True
+            idle, self._idle = self._idle, []
+        for connection, _ in idle:
+            connection.close()
+
+
+def _timeout(attempt: Attempt) -> float:
+    return max(attempt.time_left(), 0.001)

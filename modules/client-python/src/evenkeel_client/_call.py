@@ -1,0 +1,208 @@
+"""The course of a call, written once. The blocking client runs it too: its awaits block, and never suspend."""
+
+import time
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from functools import partial
+
+from elastic_transport import TransportError
+
+from ._cache import cache_key
+from ._clock import clock
+from ._errors import ClusterSwitchedError, NotSentError
+from ._pool import Attempt, Request
+from ._rules.health import State
+from ._rules.requests import Outcome, RequestKind, Response, is_complete, is_failure
+from ._service import InFlight, Service
+from ._side import Address, Side
+from ._source import Meta, Source
+
+# Calls poll for DNS and for the first check of the mark. That works alike with threads, greenlets and tasks.
+_POLL_INTERVAL = 0.005
+
+
+@dataclass
+class Pin:
+    switches: int | None
+    """How many switches the client had seen when it was pinned. If that was not known, the first call sets it."""
+
+
+class Call:
+    """Attempts on the active cluster, then one on the other cluster, then a stale answer."""
+
+    def __init__(
+        self,
+        service: Service,
+        request: Request,
+        timeout: float,
+        pin: Pin | None,
+        sleep: Callable[[float], Awaitable[None]],
+    ) -> None:
+        self._service = service
+        self._active = service.active
+        self._request = request
+        self._pin = pin
+        self._sleep = sleep
+        self._start = time.monotonic()
+        self._deadline = self._start + timeout
+        self._attempts = 0
+        self._failed: list[Address] = []
+        self._may_fall_back = request.kind.is_search and not pin and service.settings.has_clusters
+        self._first_error: Outcome | None = None
+        """The failure of the active cluster that sent this search to the other one."""
+        self._cache = service.settings.stale_answers if request.kind is RequestKind.SEARCH and not pin else None
+        self._key = b""
+        if self._cache:
+            self._key = cache_key(service.settings.identity, request.target, request.headers, request.body)
+
+    async def run(self) -> Response:
+        self._service.budget.on_call()
+        try:
+            outcome = await self._attempt_until_done()
+        except (NotSentError, ClusterSwitchedError) as error:
+            outcome = error
+        if self._cache and not self._service.is_closed:
+            outcome = self._cache._store_or_serve(self._key, outcome)
+        self._service.meters.calls[_label(outcome)].observe(time.monotonic() - self._start)
+        if isinstance(outcome, TransportError):
+            raise outcome
+        return outcome
+
+    async def _attempt_until_done(self) -> Outcome:
+        tries = 0
+        while True:
+            active = await self._await_active_side()
+            if not (address := await self._choose(active)):
+                return self._first_error or NotSentError(f"{active.endpoint.url.host} does not answer its probes")
+            is_fallback = address.side is not active
+            attempt, outcome = await self._send(address, is_fallback=is_fallback)
+            if is_complete(outcome) if is_fallback else not self._request.kind.can_repeat_after(outcome):
+                return outcome
+            if self._time_left() <= 0:
+                return self._first_error or (outcome if not is_fallback else attempt.error(TimeoutError()))
+            # An attempt that this client ended, or that reached no server, adds no load. It costs no retry.
+            if attempt.is_aborted or address.is_retired:
+                continue
+            self._failed.append(address)
+            if not attempt.is_sent and address.side.choose(self._failed) not in self._failed:
+                continue
+            if is_fallback:
+                self._may_fall_back = False
+            elif is_failure(outcome) and await self._await_readable_side(active):
+                self._first_error = outcome
+            elif not await self._pause_before_retry(outcome, tries := tries + 1):
+                return outcome
+
+    async def _await_active_side(self) -> Side:
+        active = self._active
+        while not self._service.is_closed and (not active.is_fresh() or active.is_starting()):
+            if self._time_left() <= 0:
+                raise NotSentError(f"DNS did not answer for {self._service.settings.host} before the deadline")
+            await self._sleep(_POLL_INTERVAL)
+        if self._service.is_closed:
+            raise NotSentError("the client was closed")
+        if active.side is None:
+            raise NotSentError(active.why_unknown())
+        if self._pin and self._pin.switches is None:
+            self._pin.switches = active.switches
+        if self._has_lost_pin():
+            raise ClusterSwitchedError(
+                f"the request was not sent: {self._service.settings.host} has switched to another cluster since this "
+                "client was pinned. Start the job again with a new pinned client"
+            )
+        return active.side
+
+    def _has_lost_pin(self) -> bool:
+        return self._pin is not None and self._pin.switches != self._active.routing.switches
+
+    async def _choose(self, active: Side) -> Address | None:
+        """Returns None if the call must end with its stale answer, or with an error."""
+        if self._failed and self._first_error and self._failed[0].is_retired:
+            self._first_error, self._failed = None, []  # After a switch, the call starts again.
+        address = active.choose(self._failed)
+        if address and address.health.state is State.UP and not self._first_error:
+            return address
+        other = await self._await_readable_side(active)
+        if address := self._answering_address(active, other):
+            return address
+        if self._has_stale_answer():
+            return None
+        # No address answers its probes. That may be a pause for garbage collection, so the call waits on one.
+        for side in [other] if self._first_error else [active, other]:
+            if side and not side.is_silent(self._service.settings.deadline, time.monotonic()):
+                return side.choose(self._failed)
+        return None
+
+    def _answering_address(self, active: Side, other: Side | None) -> Address | None:
+        may_stay = not self._first_error
+        if may_stay and active.state is State.UP:
+            return active.choose(self._failed)
+        if other and other.state is not State.DOWN:
+            return other.choose(self._failed)
+        return active.choose(self._failed) if may_stay and active.state is State.RECOVERING else None
+
+    def _readable_side(self, active: Side) -> Side | None:
+        other = self._active.other(active) if self._may_fall_back else None
+        return other if other and other.mark.is_readable(clock()) else None
+
+    async def _await_readable_side(self, active: Side) -> Side | None:
+        if self._may_fall_back and (other := self._active.other(active)):
+            while not other.mark.is_known(clock()) and other.state is not State.DOWN and self._time_left() > 0:
+                await self._sleep(_POLL_INTERVAL)
+        return self._readable_side(active)
+
+    def _has_stale_answer(self) -> bool:
+        return self._cache is not None and self._cache._has(self._key)
+
+    async def _send(self, address: Address, *, is_fallback: bool) -> tuple[Attempt, Outcome]:
+        service, side = self._service, address.side
+        if self._attempts:
+            service.meters.retries.inc()
+        self._attempts += 1
+        source = Source(side.name, is_fallback=True) if is_fallback else side.source
+        attempt = Attempt(self._request, source, self._deadline, partial(self._may_send, address, is_fallback))
+        service.in_flight[attempt] = InFlight(address, address.pool, partial(self._should_move, address, is_fallback))
+        try:
+            outcome = await address.pool.send(attempt)
+        finally:
+            del service.in_flight[attempt]
+        if not attempt.is_aborted:
+            service.record(address, outcome)
+        if self._request.kind.is_search and not is_failure(outcome):
+            address.health.on_search_answered(time.monotonic())
+        return attempt, outcome
+
+    def _may_send(self, address: Address, is_fallback: bool) -> bool:
+        if is_fallback:
+            return address.side.mark.is_readable(clock())
+        active = self._active
+        return active.is_fresh() and address.side is active.side and not (address.is_retired or self._has_lost_pin())
+
+    def _should_move(self, address: Address, is_fallback: bool) -> bool:
+        """Called from another thread, while the call waits for this address."""
+        if address.is_retired:
+            return True
+        if address.health.state is not State.DOWN or not (active := self._active.side):
+            return False
+        other = self._readable_side(active)
+        return bool(self._answering_address(active, other) or self._has_stale_answer() or (is_fallback and not other))
+
+    async def _pause_before_retry(self, outcome: Outcome, tries: int) -> bool:
+        retry_after = outcome.meta.headers.get("retry-after") if isinstance(outcome, Response) else None
+        pause = self._service.budget.acquire(tries, retry_after or "", self._time_left(), time.time())
+        if pause is not None:
+            await self._sleep(pause)
+        return pause is not None
+
+    def _time_left(self) -> float:
+        return self._deadline - time.monotonic()
+
+
+def _label(outcome: Outcome) -> str:
+    """A refused login is an error, because a standby that lacks a user is an outage for that application."""
+    meta = None if isinstance(outcome, TransportError) else outcome.meta
+    if not isinstance(meta, Meta) or meta.status >= 500 or meta.status in (401, 403, 429):
+        return "error"
+    if meta.source.age is not None:
+        return "stale"
+    return "fallback" if meta.source.is_fallback else "ok"

@@ -1,0 +1,103 @@
+"""What the blocking and the async connections have in common."""
+
+import gzip
+import ssl
+import time
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Iterable
+from typing import NamedTuple
+
+from elastic_transport import HttpHeaders, TransportError
+
+from ._errors import NoAnswerError, NoAnswerTimeout, NotSentError, NotSentTimeout, NotSentTlsError
+from ._rules.requests import Outcome, RequestKind, Response
+from ._settings import Endpoint
+from ._source import Meta, Source
+
+CONNECT_TIMEOUT = 2
+
+
+class Request(NamedTuple):
+    kind: RequestKind
+    method: str
+    target: str
+    headers: dict[str, str]
+    """With names in lower case."""
+    body: bytes | None = None
+
+
+class Attempt:
+    """One request on its way to one address.
+
+    :param may_send: the last check before sending, because the wait for a connection can be long
+    """
+
+    def __init__(self, request: Request, source: Source, deadline: float, may_send: Callable[[], bool]) -> None:
+        self.request = request
+        self.source = source
+        self.started_at = time.monotonic()
+        self.is_sent = False
+        self.is_aborted = False
+        self._deadline = deadline
+        self._may_send = may_send
+
+    def time_left(self) -> float:
+        return self._deadline - time.monotonic()
+
+    def can_abort(self) -> bool:
+        """A sent write runs until its deadline: only its answer shows what happened."""
+        return self.request.kind.is_read or not self.is_sent or self.time_left() <= 0
+
+    def begin_sending(self) -> None:
+        if self.is_aborted or self.time_left() <= 0 or not self._may_send():
+            self.is_aborted = True
+            raise ConnectionAbortedError("the request was aborted")
+        self.is_sent = True
+
+    def error(self, cause: BaseException) -> TransportError:
+        reason = f"{type(cause).__name__}: {cause}"
+        warning = "" if self.request.kind.is_read else ". The request may have been applied"
+        error: TransportError
+        if self.time_left() <= 0 and self.is_sent:
+            error = NoAnswerTimeout(f"no answer before the deadline{warning}")
+        elif self.time_left() <= 0:
+            error = NotSentTimeout("no connection before the deadline")
+        elif self.is_sent:
+            error = NoAnswerError(f"the connection broke after the request was sent ({reason}){warning}")
+        else:
+            error = NotSentTlsError(reason) if isinstance(cause, ssl.SSLError) else NotSentError(reason)
+        error.__cause__ = cause
+        return error
+
+
+class Pool(ABC):
+    """The connections to one address. Requests carry the host of the URL, and TLS verifies that host."""
+
+    def __init__(self, endpoint: Endpoint, ip: str) -> None:
+        self._endpoint = endpoint
+        self._ip = ip
+
+    @abstractmethod
+    async def send(self, attempt: Attempt) -> Outcome: ...
+
+    @abstractmethod
+    def abort(self, attempt: Attempt) -> None:
+        """Ends the attempt from any thread, if it can be aborted."""
+
+    @abstractmethod
+    def close(self) -> None:
+        """Closes each connection as soon as it is not in use."""
+
+    def _encode(self, request: Request) -> tuple[str, dict[str, str], bytes | None]:
+        target, headers = self._endpoint.url.path_prefix + request.target, self._endpoint.headers | request.headers
+        if request.body and self._endpoint.compress:
+            return target, headers | {"content-encoding": "gzip"}, gzip.compress(request.body)
+        return target, headers, request.body or None
+
+    def _response(self, attempt: Attempt, status: int, headers: Iterable[tuple[str, str]], body: bytes) -> Response:
+        merged = HttpHeaders()
+        for name, value in headers:
+            merged[name] = f"{merged[name]}, {value}" if name in merged else value
+        is_rejection = status == 401 or (status // 100 == 4 and attempt.request.kind is not RequestKind.OTHER)
+        duration = time.monotonic() - attempt.started_at
+        return Response(Meta(status, "1.1", merged, duration, self._endpoint.url, attempt.source, is_rejection), body)

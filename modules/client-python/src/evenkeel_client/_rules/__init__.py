@@ -1,0 +1,1 @@
+"""The decisions of the blocking and the async client. No I/O and no clock: time is an argument, in seconds."""

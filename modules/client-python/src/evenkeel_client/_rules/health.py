@@ -1,0 +1,88 @@
+import math
+from enum import IntEnum
+
+PROBE_AFTER = 0.3
+PROBE_TIMEOUT = 0.5
+FIRST_RECOVERY = 5.0
+_MAX_RECOVERY = 60.0
+# An address that stays up for this long has had no relapse.
+_STABLE_AFTER = 120
+# A probe may need a TCP handshake, a TLS handshake of two round trips, and its request.
+_ROUND_TRIPS_PER_PROBE = 4
+# A slow query is no measure of the distance.
+_MAX_ROUND_TRIP = 0.5
+
+
+class State(IntEnum):
+    """The best comes first."""
+
+    UP = 0
+    RECOVERING = 1
+    """Was down, and answers probes again."""
+    DOWN = 2
+
+
+class AddressHealth:
+    """When to probe one address, and what the probes prove. A failed call only starts a probe."""
+
+    def __init__(self) -> None:
+        self.state = State.UP
+        self._is_suspect = False
+        self._failed_tries = 0
+        self._searched_at = -math.inf
+        self._silent_since = math.inf
+        self._round_trip = math.inf
+        self._recovery = FIRST_RECOVERY
+        self._up_at = -math.inf
+
+    @property
+    def needs_probe(self) -> bool:
+        return self._is_suspect or self.state is not State.UP
+
+    @property
+    def probe_timeout(self) -> float:
+        round_trip = 0 if self._round_trip == math.inf else min(self._round_trip, _MAX_ROUND_TRIP)
+        return PROBE_TIMEOUT + _ROUND_TRIPS_PER_PROBE * round_trip
+
+    def silence(self, now: float) -> float:
+        """For how long probes and calls have got no response at all, not even an error status."""
+        return now - self._silent_since if self.state is State.DOWN else 0
+
+    def suspect(self) -> None:
+        self._is_suspect = True
+
+    def on_response(self, duration: float) -> None:
+        self._silent_since = math.inf
+        self._round_trip = min(self._round_trip, duration)
+
+    def on_search_answered(self, now: float) -> None:
+        """Only searches postpone the probe, because a node whose searches are stuck still answers other calls."""
+        self._searched_at = now
+
+    def on_waiting(self, since: float, now: float) -> None:
+        if now - max(since, self._searched_at) >= PROBE_AFTER:
+            self.suspect()
+
+    def on_probe_sent(self, now: float) -> None:
+        self._silent_since = min(self._silent_since, now)
+
+    def on_probe_passed(self, now: float) -> None:
+        self._is_suspect = False
+        self._failed_tries = 0
+        self._searched_at = now
+        if self.state is State.DOWN:
+            self._up_at = now + self._recovery
+            self.state = State.RECOVERING
+        elif now >= self._up_at:
+            self.state = State.UP
+
+    def on_probe_failed(self, now: float) -> None:
+        self._failed_tries += 1
+        if self.state is State.RECOVERING:
+            self._up_at = now + self._recovery
+        if self._failed_tries < 2:
+            return
+        if self.state is State.UP:
+            is_relapse = now - self._up_at < _STABLE_AFTER
+            self._recovery = min(2 * self._recovery, _MAX_RECOVERY) if is_relapse else FIRST_RECOVERY
+        self.state = State.DOWN

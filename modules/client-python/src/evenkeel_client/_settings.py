@@ -1,0 +1,103 @@
+import os
+import ssl
+import uuid
+import warnings
+from collections.abc import Mapping
+from dataclasses import KW_ONLY, dataclass, field
+
+import certifi
+from elastic_transport import HttpHeaders, NodeConfig, SecurityWarning
+from elastic_transport.client_utils import basic_auth_to_header, url_to_node_config
+
+from ._cache import StaleAnswers
+from ._dns import Resolver
+
+
+@dataclass(frozen=True)
+class Cluster:
+    """One cluster of a service. Without its own login or CA, it uses those that were passed to ``connect``."""
+
+    url: str
+    _: KW_ONLY
+    api_key: str | tuple[str, str] | None = field(default=None, repr=False)
+    basic_auth: str | tuple[str, str] | None = field(default=None, repr=False)
+    ca_certs: str | os.PathLike[str] | None = None
+    ssl_context: ssl.SSLContext | None = None
+
+    def __post_init__(self) -> None:
+        if self.api_key and self.basic_auth:
+            raise ValueError("a cluster takes api_key or basic_auth, not both")
+        if self.ca_certs and self.ssl_context:
+            raise ValueError("a cluster takes ca_certs or ssl_context, not both")
+        if (self.ca_certs or self.ssl_context) and not self.url.startswith("https:"):
+            raise ValueError("a cluster with ca_certs or ssl_context needs a URL with https")
+
+    def _login(self) -> dict[str, str]:
+        scheme, secret = ("ApiKey", self.api_key) if self.api_key else ("Basic", self.basic_auth)
+        if not secret:
+            return {}
+        encoded = secret if isinstance(secret, str) else basic_auth_to_header(secret).removeprefix("Basic ")
+        return {"authorization": f"{scheme} {encoded}"}
+
+
+class Endpoint:
+    """How to talk to one cluster: its URL, its login and its TLS settings."""
+
+    def __init__(self, cluster: Cluster, shared: NodeConfig, shared_headers: Mapping[str, str]) -> None:
+        url = url_to_node_config(cluster.url)
+        # Responses refer to it, and applications pickle them, so it must hold no login.
+        self.url = url.replace(headers={})
+        self.connections_per_node = shared.connections_per_node
+        self.compress = bool(shared.http_compress)
+        self.server_name = shared.ssl_assert_hostname if isinstance(shared.ssl_assert_hostname, str) else url.host
+        host = f"[{url.host}]" if ":" in url.host else url.host
+        headers = HttpHeaders({"host": host if url.port == _DEFAULT_PORTS[url.scheme] else f"{host}:{url.port}"})
+        for more in (shared.headers, shared_headers, url.headers, cluster._login()):
+            headers.update(more)
+        if self.compress:
+            headers["accept-encoding"] = "gzip"
+        self.headers = {name.lower(): value for name, value in headers.items()}
+        self._shared = shared
+        self._ca_certs = cluster.ca_certs or shared.ca_certs or certifi.where()
+        self._given_tls = cluster.ssl_context or (None if cluster.ca_certs else shared.ssl_context)
+        self.tls: ssl.SSLContext | None = None
+        self.prepare_tls()
+        if self.tls and not self._given_tls and not shared.verify_certs and shared.ssl_show_warn:
+            warnings.warn(f"verify_certs=False is insecure for {url.host}", SecurityWarning, stacklevel=2)
+
+    def prepare_tls(self) -> None:
+        """A context from before gevent's monkey patching makes sockets that block, so it is created again."""
+        if self.url.scheme == "https" and not isinstance(self.tls, ssl.SSLContext):
+            self.tls = self._given_tls or self._create_tls()
+
+    def _create_tls(self) -> ssl.SSLContext:
+        shared, context = self._shared, ssl.create_default_context()
+        context.load_verify_locations(**{"capath" if os.path.isdir(self._ca_certs) else "cafile": self._ca_certs})
+        context.check_hostname = bool(shared.verify_certs) and shared.ssl_assert_hostname is not False
+        if not shared.verify_certs:
+            context.verify_mode = ssl.CERT_NONE
+        if shared.client_cert:
+            context.load_cert_chain(shared.client_cert, shared.client_key)
+        return context
+
+
+_DEFAULT_PORTS = {"http": 80, "https": 443}
+
+
+@dataclass(frozen=True)
+class Settings:
+    host: str
+    service: str | None
+    endpoints: Mapping[str | None, Endpoint]
+    """By the name of the cluster. A client without ``clusters`` has one, under None."""
+    deadline: float
+    stale_answers: StaleAnswers | None
+    stale_dns_window: float
+    probe_index: str
+    resolver: Resolver
+    identity: str = field(default_factory=lambda: uuid.uuid4().hex)
+    """Stands for this client's service and logins in a cache that several clients share."""
+
+    @property
+    def has_clusters(self) -> bool:
+        return None not in self.endpoints

@@ -1,0 +1,153 @@
+"""Plugs the course of a call into the official client, as its only node."""
+
+import asyncio
+import copy
+import time
+import warnings
+from typing import Any, TypeVar
+from urllib.parse import quote
+
+from elastic_transport import (
+    AsyncTransport,
+    BaseAsyncNode,
+    BaseNode,
+    HttpHeaders,
+    NodePool,
+    Transport,
+    TransportApiResponse,
+)
+from elastic_transport.client_utils import DEFAULT
+from elasticsearch import AsyncElasticsearch, Elasticsearch
+
+from ._call import Call, Pin
+from ._pool import Request
+from ._rules.requests import RequestKind
+from ._service import ServicePerProcess
+from ._source import Meta, with_source
+
+_NO_DEADLINE = 7 * 24 * 3600
+_RETRY_OPTIONS = ("max_retries", "retry_on_status", "retry_on_timeout", "retry_backoff_base", "retry_backoff_cap")
+
+
+class _Node(BaseNode):
+    services: ServicePerProcess
+    pin: Pin | None = None
+
+    def _call(
+        self, method: str, target: str, body: bytes | None, headers: HttpHeaders | None, timeout: Any, sleep: Any
+    ) -> Call:
+        request = Request(
+            RequestKind.of(method, target, body),
+            method,
+            quote(target, safe="%/?&=:@!$'()*+,;[]"),
+            {name.lower(): value for name, value in headers.items()} if headers else {},
+            body,
+        )
+        timeout = self.services.settings.deadline if timeout is DEFAULT else timeout or _NO_DEADLINE
+        return Call(self.services.get(), request, timeout, self.pin, sleep)
+
+
+class BlockingNode(_Node):
+    def perform_request(
+        self,
+        method: str,
+        target: str,
+        body: bytes | None = None,
+        headers: HttpHeaders | None = None,
+        request_timeout: Any = DEFAULT,
+    ) -> Any:
+        try:
+            self._call(method, target, body, headers, request_timeout, _block).run().send(None)
+        except StopIteration as done:
+            return done.value
+
+    def close(self) -> None:
+        self.services.close()
+
+
+async def _block(seconds: float) -> None:
+    time.sleep(seconds)
+
+
+class AsyncNode(_Node, BaseAsyncNode):  # type: ignore[misc]
+    async def perform_request(  # type: ignore[override]
+        self,
+        method: str,
+        target: str,
+        body: bytes | None = None,
+        headers: HttpHeaders | None = None,
+        request_timeout: Any = DEFAULT,
+    ) -> Any:
+        return await self._call(method, target, body, headers, request_timeout, asyncio.sleep).run()
+
+    async def close(self) -> None:  # type: ignore[override]
+        for address in self.services.close():
+            if closing := getattr(address.pool, "closing", None):
+                await asyncio.wrap_future(closing)
+
+
+class OneNode(NodePool):
+    """The official pool takes a lock at each call, which a fork could leave held, and logs that the node is dead."""
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        [self.node] = self.all()
+
+    def get(self) -> BaseNode:
+        return self.node
+
+    def mark_dead(self, node: BaseNode, _now: float | None = None) -> None:
+        pass
+
+    def mark_live(self, node: BaseNode) -> None:
+        pass
+
+
+class BlockingTransport(Transport):
+    def perform_request(self, method: str, target: str, **options: Any) -> TransportApiResponse:
+        return _with_source(target, super().perform_request(method, target, **_without_retries(options)))
+
+
+class AsyncioTransport(AsyncTransport):
+    async def perform_request(self, method: str, target: str, **options: Any) -> TransportApiResponse:  # type: ignore[override]
+        return _with_source(target, await super().perform_request(method, target, **_without_retries(options)))
+
+
+def _without_retries(options: dict[str, Any]) -> dict[str, Any]:
+    """The official retries repeat writes, so not even ``options(max_retries=...)`` turns them on."""
+    for name in _RETRY_OPTIONS:
+        if (value := options.pop(name, DEFAULT)) is not DEFAULT and value:
+            message = f"{name} has no effect, so remove it: evenkeel_client decides which requests are safe to repeat"
+            warnings.warn(message, stacklevel=2)
+    options["max_retries"] = 0
+    return options
+
+
+def _with_source(target: str, response: TransportApiResponse) -> TransportApiResponse:
+    meta, body = response
+    if "search" in target and type(body) is dict and isinstance(meta, Meta):
+        return TransportApiResponse(meta, with_source(body, meta.source))
+    return response
+
+
+Client = TypeVar("Client", Elasticsearch, AsyncElasticsearch)
+
+
+def pinned(client: Client) -> Client:
+    """Returns a client for a job whose calls must all reach the same cluster, such as building an index.
+
+    After a switch, each of its calls raises :class:`ClusterSwitchedError`. It neither falls back nor serves stale
+    answers. It shares the connections of ``client``, so do not close it.
+    """
+    nodes = client.transport.node_pool
+    if not isinstance(nodes, OneNode) or not isinstance(nodes.node, _Node):
+        raise TypeError("pinned needs a client from connect() or connect_async()")
+    node = copy.copy(nodes.node)
+    service = node.services.running()
+    is_known = service and service.active.is_fresh() and service.active.side
+    node.pin = node.pin or Pin(service.active.switches if service and is_known else None)
+    job = client.options()
+    job._transport = copy.copy(client.transport)
+    job._transport.node_pool = nodes = copy.copy(nodes)
+    nodes.node = node
+    return job
