@@ -100,6 +100,22 @@ final class SwitchTest {
         }
     }
 
+    @Test
+    void eachClusterIsVerifiedWithItsOwnNameAndAuthority(@TempDir Path folder) throws Exception {
+        var tls = certificate(folder.resolve("keys.p12"), "dns:primary.test,dns:standby.test");
+        try (var secured = new FakeService(tls.getServerSocketFactory())) {
+            var untrusted = Cluster.of("primary", "https://primary.test:" + secured.primary.port());
+            var trusted = Cluster.of("standby", "https://standby.test:" + secured.standby.port()).sslContext(tls);
+            secured.standby.mark = "200";
+            try (var client = secured.client("https://search.test").clusters("search", untrusted, trusted).build()) {
+                await().atMost(FakeService.LIMIT).until(secured::isFallbackAvailable);
+
+                assertThat(FakeService.search(client).took()).isEqualTo(FakeService.STANDBY);
+                assertThat(secured.primary.requests).isEmpty();
+            }
+        }
+    }
+
     private static SSLContext certificate(Path file, String names) throws Exception {
         var keytool = new ProcessBuilder(System.getProperty("java.home") + "/bin/keytool", "-genkeypair", "-keyalg",
                 "EC", "-dname", "CN=test", "-ext", "san=" + names, "-keystore", file.toString(), "-storepass",
