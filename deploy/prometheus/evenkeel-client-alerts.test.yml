@@ -10,6 +10,8 @@ tests:
       - {series: 'evenkeel_client_calls_seconds_count{job="healthy", service="search", outcome="error"}', values: '0x17 50 100 100'}
       - {series: 'evenkeel_client_calls_seconds_count{job="broken", service="search", outcome="stale"}', values: '0+10x20'}
       - {series: 'evenkeel_client_calls_seconds_count{job="healthy", service="search", outcome="stale"}', values: '0x17 50 100 100'}
+      - {series: 'evenkeel_client_calls_seconds_count{job="broken", service="search", outcome="fallback"}', values: '0+10x20'}
+      - {series: 'evenkeel_client_calls_seconds_count{job="healthy", service="search", outcome="fallback"}', values: '0x17 50 100 100'}
       - {series: 'evenkeel_client_calls_seconds_bucket{job="broken", service="search", le="2.5"}', values: '0+90x20'}
       - {series: 'evenkeel_client_calls_seconds_bucket{job="healthy", service="search", le="2.5"}', values: '0+100x20'}
       - {series: 'evenkeel_client_calls_seconds_bucket{job="broken", service="search", le="10.0"}', values: '0+100x20'}
@@ -27,8 +29,20 @@ tests:
         eval_time: 20m
         exp_samples:
           - {labels: '{alertname="EvenkeelClientErrors", job="broken"}', value: 1}
+          - {labels: '{alertname="EvenkeelClientFallbackAnswers", job="broken"}', value: 1}
           - {labels: '{alertname="EvenkeelClientStaleAnswers", job="broken"}', value: 1}
           - {labels: '{alertname="EvenkeelClientSlow", job="broken"}', value: 1}
           - {labels: '{alertname="EvenkeelClientRetries", job="broken"}', value: 1}
           - {labels: '{alertname="EvenkeelClientFlapping", job="broken"}', value: 1}
           - {labels: '{alertname="EvenkeelClientQueuedWritesFail", job="broken"}', value: 1}
+  - name: one instance without a fallback is enough, but the time that a cluster needs to catch up is not
+    interval: 1m
+    input_series:
+      - {series: 'evenkeel_client_fallback_available{job="broken", instance="a", service="search"}', values: '1x40'}
+      - {series: 'evenkeel_client_fallback_available{job="broken", instance="b", service="search"}', values: '0x40'}
+      - {series: 'evenkeel_client_fallback_available{job="healthy", instance="a", service="search"}', values: '1x19 0x20'}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="EvenkeelClientFallbackUnavailable", job="broken"}', value: 1}

@@ -11,6 +11,25 @@ groups:
         annotations:
           summary: 'More than 5 % of the calls from {{ $labels.job }} to {{ $labels.service }} fail.'
           action: Run evenkeel alerts. If the active cluster is healthy, check the DNS, network and login of the application.
+      - alert: EvenkeelClientFallbackAnswers
+        expr: sum by (job, service) (rate(evenkeel_client_calls_seconds_count{outcome="fallback"}[2m])) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The inactive cluster of {{ $labels.service }} answers searches of {{ $labels.job }}. Results may lag, and direct writes may fail.'
+          action: >-
+            Run evenkeel status. If the active cluster has failed, it shows what blocks the failover. If that cluster is
+            healthy, check the network between the application and that cluster. Watch the load of the inactive cluster.
+      # After a failover, the old cluster needs time to return and to catch up.
+      - alert: EvenkeelClientFallbackUnavailable
+        expr: min by (job, service) (evenkeel_client_fallback_available) == 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Searches of {{ $labels.job }} cannot fall back. They will fail if the active cluster of {{ $labels.service }} fails.'
+          action: >-
+            Run evenkeel status. It shows whether searches could fall back, and why not. If they could, check the
+            application's URL, CA and login for the inactive cluster. Its role needs read on evenkeel-readable-*.
       - alert: EvenkeelClientStaleAnswers
         expr: sum by (job, service) (rate(evenkeel_client_calls_seconds_count{outcome="stale"}[2m])) > 0
         for: 5m
