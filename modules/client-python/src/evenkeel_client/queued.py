@@ -69,6 +69,9 @@ class QueuedWrites:
             # Java's rule. The writes to one document stay in order only if all producers choose the same partition.
             "partitioner": "murmur2_random",
         }
+        # The series start at 0, so that Prometheus notices their first increase.
+        for outcome in ("ok", "error"):
+            _metrics.QUEUED_WRITES.labels(service, outcome)
         # A wrong setting must stop the start of the application, not its first write.
         Producer(self._settings)
         # A producer does not survive a fork, so each process creates its own at its first write.
