@@ -67,7 +67,9 @@ services:
     network_mode: service:aws
     environment:
       SEARCH_URL: http://search.evenkeel.test:9200
-      SEARCH_DNS: 127.0.0.1:5353
+      SEARCH_PRIMARY_URL: http://elasticsearch-primary:9200
+      SEARCH_STANDBY_URL: http://elasticsearch-standby:9200
+      EVENKEEL_DNS: 127.0.0.1:5353
       KAFKA_SERVERS: kafka:29092
 
   kafka:
