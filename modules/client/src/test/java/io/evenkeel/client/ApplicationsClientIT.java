@@ -80,6 +80,25 @@ final class ApplicationsClientIT {
     }
 
     @Test
+    void djangoRebuildsItsIndexOnTheActiveCluster() throws Exception {
+        clusters.pointNameAt(TwoClusters.STANDBY);
+
+        clusters.run(Map.of("SEARCH_URL", clusters.url, "DJANGO_SETTINGS_MODULE", "shop.settings"), python(9), "-c", """
+                import sys, django
+                from django.core.management import call_command
+                sys.path.append("modules/client-python/tests")
+                django.setup()
+                from shop.models import Product
+                call_command("migrate", run_syncdb=True)
+                Product.objects.bulk_create(Product(name=str(n)) for n in range(600))
+                call_command("search_index", "--rebuild", "-f")
+                call_command("search_index", "--rebuild", "-f", "--use-alias")
+                """);
+
+        assertThat(clusters.countOnStandby("shop")).isEqualTo(600);
+    }
+
+    @Test
     void aWriteWhoseAnswerIsLostIsAppliedOnce() throws Exception {
         clusters.pointNameAt(TwoClusters.PROXY);
         try (var _ = new ResettingProxy(clusters.port)) {
@@ -165,25 +184,31 @@ final class ApplicationsClientIT {
     @Order(Integer.MAX_VALUE)
     void theExampleAndHaproxySurviveTheDeathOfThePrimary() throws Exception {
         String listen = "127.0.0.1:" + FreePorts.find();
-        clusters.start(Map.of("SEARCH_URL", clusters.url, "SEARCH_DEADLINE", "60", "PYTHONPATH", EXAMPLE), python(9),
-                "-m", "waitress", "--listen=" + listen, "app:app");
+        clusters.start(Map.of("SEARCH_URL", clusters.url, "SEARCH_DEADLINE", "60"), python(9), "-m", "gunicorn",
+                "--no-control-socket", "--chdir=" + EXAMPLE, "--bind=" + listen, "--threads=10", "app:app");
         String example = "http://" + listen;
         String proxy = startHaproxy();
-        awaitAnswer(example + "/products", "primary", "\"stale\":false");
+        awaitAnswer(example + "/products", "\"cluster\":\"primary\"", "\"fallback\":false", "\"age\":null");
         awaitAnswer(proxy, "primary");
 
         clusters.primary.kill9();
 
-        assertThat(get(example + "/products")).startsWith("200").contains("primary", "\"stale\":true");
+        assertThat(get(example + "/products")).startsWith("200")
+                .contains("\"cluster\":\"primary\"")
+                .doesNotContain("\"age\":null");
         assertThat(get(example + "/products?q=never-seen")).startsWith("503");
         assertThat(get(example + "/health")).startsWith("200").contains("degraded");
         assertThat(put(example + "/products/rope", "[]")).startsWith("400");
         assertThat(put(example + "/products/rope", "{\"name\":\"rope\"}")).startsWith("202");
         assertThat(clusters.queuedWrites("rope")).hasSize(1);
 
+        put(clusters.standby.url() + "/evenkeel-canary", "{\"aliases\":{\"evenkeel-readable-search\":{}}}");
+
+        awaitAnswer(example + "/products?q=never-seen", "200 ", "\"cluster\":\"standby\"", "\"fallback\":true");
+
         clusters.pointNameAt(TwoClusters.STANDBY);
 
-        awaitAnswer(example + "/products", "standby", "\"stale\":false");
+        awaitAnswer(example + "/products", "\"cluster\":\"standby\"", "\"fallback\":false", "\"age\":null");
         awaitAnswer(example + "/metrics", "evenkeel_client_switches_total{service=\"" + TwoClusters.NAME + "\"} 1.0");
         awaitAnswer(proxy, "standby");
     }

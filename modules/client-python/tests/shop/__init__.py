@@ -1,0 +1,1 @@
+"""A Django project around the recipe. ApplicationsClientIT also runs it with real clusters."""
