@@ -8,6 +8,7 @@ local LOST_AFTER, DISTRUSTED_FOR = 10, 30
 -- A load balancer changes its addresses, and the service's name may show that later than the cluster's name.
 local ADDRESS_KEPT_FOR = 300
 local FIRST_CHECK_WITHIN = 2
+local PAUSED_AFTER, LOOKUP_WITHIN = 2, 1.5
 
 local HAS_STANDBY = os.getenv("SEARCH_STANDBY_HOST") ~= nil
 local clusters, active, started, warned = {}, nil, nil, false
@@ -114,6 +115,28 @@ local function other()
     return active and clusters[active.name == "primary" and "standby" or "primary"]
 end
 
+-- After the process or its machine was frozen, its DNS answers and marks are old. Only the wall clock shows that.
+local last_awake, resumed = os.time(), -math.huge
+local function notice_pause()
+    local pause = os.time() - last_awake
+    if pause > PAUSED_AFTER then
+        resumed = now()
+        for _, cluster in pairs(clusters) do
+            cluster.contact = (cluster.contact or started) - pause
+        end
+    end
+    last_awake = os.time()
+end
+
+-- Calls wait for the first checks, so the very first search can fall back, and for a new lookup after a pause.
+local function await_facts()
+    notice_pause()
+    while now() - resumed < LOOKUP_WITHIN
+        or HAS_STANDBY and now() - started < FIRST_CHECK_WITHIN and not (active and other().contact) do
+        core.msleep(20)
+    end
+end
+
 core.register_init(function()
     started = now()
     for _, name in ipairs(HAS_STANDBY and { "primary", "standby" } or { "primary" }) do
@@ -131,6 +154,7 @@ core.register_task(function()
         disable_duplicates(backend)
     end
     while true do
+        notice_pause()
         leave_old_addresses("waiting")
         read_probes(clusters.primary)
         if HAS_STANDBY then
@@ -147,10 +171,7 @@ end)
 
 -- Sets txn.active and txn.readable to the names of these clusters, if there are such.
 core.register_action("find-clusters", { "http-req" }, function(txn)
-    -- The very first search can fall back, too.
-    while HAS_STANDBY and now() - started < FIRST_CHECK_WITHIN and not (active and other().contact) do
-        core.msleep(20)
-    end
+    await_facts()
     if active then
         txn:set_var("txn.active", active.name)
     end
@@ -161,6 +182,7 @@ end)
 
 -- Sets txn.server to a server of "service" whose address passes the probes, and txn.active to its cluster as of now.
 core.register_action("find-server", { "http-req" }, function(txn)
+    await_facts()
     local addresses, up = servers("service"), {}
     if HAS_STANDBY then
         follow(addresses)

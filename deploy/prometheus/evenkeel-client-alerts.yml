@@ -66,3 +66,10 @@ groups:
         annotations:
           summary: '{{ $labels.job }} cannot queue writes for {{ $labels.service }}.'
           action: Check that Kafka is up, that the topic of the index exists, and that the application may write to it.
+      - alert: EvenkeelHaproxyFallback
+        expr: sum by (job, proxy) (rate(haproxy_backend_http_responses_total{proxy=~"(primary|standby)-fallback", code="2xx"}[2m])) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.job }} gets searches answered by {{ $labels.proxy }}, because the active cluster fails them.'
+          action: Run evenkeel alerts. If the active cluster is healthy, read the log of HAProxy, which names the failed probe.

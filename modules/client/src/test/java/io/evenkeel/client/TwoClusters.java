@@ -109,7 +109,7 @@ final class TwoClusters implements PublishedZones, AutoCloseable {
                         recordSet("nodes.client.test.", "A", addresses))));
     }
 
-    private static ResourceRecordSet recordSet(String name, String type, List<String> values) {
+    static ResourceRecordSet recordSet(String name, String type, List<String> values) {
         // A client that caches for this TTL fails the tests.
         return new ResourceRecordSet(name, type, Optional.empty(), Optional.empty(), 3600, values, Optional.empty());
     }

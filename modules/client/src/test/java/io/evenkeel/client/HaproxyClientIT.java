@@ -1,0 +1,337 @@
+package io.evenkeel.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.evenkeel.testkit.aws.PublishedZone;
+import io.evenkeel.testkit.aws.PublishedZones;
+import io.evenkeel.testkit.dns.DnsServer;
+import io.evenkeel.testkit.process.ChildCommand;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabProcesses;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The rules of haproxy.cfg: which calls move, and with which login. FallbackClientIT has the faults under load. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class HaproxyClientIT implements PublishedZones {
+    private static final String SEARCH = "POST /products/_search";
+    private static final String WRITE = "PUT /products/_doc/1";
+    private static final String FALLBACK = "X-Evenkeel-Fallback";
+
+    private final int port = FreePorts.find(List.of("127.0.86.1", "127.0.86.2"));
+    @AutoClose
+    private final LabProcesses processes = LabProcesses.over(Files.createTempDirectory("evenkeel-haproxy"));
+    @AutoClose
+    private final SecuredCluster primary = new SecuredCluster("primary", "127.0.86.1", port, processes.folder());
+    @AutoClose
+    private final SecuredCluster standby = new SecuredCluster("standby", "127.0.86.2", port, processes.folder());
+    private volatile List<String> addresses = List.of(primary.address);
+    @AutoClose
+    private final DnsServer dns = DnsServer.start(this, 0);
+    @AutoClose
+    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Proxy shared;
+
+    private record Proxy(String url, ChildProcess process) implements AutoCloseable {
+        HttpRequest.Builder request(String call, String body) {
+            String[] parts = call.split(" ");
+            return HttpRequest.newBuilder(URI.create(url + parts[1])).method(parts[0], BodyPublishers.ofString(body));
+        }
+
+        @Override
+        public void close() {
+            process.kill9();
+        }
+    }
+
+    HaproxyClientIT() throws IOException {
+        shared = start(Map.of());
+    }
+
+    @BeforeEach
+    void startOnThePrimaryWithAReadableStandby() {
+        primary.reset();
+        standby.reset();
+        switchTo(primary);
+        primary.status = 503;
+        awaitFallback(shared, standby);
+        primary.calls.clear();
+        standby.calls.clear();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GET /_search?q=a", "POST /a,b*/_search", "POST /_all/_count", "POST /_msearch",
+            "POST /a/_search/template", "GET /a/_msearch/template"})
+    void searchesAndCountsMoveOnce(String call) throws Exception {
+        assertThat(send(shared.request(call, "{\"query\":{\"match\":{\"name\":\"pit\"}}}")).body())
+                .isEqualTo("standby");
+        assertThat(primary.calls).hasSize(1);
+        assertThat(standby.calls).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            POST /_bulk                   | {}
+            POST /a/_doc/_search          | {}
+            POST /a/_doc?x=/_search       | {}
+            PUT /a/_search                | {}
+            POST /a/_delete_by_query      | {}
+            GET /a/_doc/1                 | {}
+            POST /_mget                   | {}
+            POST /a/_search?scroll=1m     | {}
+            POST /a/_search?a&%73croll=1m | {}
+            POST /_search/scroll          | {}
+            POST /a/_pit                  | {}
+            GET /_search?source=%7B%7D    | {}
+            POST /_search                 | {"size":1, "pit" : {"id":"a"}}
+            POST /_search                 | {"p\\u0069t":{"id":"a"}}
+            POST /_search/template        | {"source":"{\\"pit\\":{}}"}
+            """)
+    void otherCallsStayAndAreSentOnce(String call, String body) throws Exception {
+        assertStays(shared.request(call, body));
+    }
+
+    @Test
+    void aSearchMovesOnlyIfHaproxyCanReadAllOfItsBody() throws Exception {
+        assertStays(shared.request(SEARCH, " ".repeat(70_000)));
+        assertStays(shared.request(SEARCH, "{}").header("Content-Encoding", "gzip"));
+        assertStays(shared.request(SEARCH, "{}").header("Content-Type", "application/cbor"));
+        assertStays(shared.request(SEARCH, "")
+                .POST(BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(new byte[]{'{', '}'}))));
+
+        standby.body = "a".repeat(1_000_000);
+        assertThat(send(shared.request(SEARCH, " ".repeat(60_000))).body()).hasSize(1_000_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"502, 200", "504, 200", "429, 429", "500, 500", "404, 404"})
+    void onlyAnUnavailableClusterIsLeft(int ofThePrimary, int expected) throws Exception {
+        primary.status = ofThePrimary;
+
+        assertThat(send(shared.request(SEARCH, "{}")).statusCode()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            404 | {}                                                                   | 503
+            429 | {}                                                                   | 503
+            200 | {"took":1,"timed_out":true}                                          | 503
+            200 | {"_shards" : {"total" : 2, "failed" : 1}}                            | 503
+            200 | {"responses":[{"error":{"root_cause":[]},"status":404}]}             | 503
+            200 | {"timed_out":false,"_shards":{"failed":0},"_source":{"failed":1}}    | 200
+            """)
+    void onlyACompleteAnswerOfTheOtherClusterWins(int status, String body, int expected) throws Exception {
+        standby.status = status;
+        standby.body = body;
+        long before = countedFallbacks();
+
+        assertThat(send(shared.request(SEARCH, "{}")).statusCode()).isEqualTo(expected);
+        assertThat(countedFallbacks() - before).isEqualTo(expected == 200 ? 1 : 0);
+    }
+
+    @Test
+    void aSlowCallEndsAtTheTimeoutAndIsNotRepeated() throws Exception {
+        try (var proxy = start(Map.of("SEARCH_TIMEOUT", "1s"))) {
+            awaitFallback(proxy, standby);
+            primary.reset();
+            standby.reset();
+            primary.status = SecuredCluster.NO_ANSWER;
+
+            for (String call : List.of(SEARCH, WRITE)) {
+                var beforeTheDefault = proxy.request(call, "{}").timeout(Duration.ofSeconds(9)).build();
+                assertThat(http.send(beforeTheDefault, BodyHandlers.ofString()).statusCode()).isEqualTo(504);
+            }
+            assertThat(primary.calls).hasSize(2);
+            assertThat(standby.calls).isEmpty();
+        }
+    }
+
+    @Test
+    void afterASwitchTheStandbyGetsItsOwnLoginAndThePrimaryIsTheFallback() throws Exception {
+        primary.status = 200;
+        switchTo(standby);
+
+        var found = send(shared.request(SEARCH, "{}"));
+        assertThat(found.body()).isEqualTo("standby");
+        assertThat(found.headers().firstValue(FALLBACK)).isEmpty();
+        standby.status = 503;
+        awaitFallback(shared, primary);
+        for (var cluster : List.of(primary, standby)) {
+            assertThat(cluster.calls).extracting(SecuredCluster.Call::login).containsOnly(cluster.login);
+            assertThat(cluster.calls).extracting(SecuredCluster.Call::host).containsOnly(cluster.host + ":" + port);
+        }
+        assertThat(Files.readString(shared.process().log())).contains("the active cluster is standby")
+                .doesNotContain("secret");
+    }
+
+    @Test
+    void aProxyThatWasFrozenDuringASwitchDoesNotWriteToTheOldCluster() throws Exception {
+        shared.process().pause();
+        addresses = List.of(standby.address);
+        var write = http.sendAsync(shared.request(WRITE, "{}").build(), BodyHandlers.ofString());
+        await().during(Duration.ofSeconds(3)).until(() -> !write.isDone());
+
+        shared.process().resume();
+
+        assertThat(write.get().body()).isEqualTo("standby");
+    }
+
+    @Test
+    void aLoginOnTheCallWins() throws Exception {
+        assertThat(send(shared.request(SEARCH, "{}").header("Authorization", "Basic own")).statusCode()).isEqualTo(401);
+        assertThat(primary.calls).extracting(SecuredCluster.Call::login).containsExactly("Basic own");
+    }
+
+    @Test
+    void searchesShareConnectionsAndWritesDoNot() throws Exception {
+        primary.status = 200;
+        assertThat(connectionsForTenCalls(SEARCH)).isLessThan(5);
+        assertThat(connectionsForTenCalls(WRITE)).isEqualTo(10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {404, 403})
+    void searchesStopMovingWhenTheMarkIsGone(int markStatus) {
+        standby.markStatus = markStatus;
+
+        await().atMost(Duration.ofSeconds(5)).until(() -> send(shared.request(SEARCH, "{}")).body().equals("primary"));
+    }
+
+    @Test
+    @Tag("long")
+    void theMarkOfAClusterThatWasAwayCountsAfterThirtySeconds() throws Exception {
+        standby.markStatus = SecuredCluster.NO_ANSWER;
+        await().atMost(Duration.ofSeconds(5)).until(() -> !fallsBack(shared, standby));
+        await().during(Duration.ofSeconds(9)).atMost(TwoClusters.LIMIT).until(() -> !fallsBack(shared, standby));
+
+        standby.markStatus = 200;
+
+        await().atLeast(Duration.ofSeconds(29)).atMost(TwoClusters.LIMIT).until(() -> fallsBack(shared, standby));
+    }
+
+    @Test
+    void theFirstSearchFallsBackAndClustersMayBeAddresses() throws Exception {
+        try (var proxy = start(Map.of("SEARCH_PRIMARY_HOST", primary.address, "SEARCH_PRIMARY_TLS_NAME", primary.host,
+                "SEARCH_STANDBY_HOST", standby.address, "SEARCH_STANDBY_TLS_NAME", standby.host))) {
+            assertThat(fallsBack(proxy, standby)).isTrue();
+        }
+    }
+
+    @Test
+    void aClusterWithAnotherNameInItsCertificateGetsNothing() throws Exception {
+        try (var proxy = start(Map.of("SEARCH_STANDBY_TLS_NAME", primary.host))) {
+            assertThat(send(proxy.request(SEARCH, "{}")).statusCode()).isEqualTo(503);
+            assertThat(standby.calls).isEmpty();
+        }
+    }
+
+    @Test
+    void aNameThatLeadsToBothClustersIsLoggedAndMovesNoSearch() throws Exception {
+        primary.status = 200;
+        addresses = List.of(primary.address, standby.address);
+
+        await().atMost(TwoClusters.LIMIT)
+                .until(() -> Files.readString(shared.process().log()).contains("leads to both clusters"));
+        for (int call = 0; call < 10; call++) {
+            assertThat(send(shared.request(SEARCH, "{}")).body()).isEqualTo("primary");
+            assertThat(send(shared.request(WRITE, "{}")).body()).isEqualTo("primary");
+        }
+    }
+
+    private void assertStays(HttpRequest.Builder request) throws Exception {
+        primary.calls.clear();
+        assertThat(send(request).body()).isEqualTo("primary");
+        assertThat(primary.calls).hasSize(1);
+        assertThat(standby.calls).isEmpty();
+    }
+
+    private long connectionsForTenCalls(String call) throws Exception {
+        primary.calls.clear();
+        for (int n = 0; n < 10; n++) {
+            send(shared.request(call, "{}"));
+        }
+        return primary.calls.stream().map(SecuredCluster.Call::clientPort).distinct().count();
+    }
+
+    /** Reads the series that the alert rule uses. */
+    private long countedFallbacks() throws Exception {
+        String metric = "haproxy_backend_http_responses_total";
+        assertThat(TwoClusters.ROOT.resolve("deploy/prometheus/evenkeel-client-alerts.yml")).content().contains(metric);
+        return send(shared.request("GET /_haproxy/metrics", "")).body()
+                .lines()
+                .filter(line -> line.startsWith(metric + "{proxy=\"standby-fallback\",code=\"2xx\"}"))
+                .mapToLong(line -> Long.parseLong(line.split(" ")[1]))
+                .sum();
+    }
+
+    private void switchTo(SecuredCluster cluster) {
+        addresses = List.of(cluster.address);
+        await().pollDelay(Duration.ZERO)
+                .atMost(TwoClusters.LIMIT)
+                .until(() -> send(shared.request(WRITE, "{}")).body().equals(cluster.name));
+    }
+
+    private void awaitFallback(Proxy proxy, SecuredCluster to) {
+        await().pollDelay(Duration.ZERO).atMost(TwoClusters.LIMIT).until(() -> fallsBack(proxy, to));
+    }
+
+    private boolean fallsBack(Proxy proxy, SecuredCluster to) throws Exception {
+        return send(proxy.request(SEARCH, "{}")).headers().allValues(FALLBACK).equals(List.of(to.name));
+    }
+
+    private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+        return http.send(request.timeout(TwoClusters.LIMIT).build(), BodyHandlers.ofString());
+    }
+
+    private Proxy start(Map<String, String> variables) throws IOException {
+        int listen = FreePorts.find();
+        var authorities = Files.writeString(processes.folder().resolve(listen + ".pem"),
+                Files.readString(primary.certificate.pem()) + Files.readString(standby.certificate.pem()));
+        var environment = new HashMap<>(
+                Map.of("SEARCH_HOST", TwoClusters.NAME, "SEARCH_SERVICE", "search", "SEARCH_PORT", String.valueOf(port),
+                        "SEARCH_LISTEN", "127.0.0.1:" + listen, "SEARCH_CA_FILE", authorities.toString(),
+                        "EVENKEEL_DNS", "127.0.0.1:" + dns.address().getPort(), "SEARCH_PROBE_TIMEOUT", "1m"));
+        environment.putAll(Map.of("SEARCH_PRIMARY_HOST", primary.host, "SEARCH_PRIMARY_LOGIN", primary.login,
+                "SEARCH_STANDBY_HOST", standby.host, "SEARCH_STANDBY_LOGIN", standby.login));
+        environment.putAll(variables);
+        var process = processes.start(new ChildCommand("haproxy-" + listen,
+                List.of("sh", "-c", "PATH=$PATH:/usr/sbin; exec haproxy -f deploy/haproxy/haproxy.cfg"), environment,
+                TwoClusters.ROOT, processes.folder().resolve(listen + ".log")));
+        await().atMost(TwoClusters.LIMIT).until(() -> FreePorts.isListening(listen));
+        return new Proxy("http://127.0.0.1:" + listen, process);
+    }
+
+    @Override
+    public List<PublishedZone> zones() {
+        return List.of(new PublishedZone("client.test.",
+                List.of(TwoClusters.recordSet(TwoClusters.NAME + ".", "A", addresses),
+                        TwoClusters.recordSet(primary.host + ".", "A", List.of(primary.address)),
+                        TwoClusters.recordSet(standby.host + ".", "A", List.of(standby.address)))));
+    }
+
+    @Override
+    public boolean healthy(String healthCheckId) {
+        return true;
+    }
+}

@@ -1,0 +1,86 @@
+package io.evenkeel.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.evenkeel.testkit.process.ServerCertificate;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** A fake cluster that accepts only its own API key, and whose certificate has only its own name. */
+final class SecuredCluster implements AutoCloseable {
+    static final int NO_ANSWER = 0;
+
+    record Call(String host, String login, int clientPort) {}
+
+    final String name;
+    final String host;
+    final String address;
+    final String login;
+    final ServerCertificate certificate;
+    /** Without the probes and the checks of the mark. */
+    final List<Call> calls = new CopyOnWriteArrayList<>();
+    volatile int status;
+    volatile String body;
+    volatile int markStatus;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final HttpsServer server;
+
+    SecuredCluster(String name, String address, int port, Path folder) throws IOException {
+        this.name = name;
+        this.address = address;
+        host = name + ".client.test";
+        login = "ApiKey secret-of-" + name;
+        certificate = new ServerCertificate(folder.resolve(name), List.of(host));
+        reset();
+        server = HttpsServer.create(new InetSocketAddress(address, port), 100, "/", this::answer);
+        server.setHttpsConfigurator(new HttpsConfigurator(certificate.context()));
+        server.setExecutor(threads);
+        server.start();
+    }
+
+    void reset() {
+        status = 200;
+        body = name;
+        markStatus = 200;
+        calls.clear();
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        exchange.getRequestBody().readAllBytes();
+        String path = exchange.getRequestURI().getPath();
+        var headers = exchange.getRequestHeaders();
+        boolean accepted = login.equals(headers.getFirst("Authorization"));
+        if (path.equals("/evenkeel-canary/_count")) {
+            send(exchange, accepted ? 200 : 401, "{}");
+        } else if (path.equals("/evenkeel-readable-search/_count")) {
+            send(exchange, accepted ? markStatus : 401, "{\"count\":1,\"_shards\":{\"failed\":0}}");
+        } else {
+            calls.add(new Call(headers.getFirst("Host"), headers.getFirst("Authorization"),
+                    exchange.getRemoteAddress().getPort()));
+            send(exchange, accepted ? status : 401, body);
+        }
+    }
+
+    private static void send(HttpExchange exchange, int status, String body) throws IOException {
+        if (status != NO_ANSWER) {
+            byte[] bytes = body.getBytes(UTF_8);
+            exchange.sendResponseHeaders(status, bytes.length);
+            exchange.getResponseBody().write(bytes);
+            exchange.close();
+        }
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}
