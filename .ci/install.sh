@@ -63,7 +63,7 @@ python=$HOME/.cache/evenkeel/browser
 for version in 8.19.3 9.6.2; do
   python=$HOME/.cache/evenkeel/client-${version%%.*}
   [ -x "$python/bin/pip" ] || python3 -m venv "$python"
-  "$python/bin/pip" install -q -e './modules/client-python[async,kafka,test]' "elasticsearch==$version" \
+  "$python/bin/pip" install -q -e './modules/client-python[async,kafka,test]' "elasticsearch==$version" opensearch-py==3.2.0 \
     -r deploy/examples/search-service/requirements.txt
 done
 

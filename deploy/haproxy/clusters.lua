@@ -75,15 +75,15 @@ local function read_mark(cluster)
         answered = answered or marked or result == "L7RSP" or result == "L7STS" and (code < 502 or code > 504)
     end
     if answered then
-        if now() - (cluster.contact or started) > LOST_AFTER then
+        if os.time() - cluster.contact > LOST_AFTER then
             cluster.trusted_from = now() + DISTRUSTED_FOR
         end
-        cluster.contact, cluster.marked = now(), marked
+        cluster.contact, cluster.checked, cluster.marked = os.time(), now(), marked
     end
 end
 
 local function is_readable(cluster)
-    return cluster.marked and now() - cluster.contact < MARK_EXPIRES_AFTER and now() >= cluster.trusted_from
+    return cluster.marked and now() - cluster.checked < MARK_EXPIRES_AFTER and now() >= cluster.trusted_from
 end
 
 local function has_one_of(cluster, addresses)
@@ -118,12 +118,8 @@ end
 -- After the process or its machine was frozen, its DNS answers and marks are old. Only the wall clock shows that.
 local last_awake, resumed = os.time(), -math.huge
 local function notice_pause()
-    local pause = os.time() - last_awake
-    if pause > PAUSED_AFTER then
+    if os.time() - last_awake > PAUSED_AFTER then
         resumed = now()
-        for _, cluster in pairs(clusters) do
-            cluster.contact = (cluster.contact or started) - pause
-        end
     end
     last_awake = os.time()
 end
@@ -132,7 +128,7 @@ end
 local function await_facts()
     notice_pause()
     while now() - resumed < LOOKUP_WITHIN
-        or HAS_STANDBY and now() - started < FIRST_CHECK_WITHIN and not (active and other().contact) do
+        or HAS_STANDBY and now() - started < FIRST_CHECK_WITHIN and not (active and other().checked) do
         core.msleep(20)
     end
 end
@@ -143,7 +139,7 @@ core.register_init(function()
         local prefix = "SEARCH_" .. name:upper()
         clusters[name] = {
             name = name, host = os.getenv(prefix .. "_TLS_NAME"), login = os.getenv(prefix .. "_LOGIN"),
-            seen = {}, up = {}, trusted_from = started,
+            seen = {}, up = {}, contact = os.time(), trusted_from = started,
         }
     end
     active = not HAS_STANDBY and clusters.primary or nil

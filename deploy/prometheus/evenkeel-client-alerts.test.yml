@@ -24,6 +24,8 @@ tests:
       - {series: 'evenkeel_client_switches_total{job="healthy", service="search"}', values: '0x18 1 1'}
       - {series: 'evenkeel_client_queued_writes_seconds_count{job="broken", service="search", outcome="error"}', values: '0+1x20'}
       - {series: 'evenkeel_client_queued_writes_seconds_count{job="healthy", service="search", outcome="error"}', values: '0x20'}
+      - {series: 'haproxy_backend_http_responses_total{job="broken", proxy="standby-fallback", code="2xx"}', values: '0+10x20'}
+      - {series: 'haproxy_backend_http_responses_total{job="healthy", proxy="standby-fallback", code="2xx"}', values: '0x17 50 100 100'}
     promql_expr_test:
       - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
         eval_time: 20m
@@ -35,6 +37,7 @@ tests:
           - {labels: '{alertname="EvenkeelClientRetries", job="broken"}', value: 1}
           - {labels: '{alertname="EvenkeelClientFlapping", job="broken"}', value: 1}
           - {labels: '{alertname="EvenkeelClientQueuedWritesFail", job="broken"}', value: 1}
+          - {labels: '{alertname="EvenkeelHaproxyFallback", job="broken"}', value: 1}
   - name: one instance without a fallback is enough, but the time that a cluster needs to catch up is not
     interval: 1m
     input_series:

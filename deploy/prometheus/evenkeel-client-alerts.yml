@@ -1,4 +1,4 @@
-# Alerts about applications that use Evenkeel's Java or Python client. The delays outlast a normal failover.
+# Alerts about applications that use Evenkeel's Java or Python client, or HAProxy. The delays outlast a normal failover.
 groups:
   - name: evenkeel-client
     rules:

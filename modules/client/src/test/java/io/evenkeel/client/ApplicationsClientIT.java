@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -181,6 +182,43 @@ final class ApplicationsClientIT {
     }
 
     @Test
+    void theRecipeForOpensearchPySearchesThroughAFailover() throws Exception {
+        String canary = clusters.standby.url() + "/evenkeel-canary";
+        put(canary, "{}");
+        put(canary + "/_alias/evenkeel-readable-search", "{}");
+        String proxy = startHaproxy(Map.of("SEARCH_SERVICE", "search", "SEARCH_PRIMARY_HOST", TwoClusters.PRIMARY,
+                "SEARCH_STANDBY_HOST", TwoClusters.STANDBY));
+        var variables = Map.of("SEARCH_LISTEN", URI.create(proxy).getAuthority());
+        String recipe = TwoClusters.quickStart("## Any other language", "python");
+        awaitAnswer(proxy + "/products/_search", "primary");
+        assertThat(clusters.run(variables, python(9), "-c", recipe)).contains("primary");
+
+        clusters.primary.pause();
+        try {
+            assertThat(clusters.run(variables, python(9), "-c", recipe + """
+                    import pytest
+                    from opensearchpy import TransportError
+                    with pytest.raises(TransportError, match="no complete answer"):
+                        client.msearch(body=[{"index": "products"}, {}, {"index": "missing"}, {}])
+                    """)).contains("standby");
+
+            clusters.pointNameAt(TwoClusters.STANDBY);
+            var search = HttpRequest.newBuilder(URI.create(proxy + "/products/_search")).build();
+            await().atMost(TwoClusters.LIMIT)
+                    .until(() -> http.send(search, HttpResponse.BodyHandlers.discarding())
+                            .headers()
+                            .firstValue("X-Evenkeel-Fallback")
+                            .isEmpty());
+
+            clusters.run(variables, python(9), "-c", recipe + "client.index(index='opensearch-py', body={})");
+            assertThat(clusters.countOnStandby("opensearch-py")).isOne();
+        } finally {
+            clusters.primary.resume();
+            send(http, HttpRequest.newBuilder(URI.create(canary)).DELETE());
+        }
+    }
+
+    @Test
     @Order(Integer.MAX_VALUE)
     void theExampleAndHaproxySurviveTheDeathOfThePrimary() throws Exception {
         String listen = "127.0.0.1:" + FreePorts.find();
@@ -218,11 +256,15 @@ final class ApplicationsClientIT {
     }
 
     private String startHaproxy() throws IOException {
+        return startHaproxy(Map.of());
+    }
+
+    private String startHaproxy(Map<String, String> more) throws IOException {
         String listen = "127.0.0.1:" + FreePorts.find();
-        clusters.start(
-                Map.of("SEARCH_HOST", TwoClusters.NAME, "SEARCH_PORT", String.valueOf(clusters.port), "SEARCH_LISTEN",
-                        listen, "SEARCH_TLS", "off"),
-                "sh", "-c", "PATH=$PATH:/usr/sbin; exec " + TwoClusters.quickStart("sh"));
+        var variables = new HashMap<>(more);
+        variables.putAll(Map.of("SEARCH_HOST", TwoClusters.NAME, "SEARCH_PORT", String.valueOf(clusters.port),
+                "SEARCH_LISTEN", listen, "SEARCH_TLS", "off"));
+        clusters.start(variables, "sh", "-c", "PATH=$PATH:/usr/sbin; exec " + TwoClusters.quickStart("sh"));
         return "http://" + listen;
     }
 

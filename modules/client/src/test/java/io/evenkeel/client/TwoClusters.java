@@ -173,9 +173,14 @@ final class TwoClusters implements PublishedZones, AutoCloseable {
     }
 
     static String quickStart(String language) throws IOException {
+        return quickStart("", language);
+    }
+
+    /** The first block in this language after the heading. */
+    static String quickStart(String heading, String language) throws IOException {
         String page = Files.readString(ROOT.resolve("docs/start/applications.md"));
         String code = Pattern.compile("(?s)```" + language + "\n(.*?)```")
-                .matcher(page)
+                .matcher(page.substring(page.indexOf(heading)))
                 .results()
                 .findFirst()
                 .orElseThrow()
