@@ -57,7 +57,7 @@ final class ActiveCluster implements AutoCloseable {
         var kafka = settings.kafka();
         if (settings.clusters().isEmpty()) {
             sides = List.of(new Side(shared, settings, clock));
-            routing = new RoutingByAddress(shared.name(), settings.staleDnsWindow());
+            routing = new NameRouting(shared.name(), settings.staleDnsWindow());
             states = null;
         } else {
             sides = settings.clusters()
@@ -65,7 +65,7 @@ final class ActiveCluster implements AutoCloseable {
                     .map(own -> new Side(own.withDefaults(shared), settings, clock))
                     .toList();
             var hosts = settings.clusters().stream().collect(Collectors.toMap(Cluster::name, Cluster::host));
-            var byCluster = new RoutingByCluster(shared.host(), hosts, settings.staleDnsWindow());
+            var byCluster = new ClusterRouting(shared.host(), hosts, settings.staleDnsWindow());
             routing = byCluster;
             states = kafka == null ? null : new ServiceStateReader(kafka, state -> onState(byCluster, state));
         }
@@ -132,7 +132,7 @@ final class ActiveCluster implements AutoCloseable {
         }
     }
 
-    private synchronized void onState(RoutingByCluster byCluster, ServiceState state) {
+    private synchronized void onState(ClusterRouting byCluster, ServiceState state) {
         if (sideOf(state.active()) == null) {
             LOG.atWarn()
                     .addKeyValue("cluster", state.active())

@@ -31,7 +31,7 @@ final class AddressHealth {
     private static final int TRIES = 2;
     private static final Duration FIRST_RECOVERY = Duration.ofSeconds(5);
     private static final Duration MAX_RECOVERY = Duration.ofSeconds(60);
-    private static final Duration RELAPSE_WITHIN = Duration.ofMinutes(5);
+    private static final Duration RELAPSE_WITHIN = Duration.ofMinutes(2);
 
     private volatile State state = State.UP;
     private boolean isSuspect;

@@ -37,7 +37,8 @@ final class Call {
     private volatile @Nullable IOException abortReason;
     private volatile boolean mayFallBack;
     /** What the caller gets if the other side fails too. Null if only the probe has moved the search. */
-    private @Nullable Outcome firstError;
+    private volatile @Nullable Outcome firstError;
+    private int attempts;
     private int failures;
 
     /** @param pinnedAt the number of switches at which the client was pinned, if it was */
@@ -88,12 +89,19 @@ final class Call {
         }
     }
 
+    /** Without an alternative, a call keeps waiting for an address that is down. It may only pause. */
     private boolean shouldLeave(Attempt attempt) {
-        if (attempt.isFallback()) {
-            return attempt.address().isDown();
+        if (!attempt.isFallback() && hasSwitchedSince(attempt.switches())) {
+            return true;
         }
-        return hasSwitchedSince(attempt.switches()) || (attempt.address().isDown()
-                && (attempt.side().hasLiveAddress(List.of()) || canFallBack(roles()) || staleAnswer() != null));
+        if (!attempt.address().isDown()) {
+            return false;
+        }
+        var active = roles().active();
+        boolean mayUseActive =
+                active != null && active.hasLiveAddress(List.of()) && (!attempt.isFallback() || firstError == null);
+        return mayUseActive || canFallBack(roles()) || staleAnswer() != null
+                || (attempt.isFallback() && !attempt.side().isReadable());
     }
 
     private void send() {
@@ -114,7 +122,7 @@ final class Call {
 
     private void sendTo(Roles roles) {
         var side = roles.active();
-        if (side != null && !side.isUp() && fallBack(roles)) {
+        if (side != null && !side.isUp() && fallBack(roles, false)) {
             return;
         }
         var address = side == null ? null : side.choose(tried);
@@ -131,16 +139,21 @@ final class Call {
         }
     }
 
-    private boolean canFallBack(Roles roles) {
+    private @Nullable Side readableSide(Roles roles) {
         var other = roles.other();
-        return mayFallBack && other != null && other.isReadable() && other.hasLiveAddress(tried);
+        return mayFallBack && other != null && other.isReadable() ? other : null;
+    }
+
+    private boolean canFallBack(Roles roles) {
+        var other = readableSide(roles);
+        return other != null && other.hasLiveAddress(tried);
     }
 
     /** Returns whether the search has gone to the other side. */
-    private boolean fallBack(Roles roles) {
-        var other = roles.other();
-        var address = other != null && canFallBack(roles) ? other.choose(tried) : null;
-        if (other == null || address == null) {
+    private boolean fallBack(Roles roles, boolean evenIfDown) {
+        var other = readableSide(roles);
+        var address = other == null ? null : other.choose(tried);
+        if (other == null || address == null || tried.contains(address) || (address.isDown() && !evenIfDown)) {
             return false;
         }
         attempt(other, address, roles.switches(), true);
@@ -151,6 +164,9 @@ final class Call {
         var exchange = new Exchange(() -> abortReason == null
                 && (isFallback ? side.isReadable() : !mustWaitForDns() && !hasSwitchedSince(switches)));
         var attempt = new Attempt(exchange, side, address, switches, isFallback, client.clock.instant());
+        if (attempts++ > 0) {
+            client.meters.countRetry();
+        }
         current = attempt;
         if (!kind.isRead()) {
             side.pool().closeDoubtful();
@@ -196,7 +212,8 @@ final class Call {
             retry(Duration.ZERO);
         } else {
             firstError = firstError == null ? outcome : firstError;
-            if (outcome.hasStatus(429) || !fallBack(roles())) {
+            boolean isLastChance = attempt.address().isDown() && staleAnswer() == null;
+            if (outcome.hasStatus(429) || !fallBack(roles(), isLastChance)) {
                 retryOrFinish(outcome);
             }
         }
@@ -209,12 +226,13 @@ final class Call {
         }
         // Another address of that side may take a search that this one has not worked on.
         mayFallBack = outcome instanceof Withdrawn || outcome.isNotSent();
+        var error = firstError;
         if (isOverdue()) {
-            finish(firstError == null ? new Failure(timeout()) : firstError);
-        } else if (firstError == null || hasSwitchedSince(attempt.switches())) {
+            finish(error == null ? new Failure(timeout()) : error);
+        } else if (error == null || hasSwitchedSince(attempt.switches())) {
             send();
-        } else if (!fallBack(roles())) {
-            finish(firstError);
+        } else if (!fallBack(roles(), false)) {
+            finish(error);
         }
     }
 
@@ -224,7 +242,6 @@ final class Call {
     }
 
     private void retry(Duration pause) {
-        client.meters.countRetry();
         client.schedule(this::start, pause);
     }
 

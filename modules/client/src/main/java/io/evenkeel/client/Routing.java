@@ -6,7 +6,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which cluster is active, and which addresses it has. It has no I/O and no clock. Not thread-safe. */
-sealed interface Routing permits RoutingByCluster, RoutingByAddress {
+sealed interface Routing permits ClusterRouting, NameRouting {
     /** Takes an answer from DNS, which is not empty. */
     void onAddresses(String host, Set<InetAddress> addresses, Instant now);
 

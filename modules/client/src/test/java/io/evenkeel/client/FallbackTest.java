@@ -129,6 +129,24 @@ final class FallbackTest {
     }
 
     @Test
+    void aSearchThatFellBackOutlastsAPauseOfTheOtherSide() throws Exception {
+        service.primary.play("503+600");
+        // The mark stays, so that only the probes show the pause.
+        service.standby.probe = "held";
+        service.standby.play("held");
+        try (var transport = service.clusters().buildTransport()) {
+            var call = send(transport, SEARCH);
+            await().atMost(LIMIT).until(() -> !service.isFallbackAvailable());
+            int checks = service.standby.checks.size();
+            await().atMost(LIMIT).until(() -> service.standby.checks.size() > checks);
+
+            service.standby.release.countDown();
+
+            assertThat(call).succeedsWithin(LIMIT);
+        }
+    }
+
+    @Test
     void stopsSendingToASilentClusterUntilItAnswersAgain() throws Exception {
         var ahead = new AtomicLong();
         service.primary.fail("reset");

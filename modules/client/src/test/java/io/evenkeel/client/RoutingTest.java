@@ -20,9 +20,9 @@ final class RoutingTest {
 
     private static final Duration WINDOW = Duration.ofMinutes(2);
 
-    private final RoutingByCluster routing =
-            new RoutingByCluster("service", Map.of("primary", "p", "standby", "s"), WINDOW);
-    private final Routing byAddress = new RoutingByAddress("service", WINDOW);
+    private final ClusterRouting routing =
+            new ClusterRouting("service", Map.of("primary", "p", "standby", "s"), WINDOW);
+    private final Routing byName = new NameRouting("service", WINDOW);
 
     @BeforeEach
     void resolveBothClusters() throws Exception {
@@ -60,7 +60,7 @@ final class RoutingTest {
     @CsvSource({"119, false, false", "120, false, true", "1, true, true"})
     void dnsLeadsBackAfterTheWindowOrFromAClusterThatHasOnlyFailed(int seconds, boolean hasOnlyFailed, boolean isSwitch)
             throws Exception {
-        for (var rules : List.of(routing, byAddress)) {
+        for (var rules : List.of(routing, byName)) {
             assertThat(isSwitch(rules, 0, 1)).isFalse();
             assertThat(isSwitch(rules, 0, 2)).isTrue();
             rules.onAddresses("service", addresses(1), T0.plusSeconds(seconds));
@@ -80,7 +80,7 @@ final class RoutingTest {
 
     @Test
     void aGradualChangeIsASwitchWhenNoOldAddressIsLeft() throws Exception {
-        for (var rules : List.of(routing, byAddress)) {
+        for (var rules : List.of(routing, byName)) {
             isSwitch(rules, 0, 1);
 
             assertThat(isSwitch(rules, 0, 1, 2)).isFalse();
@@ -99,7 +99,7 @@ final class RoutingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"60, standby", "601, primary"})
+    @CsvSource({"60, standby", "301, primary"})
     void remembersTheRecentAddressesOfACluster(int seconds, String active) throws Exception {
         activeAfter(0, 1);
         routing.onAddresses("s", addresses(4), T0.plusSeconds(seconds));

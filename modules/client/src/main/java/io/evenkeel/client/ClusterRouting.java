@@ -12,9 +12,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** For a client that knows both clusters. The service's name, or Kafka, only says which of them is active. */
-final class RoutingByCluster implements Routing {
+final class ClusterRouting implements Routing {
     /** A load balancer rotates its addresses, and the answers for two names are not equally old. */
-    private static final Duration REMEMBERED_FOR = Duration.ofMinutes(10);
+    private static final Duration REMEMBERED_FOR = Duration.ofMinutes(5);
 
     private final String serviceHost;
     private final Map<String, String> clusterHosts;
@@ -26,7 +26,7 @@ final class RoutingByCluster implements Routing {
     private @Nullable Instant switchedAt;
     private @Nullable String problem;
 
-    RoutingByCluster(String serviceHost, Map<String, String> clusterHosts, Duration staleDnsWindow) {
+    ClusterRouting(String serviceHost, Map<String, String> clusterHosts, Duration staleDnsWindow) {
         this.serviceHost = serviceHost;
         this.clusterHosts = clusterHosts;
         this.staleDnsWindow = staleDnsWindow;

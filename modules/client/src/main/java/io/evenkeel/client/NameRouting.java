@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** For a client that knows only the service's name. It takes a new set of addresses for another cluster. */
-final class RoutingByAddress implements Routing {
+final class NameRouting implements Routing {
     private final String service;
     private final Duration staleDnsWindow;
     private final Map<InetAddress, Instant> avoidedUntil = new HashMap<>();
@@ -19,7 +19,7 @@ final class RoutingByAddress implements Routing {
     private Set<InetAddress> inUse = Set.of();
     private Set<InetAddress> answer = Set.of();
 
-    RoutingByAddress(String service, Duration staleDnsWindow) {
+    NameRouting(String service, Duration staleDnsWindow) {
         this.service = service;
         this.staleDnsWindow = staleDnsWindow;
     }
