@@ -101,14 +101,18 @@ public final class MarkKeeper implements AutoCloseable {
                 .filter(time -> contactSince == null || time.isBefore(contactSince))
                 .ifPresent(time -> contactSince = time);
         if (now.present()) {
-            (markIsOld
-                    ? Optional.of(cluster + " has returned or was restored")
-                    : wanted(Mark.Wish.REMOVE).map(Mark::reason))
-                    .ifPresentOrElse(reason -> changed(false, alias.remove(), reason), () -> report(true, null, false));
+            reasonToRemove().ifPresentOrElse(reason -> changed(false, alias.remove(), reason),
+                    () -> report(true, null, false));
         } else {
             wanted(Mark.Wish.SET).filter(this::isCheckedSinceContact)
                     .ifPresentOrElse(this::set, () -> report(false, null, false));
         }
+    }
+
+    private Optional<String> reasonToRemove() {
+        return markIsOld
+                ? Optional.of(cluster + " has returned or was restored")
+                : wanted(Mark.Wish.REMOVE).map(Mark::reason);
     }
 
     private boolean isCheckedSinceContact(Mark mark) {
