@@ -1,5 +1,6 @@
 package io.evenkeel.client;
 
+import static io.evenkeel.client.TwoClusters.python;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,7 +10,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -115,7 +115,7 @@ final class ApplicationsClientIT {
                     with pytest.raises(ConnectionError):
                         asyncio.run(connect_async(url, deadline=60).bulk(index="async", operations=operations))
                     """);
-            String proxy = startHaproxy();
+            String proxy = clusters.startHaproxy(Map.of());
             awaitAnswer(proxy, "502 ");
             assertThat(put(proxy + "/haproxy/_bulk", "{\"index\":{}}\n{}\n")).startsWith("50");
         }
@@ -128,7 +128,7 @@ final class ApplicationsClientIT {
 
     @Test
     void haproxyLeavesAHealthyClusterAndSkipsADeadAddress() throws Exception {
-        String search = startHaproxy() + "/products/_search";
+        String search = clusters.startHaproxy(Map.of()) + "/products/_search";
         awaitAnswer(search, "primary");
 
         clusters.pointNameAt(TwoClusters.STANDBY, "127.0.57.9");
@@ -186,8 +186,7 @@ final class ApplicationsClientIT {
         String canary = clusters.standby.url() + "/evenkeel-canary";
         put(canary, "{}");
         put(canary + "/_alias/evenkeel-readable-search", "{}");
-        String proxy = startHaproxy(Map.of("SEARCH_SERVICE", "search", "SEARCH_PRIMARY_HOST", TwoClusters.PRIMARY,
-                "SEARCH_STANDBY_HOST", TwoClusters.STANDBY));
+        String proxy = clusters.startHaproxy(TwoClusters.BOTH_HOSTS);
         var variables = Map.of("SEARCH_LISTEN", URI.create(proxy).getAuthority());
         String recipe = TwoClusters.quickStart("## Any other language", "python");
         awaitAnswer(proxy + "/products/_search", "primary");
@@ -225,7 +224,7 @@ final class ApplicationsClientIT {
         clusters.start(Map.of("SEARCH_URL", clusters.url, "SEARCH_DEADLINE", "60"), python(9), "-m", "gunicorn",
                 "--no-control-socket", "--chdir=" + EXAMPLE, "--bind=" + listen, "--threads=10", "app:app");
         String example = "http://" + listen;
-        String proxy = startHaproxy();
+        String proxy = clusters.startHaproxy(Map.of());
         awaitAnswer(example + "/products", "\"cluster\":\"primary\"", "\"fallback\":false", "\"age\":null");
         awaitAnswer(proxy, "primary");
 
@@ -249,23 +248,6 @@ final class ApplicationsClientIT {
         awaitAnswer(example + "/products", "\"cluster\":\"standby\"", "\"fallback\":false", "\"age\":null");
         awaitAnswer(example + "/metrics", "evenkeel_client_switches_total{service=\"" + TwoClusters.NAME + "\"} 1.0");
         awaitAnswer(proxy, "standby");
-    }
-
-    private static String python(int clientVersion) {
-        return System.getProperty("user.home") + "/.cache/evenkeel/client-" + clientVersion + "/bin/python";
-    }
-
-    private String startHaproxy() throws IOException {
-        return startHaproxy(Map.of());
-    }
-
-    private String startHaproxy(Map<String, String> more) throws IOException {
-        String listen = "127.0.0.1:" + FreePorts.find();
-        var variables = new HashMap<>(more);
-        variables.putAll(Map.of("SEARCH_HOST", TwoClusters.NAME, "SEARCH_PORT", String.valueOf(clusters.port),
-                "SEARCH_LISTEN", listen, "SEARCH_TLS", "off"));
-        clusters.start(variables, "sh", "-c", "PATH=$PATH:/usr/sbin; exec " + TwoClusters.quickStart("sh"));
-        return "http://" + listen;
     }
 
     private void awaitAnswer(String url, String... parts) {

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +25,7 @@ import javax.net.ServerSocketFactory;
  * its address.
  */
 final class FaultServer implements AutoCloseable {
+    private static final int BACKLOG = 200;
     private static final Pattern LENGTH = Pattern.compile("(?i)content-length: (\\d+)");
 
     final List<String> requests = new CopyOnWriteArrayList<>();
@@ -39,10 +41,11 @@ final class FaultServer implements AutoCloseable {
     private final Set<Socket> dropped = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final ServerSocket listener;
+    private volatile boolean isFrozen;
     private List<String> steps = List.of("200");
 
     FaultServer(ServerSocketFactory factory, int lastByte, int port) throws IOException {
-        listener = factory.createServerSocket(port, 100,
+        listener = factory.createServerSocket(port, BACKLOG,
                 InetAddress.getByAddress(new byte[]{127, 0, 55, (byte) lastByte}));
         threads.execute(this::accept);
     }
@@ -67,6 +70,23 @@ final class FaultServer implements AutoCloseable {
         play(fault);
     }
 
+    /** Like a stopped process: the kernel still opens connections, but no handshake or request gets an answer. */
+    void freeze() {
+        isFrozen = true;
+        fail("hang");
+    }
+
+    /** Like a dead machine: not even a connection opens, because Linux drops each SYN while the backlog is full. */
+    void dropPackets() throws IOException {
+        freeze();
+        for (int filled = 0; filled < 2 * BACKLOG; filled++) {
+            var channel = SocketChannel.open();
+            sockets.add(channel.socket());
+            channel.configureBlocking(false);
+            channel.connect(listener.getLocalSocketAddress());
+        }
+    }
+
     /** Like a firewall that forgets idle connections: the client learns of it only when it sends. */
     void dropConnections() {
         dropped.addAll(connections);
@@ -87,13 +107,13 @@ final class FaultServer implements AutoCloseable {
 
     private void accept() {
         try {
-            while (true) {
+            while (!isFrozen) {
                 var socket = listener.accept();
                 sockets.add(socket);
                 threads.execute(() -> serve(socket));
             }
         } catch (IOException closed) {
-            threads.shutdownNow();
+            // close() ends the connections.
         }
     }
 
@@ -172,6 +192,7 @@ final class FaultServer implements AutoCloseable {
     @Override
     public void close() throws IOException {
         listener.close();
+        threads.shutdownNow();
         for (var socket : sockets) {
             socket.close();
         }

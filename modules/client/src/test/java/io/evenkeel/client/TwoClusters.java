@@ -51,6 +51,9 @@ final class TwoClusters implements PublishedZones, AutoCloseable {
     static final String PROXY = "127.0.57.3";
     /** The quick starts use the default prefix. */
     static final String WRITES = "evenkeel.writes.search.products";
+    /** Gives HAProxy its fallback. */
+    static final Map<String, String> BOTH_HOSTS =
+            Map.of("SEARCH_SERVICE", "search", "SEARCH_PRIMARY_HOST", PRIMARY, "SEARCH_STANDBY_HOST", STANDBY);
 
     final int port = FreePorts.find(List.of(PRIMARY, STANDBY, PROXY));
     final String url = "http://" + NAME + ":" + port;
@@ -163,6 +166,16 @@ final class TwoClusters implements PublishedZones, AutoCloseable {
                 new ChildCommand(name, List.of(command), environment, ROOT, processes.folder().resolve(name + ".log")));
     }
 
+    /** Starts HAProxy as the quick start does, and returns its URL. */
+    String startHaproxy(Map<String, String> more) throws IOException {
+        String listen = "127.0.0.1:" + FreePorts.find();
+        var variables = new HashMap<>(more);
+        variables.putAll(Map.of("SEARCH_HOST", NAME, "SEARCH_PORT", String.valueOf(port), "SEARCH_LISTEN", listen,
+                "SEARCH_TLS", "off"));
+        start(variables, "sh", "-c", "PATH=$PATH:/usr/sbin; exec " + quickStart("sh"));
+        return "http://" + listen;
+    }
+
     /** Returns the output of an application that must succeed. */
     String run(Map<String, String> variables, String... command) throws Exception {
         var process = start(variables, command);
@@ -170,6 +183,11 @@ final class TwoClusters implements PublishedZones, AutoCloseable {
         String output = Files.readString(process.log());
         assertThat(exitCode).as(output).isZero();
         return output;
+    }
+
+    /** The interpreter that has our client, with this major version of the official one. */
+    static String python(int clientVersion) {
+        return System.getProperty("user.home") + "/.cache/evenkeel/client-" + clientVersion + "/bin/python";
     }
 
     static String quickStart(String language) throws IOException {

@@ -1,0 +1,76 @@
+package io.evenkeel.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import co.elastic.clients.elasticsearch.ElasticsearchClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A search on a healthy, real cluster, through each of our clients and through the official one, in turns. */
+@Tag("long")
+final class LatencyClientIT {
+    /** As many rounds before these only warm up. */
+    private static final int ROUNDS = 3000;
+
+    /** Medians in nanoseconds. */
+    private record Latency(String client, long official, long ours) {
+        double ratio() {
+            return (double) ours / official;
+        }
+    }
+
+    /** The goal is 1.1. The limit leaves room for the noise of a shared machine. */
+    @Test
+    void ourLibrariesAreAboutAsFastAsTheOfficialClients() throws Exception {
+        var latencies = new ArrayList<Latency>();
+        try (var clusters = new TwoClusters()) {
+            String proxy = clusters.startHaproxy(TwoClusters.BOTH_HOSTS);
+            latencies.add(measureJava(clusters));
+            clusters.run(Map.of("SEARCH_URL", clusters.url, "PROXY_URL", proxy, "ROUNDS", String.valueOf(ROUNDS)),
+                    TwoClusters.python(9), "modules/client/src/test/resources/latency.py")
+                    .lines()
+                    .map(line -> line.split(";"))
+                    .filter(fields -> fields.length == 3)
+                    .forEach(fields -> latencies
+                            .add(new Latency(fields[0], Long.parseLong(fields[1]), Long.parseLong(fields[2]))));
+        }
+
+        latencies.forEach(latency -> System.out.printf("%-14s official %.2f ms, ours %.2f ms: %.2f times%n",
+                latency.client(), latency.official() / 1e6, latency.ours() / 1e6, latency.ratio()));
+        assertThat(latencies).filteredOn(latency -> !latency.client().equals("HAProxy"))
+                .hasSize(3)
+                .allMatch(latency -> latency.ratio() < 1.25);
+    }
+
+    private static Latency measureJava(TwoClusters clusters) throws IOException {
+        String primary = clusters.primary.url().toString();
+        try (var official = ElasticsearchClient.of(client -> client.host(primary));
+                var ours = FailoverClient.builder(clusters.url)
+                        .clusters("search", Cluster.of("primary", primary),
+                                Cluster.of("standby", clusters.standby.url().toString()))
+                        .resolver(NameResolver.server(clusters.dns.address()))
+                        .build()) {
+            var officialTimes = new ArrayList<Long>();
+            var ourTimes = new ArrayList<Long>();
+            for (int round = 0; round < 2 * ROUNDS; round++) {
+                officialTimes.add(timeSearch(official));
+                ourTimes.add(timeSearch(ours));
+            }
+            return new Latency("Java", median(officialTimes), median(ourTimes));
+        }
+    }
+
+    private static long timeSearch(ElasticsearchClient client) throws IOException {
+        long start = System.nanoTime();
+        client.search(search -> search.index("products").size(5), Object.class);
+        return System.nanoTime() - start;
+    }
+
+    private static long median(List<Long> times) {
+        return times.stream().skip(ROUNDS).sorted().toList().get(ROUNDS / 2);
+    }
+}
