@@ -5,4 +5,4 @@ COPY deploy/examples/search-service /app
 WORKDIR /app
 RUN pip install --no-cache-dir '/client[kafka]' -r requirements.txt
 USER 65534
-CMD ["gunicorn", "--bind=0.0.0.0:8000", "--threads=10", "app:app"]
+CMD ["gunicorn", "--bind=0.0.0.0:8000", "--threads=10", "--no-control-socket", "app:app"]

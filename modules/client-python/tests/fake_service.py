@@ -99,7 +99,7 @@ class Handler(BaseHTTPRequestHandler):
 
     def answer(self, status, retry_after=None, **fields):
         answer = {"_shards": {"failed": 0}, "from": self.server.server_address[0], "hits": {"hits": []}}
-        answer = {"/_alias": {}, "/_bulk": {"items": []}}.get(self.path.partition("?")[0], answer)
+        answer = {"/_alias": {}, "/_bulk": answer | {"items": []}}.get(self.path.partition("?")[0], answer)
         body = json.dumps(answer | ({"responses": [answer]} if "_msearch" in self.path else {}) | fields)
         self.send_response_only(int(status))
         self.send_header("X-Elastic-Product", "Elasticsearch")

@@ -186,3 +186,12 @@ def test_django_builds_no_plain_client_if_our_app_is_last_or_missing(shop, monke
     with pytest.raises((ImproperlyConfigured, TypeError), match=error):
         Apps(apps)
         shop.search().execute()
+
+
+def test_django_refuses_a_client_that_it_would_drop(shop):
+    connections.configure()
+    connections.add_connection("default", Elasticsearch("http://localhost:9200"))
+
+    with pytest.raises(ImproperlyConfigured, match="add_connection"):
+        django.apps.apps.get_app_config("evenkeel").ready()
+    connections.configure()

@@ -18,6 +18,11 @@ class EvenkeelConfig(AppConfig):
         names = [app.name for app in self.apps.get_app_configs()]
         if "django_elasticsearch_dsl" not in names[names.index(self.name) :]:
             raise ImproperlyConfigured(f"INSTALLED_APPS must have django_elasticsearch_dsl after {self.name}")
+        if added := connections._conns.keys() - connections._kwargs.keys():
+            raise ImproperlyConfigured(
+                f"django_elasticsearch_dsl would drop the connections {sorted(added)}. "
+                "Remove add_connection, and put the settings of connect in ELASTICSEARCH_DSL"
+            )
         connections.elasticsearch_class = _connect  # type: ignore[assignment]
         connections.configure(**settings.ELASTICSEARCH_DSL)
         # A wrong setting must stop the start of the application, not its first search.
