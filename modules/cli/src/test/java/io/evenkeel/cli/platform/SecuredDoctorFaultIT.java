@@ -9,9 +9,6 @@ import io.evenkeel.cli.Evenkeel;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.probe.http.Credentials;
-import io.evenkeel.probe.http.Login;
-import io.evenkeel.probe.http.TlsTrust;
 import io.evenkeel.testkit.elasticsearch.ApiKey;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
@@ -87,28 +84,6 @@ final class SecuredDoctorFaultIT {
         assertThat(doctor(ApiKey.AGENT, "sales")).contains("primary: the admin login lacks manage on the cluster",
                 "primary: the admin login lacks manage on evenkeel-readable-search",
                 "primary has indices that no check covers: orders, products, reviews.2026. ");
-        assertTheAdminLoginChangesTheMark();
-    }
-
-    /** What doctor accepts must be enough for the real requests. */
-    private void assertTheAdminLoginChangesTheMark() {
-        String key = "ApiKey " + ApiKey.ADMIN.create(node.url());
-        var access = new AdminAccess(new ClusterId("primary"), List.of(node.url()), () -> Optional.of(key),
-                TlsTrust.context(new Credentials(Login.NONE, distribution.certificate())));
-        try (var mark = new CanaryAlias(access, Indices.CANARY_INDEX, new ServiceId("search"),
-                new CanaryAlias.Uuids(_ -> true, _ -> false))) {
-            assertThat(mark.read()).hasFieldOrPropertyWithValue("present", false);
-            assertThat(mark.set()).isInstanceOf(CallResult.Done.class);
-            assertThat(mark.read()).hasFieldOrPropertyWithValue("present", true);
-            assertThat(mark.remove()).isInstanceOf(CallResult.Done.class);
-
-            // As standby.md sets it by hand.
-            Indices.call(node.url(), "PUT", "/evenkeel-canary/_alias/evenkeel-readable-search",
-                    "{\"is_hidden\": true}");
-            assertThat(mark.read()).hasFieldOrPropertyWithValue("present", true);
-            Indices.call(node.url(), "DELETE", "/evenkeel-canary/_alias/evenkeel-readable-search", "");
-            assertThat(mark.read()).hasFieldOrPropertyWithValue("present", false);
-        }
     }
 
     @Test
@@ -118,11 +93,20 @@ final class SecuredDoctorFaultIT {
             assertThat(admin.read()).isInstanceOf(MarkAlias.Seen.class);
             assertThat(admin.set()).isInstanceOf(CallResult.Done.class);
             assertThat(statusForAnApplication()).isEqualTo(200);
+            assertThat(Indices.call(node.url(), "GET", "/evenkeel-canary/_alias", ""))
+                    .contains("evenkeel-readable-search");
 
             assertThat(admin.read()).isInstanceOfSatisfying(MarkAlias.Seen.class,
                     seen -> assertThat(seen.present()).isTrue());
             assertThat(admin.remove()).isInstanceOf(CallResult.Done.class);
             assertThat(statusForAnApplication()).isEqualTo(404);
+
+            // As standby.md sets it by hand.
+            Indices.call(node.url(), "PUT", "/evenkeel-canary/_alias/evenkeel-readable-search",
+                    "{\"is_hidden\": true}");
+            assertThat(admin.read()).hasFieldOrPropertyWithValue("present", true);
+            Indices.call(node.url(), "DELETE", "/evenkeel-canary/_alias/evenkeel-readable-search", "");
+            assertThat(admin.read()).hasFieldOrPropertyWithValue("present", false);
         }
     }
 
