@@ -3,6 +3,7 @@ import threading
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing
+from functools import partial
 
 import pytest
 from fake_service import LIMIT, FakeService
@@ -13,6 +14,7 @@ import evenkeel_client
 @pytest.fixture
 def service(monkeypatch):
     monkeypatch.setattr("evenkeel_client._active.LOOKUP_INTERVAL", 0.01)
+    monkeypatch.setattr("evenkeel_client._service.WATCH_INTERVAL", 0.01)
     # Each test has its own name, and so its own metrics.
     with closing(FakeService(f"{uuid.uuid4().hex}.test")) as service:
         yield service
@@ -43,6 +45,9 @@ class Client:
     def search(self, size=1, **options):
         return self.submit(lambda: self.official.options(**options).search(index="products", size=size)).result(LIMIT)
 
+    def pinned(self):
+        return Client(evenkeel_client.pinned(self.official), self.submit)
+
     def close(self):
         self.submit(self.official.close).result(LIMIT)
 
@@ -61,3 +66,10 @@ def connect(request, service, loop):
 
     with ThreadPoolExecutor(50) as threads, ExitStack() as clients:
         yield connect
+
+
+@pytest.fixture
+def connect_both(service, connect):
+    """A client that knows both clusters. The standby has the mark."""
+    service.standby.mark = "200"
+    return partial(connect, service="search", clusters=service.clusters)

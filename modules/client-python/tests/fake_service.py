@@ -48,12 +48,12 @@ class FaultServer(ThreadingHTTPServer):
         self.probe = probe
         self.requests = []
 
-    def next_step(self, path, headers):
+    def next_step(self, path, headers, client, body):
         is_mark, is_probe = path == "/evenkeel-readable-search/_count", path == "/evenkeel-canary/_count"
         self.mark_checks += is_mark
         self.probes += is_probe
         if not (is_mark or is_probe):
-            self.headers = headers
+            self.headers, self.client, self.body = headers, client, body
             self.requests.append(path)
         if self.login not in (None, headers["authorization"]):
             return "401"
@@ -62,6 +62,11 @@ class FaultServer(ThreadingHTTPServer):
         if is_mark or is_probe:
             return self.mark if is_mark else self.probe
         return self.steps[min(len(self.requests), len(self.steps)) - 1]
+
+    def close(self):
+        self.release.set()
+        self.shutdown()
+        self.server_close()
 
     def process_request_thread(self, request, client):
         self.connections.add(client)
@@ -76,8 +81,8 @@ class Handler(BaseHTTPRequestHandler):
 
     def do_GET(self):
         server = self.server
-        self.rfile.read(int(self.headers.get("content-length", 0)))
-        match step := server.next_step(self.path, self.headers):
+        body = self.rfile.read(int(self.headers.get("content-length", 0)))
+        match step := server.next_step(self.path, self.headers, self.client_address, body):
             case "hang" | "frozen":
                 pass
             case "reset":
@@ -90,6 +95,9 @@ class Handler(BaseHTTPRequestHandler):
             case "held":
                 server.release.wait()
                 self.answer("200")
+            case "200-close":
+                self.answer("200")
+                self.close_connection = True
             case _ if step in PARTIAL:
                 self.answer("200", **PARTIAL[step])
             case _:
@@ -135,7 +143,5 @@ class FakeService:
         wait_until(lambda: self.lookups >= before + 2)
 
     def close(self):
-        for server in (self.primary, self.standby):
-            server.release.set()
-            server.shutdown()
-            server.server_close()
+        self.primary.close()
+        self.standby.close()

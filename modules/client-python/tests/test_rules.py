@@ -1,7 +1,13 @@
+from types import SimpleNamespace
+
 import pytest
 
+from evenkeel_client import _clock
+from evenkeel_client._rules.health import AddressHealth, State
+from evenkeel_client._rules.mark import Mark
+from evenkeel_client._rules.requests import Response
 from evenkeel_client._rules.retries import RetryBudget
-from evenkeel_client._rules.routing import Answer, NameRouting
+from evenkeel_client._rules.routing import Answer, DnsAge, RoutingByAddress, RoutingByCluster
 
 
 def test_allows_one_jittered_retry_for_ten_calls_after_its_reserve():
@@ -20,9 +26,148 @@ def test_waits_as_long_as_retry_after_says(header, seconds):
 
 @pytest.mark.parametrize("now, expected", [(119, Answer.STALE), (120, Answer.OTHER_CLUSTER)])
 def test_dns_leads_back_only_after_the_window(now, expected):
-    routing = NameRouting(120)
+    routing = RoutingByAddress(120)
     routing.on_service_addresses(frozenset("a"), 0)
 
     assert routing.on_service_addresses(frozenset("ab"), 0) is Answer.SAME_CLUSTER
     assert routing.on_service_addresses(frozenset("b"), 0) is Answer.OTHER_CLUSTER
     assert routing.on_service_addresses(frozenset("a"), now) is expected
+
+
+@pytest.mark.parametrize(
+    "outcomes, expected",
+    [([], Answer.STALE), ([False], Answer.OTHER_CLUSTER), ([True, False], Answer.STALE), ([False, True], Answer.STALE)],
+)
+def test_the_window_holds_no_client_on_a_cluster_that_has_only_failed(outcomes, expected):
+    routing = two_clusters()
+    routing.on_service_addresses(frozenset("b"), 0)
+    routing.on_service_addresses(frozenset("a"), 1)
+    for is_answer in outcomes:
+        routing.on_active_outcome(is_answer=is_answer)
+
+    assert routing.on_service_addresses(frozenset("b"), 2) is expected
+
+
+def two_clusters():
+    routing = RoutingByCluster(120)
+    routing.on_cluster_addresses("primary", frozenset("a"), 0)
+    routing.on_cluster_addresses("standby", frozenset("b"), 0)
+    return routing
+
+
+def test_a_load_balancer_that_rotates_its_addresses_is_no_switch():
+    routing = two_clusters()
+    routing.on_service_addresses(frozenset("a"), 0)
+
+    assert routing.on_service_addresses(frozenset("c"), 1) is Answer.UNCLEAR
+    routing.on_cluster_addresses("primary", frozenset("c"), 2)
+    assert routing.on_service_addresses(frozenset("a"), 3) is Answer.SAME_CLUSTER
+    assert routing.on_service_addresses(frozenset("c"), 3) is Answer.SAME_CLUSTER
+    assert routing.on_service_addresses(frozenset("bc"), 4) is Answer.UNCLEAR
+    assert (routing.active, routing.switches) == ("primary", 0)
+
+
+def test_an_address_belongs_to_the_cluster_that_had_it_last():
+    routing = two_clusters()
+    routing.on_cluster_addresses("primary", frozenset("c"), 1)
+    routing.on_cluster_addresses("standby", frozenset("a"), 2)
+    routing.on_service_addresses(frozenset("a"), 2)
+
+    assert routing.active == "standby"
+
+
+def test_after_a_pause_only_a_lookup_that_started_later_counts():
+    age = DnsAge(["name"])
+    age.on_awake(0)
+    assert not age.is_fresh(0)
+    age.on_lookup("name", started_at=0)
+    assert age.is_fresh(1) and not age.is_fresh(2)
+
+    age.on_awake(60)
+    age.on_lookup("name", started_at=1)
+    assert not age.is_fresh(60)
+    age.on_lookup("name", started_at=60)
+    assert age.is_fresh(60)
+
+
+def test_a_lookup_that_hangs_holds_up_calls_for_two_seconds():
+    age = DnsAge(["name"])
+
+    assert [age.on_awake(now) or age.is_fresh(now) for now in range(4)] == [False, False, True, True]
+
+
+def test_the_clock_counts_a_suspension_and_never_goes_back(monkeypatch):
+    monkeypatch.setattr(_clock, "_offset", (1000, 0))
+    readings = []
+    for wall in (1000, 1060, 500, 530):
+        monkeypatch.setattr(_clock, "time", SimpleNamespace(monotonic=lambda: 0, time=lambda wall=wall: wall))
+        readings.append(_clock.clock())
+
+    assert readings == [0, 60, 60, 90]
+
+
+def test_the_probe_starts_when_a_call_waits_while_no_search_is_answered():
+    health = AddressHealth()
+    health.on_search_answered(1)
+    health.on_waiting(since=0, now=1.2)
+    assert not health.needs_probe
+
+    health.on_waiting(since=0, now=1.4)
+    assert health.needs_probe
+
+
+def test_two_failed_probes_take_an_address_down_and_each_relapse_doubles_its_recovery():
+    health, now, recoveries = AddressHealth(), 0, []
+    for pause in (0, 0, 0, 0, 0, 0, 300):
+        now += pause
+        health.on_probe_failed(now)
+        assert health.state is State.UP
+        health.on_probe_failed(down_at := now)
+        while health.on_probe_passed(now) or health.state is not State.UP:
+            now += 1
+        recoveries.append(now - down_at)
+
+    assert recoveries == [5, 10, 20, 40, 60, 60, 5]
+
+
+def test_the_probe_waits_longer_for_a_distant_cluster_but_not_after_one_slow_answer():
+    health = AddressHealth()
+    health.on_round_trip(5)
+    assert health.probe_timeout < 0.6
+
+    for _ in range(5):
+        health.on_round_trip(0.2)
+    assert health.probe_timeout == pytest.approx(1.3)
+
+
+def test_silence_counts_from_the_first_probe_and_ends_with_any_response():
+    health = AddressHealth()
+    for now in (100, 101):
+        health.on_probe_sent(now)
+        health.on_probe_failed(now + 1)
+    assert health.silence(110) == 10
+
+    health.on_response()
+    assert health.silence(110) <= 0
+
+
+def check(mark, status, now):
+    mark.on_check(Response(SimpleNamespace(status=status), b"{}"), now, now)
+    return mark.is_readable(now)
+
+
+@pytest.mark.parametrize("status, is_readable", [(404, False), (401, False), (403, False), (429, True), (503, True)])
+def test_a_mark_ends_with_a_refusal_or_within_five_seconds(status, is_readable):
+    mark = Mark()
+
+    assert check(mark, 200, 1000)
+    assert check(mark, status, 1001) == is_readable
+    assert not mark.is_readable(1005)
+
+
+@pytest.mark.parametrize("first, back_at, trusted_at", [(200, 9, 9), (200, 10, 40), (503, 10, 40)])
+def test_the_mark_of_a_cluster_that_was_away_counts_after_thirty_seconds(first, back_at, trusted_at):
+    mark = Mark()
+    check(mark, first, 0)
+
+    assert next(now for now in range(back_at, 99) if check(mark, 200, now)) == trusted_at

@@ -7,7 +7,8 @@ from functools import partial
 
 from . import _metrics
 from ._clock import clock
-from ._rules.routing import Answer, ClusterRouting, Freshness, Routing
+from ._rules.requests import Outcome, Response, is_failure
+from ._rules.routing import Answer, DnsAge, Routing, RoutingByCluster
 from ._settings import Settings
 from ._side import Address, PoolFactory, Side
 from ._threads import Threads
@@ -27,8 +28,9 @@ class ActiveCluster:
         self.routing = routing
         self._settings = settings
         self._hosts = {settings.host, *(endpoint.url.host for endpoint in settings.endpoints.values())}
-        self._freshness = Freshness(self._hosts)
+        self._age = DnsAge(self._hosts)
         self._is_current = False
+        """Whether ``side`` reflects the lookups since the process last woke up."""
         self._answers: dict[str, frozenset[str]] = {}
         """The latest answer for each name. It is empty if the lookup failed."""
         self._is_unclear = False
@@ -40,13 +42,22 @@ class ActiveCluster:
             threads.repeat(partial(self._look_up, host))
 
     def is_fresh(self) -> bool:
-        return self._freshness.is_fresh(clock()) and self._is_current
+        return self._age.is_fresh(clock()) and self._is_current
 
     def is_starting(self) -> bool:
         return self.side is None and len(self._answers) < len(self._hosts)
 
     def other(self, side: Side) -> Side | None:
         return next((other for other in self.sides.values() if other is not side), None)
+
+    def on_outcome(self, address: Address, outcome: Outcome) -> None:
+        """Learns from a call or a probe."""
+        if isinstance(outcome, Response):
+            address.health.on_response()
+        if failed := is_failure(outcome):
+            address.health.suspect()
+        if address.side is self.side and not address.is_retired:
+            self.routing.on_active_outcome(is_answer=not failed)
 
     def why_unknown(self) -> str:
         host = self._settings.host
@@ -62,15 +73,14 @@ class ActiveCluster:
         started_at = self.refresh()
         addresses = self._resolve(host)
         with self._lock:
-            self._is_current &= self._freshness.is_fresh(now := clock())
-            self._freshness.on_awake(now)
-            self._freshness.on_lookup(host, started_at)
+            now = self._note_awake()
+            self._age.on_lookup(host, started_at)
             for name, side in self.sides.items():
-                if addresses and name and side.endpoint.url.host == host and isinstance(self.routing, ClusterRouting):
+                if addresses and name and side.endpoint.url.host == host and isinstance(self.routing, RoutingByCluster):
                     self.routing.on_cluster_addresses(name, addresses, now)
             self._answers[host] = addresses
             self._follow(now)
-        return LOOKUP_INTERVAL if clock() - started_at < LOOKUP_INTERVAL else 0
+        return max(0, started_at + LOOKUP_INTERVAL - clock())
 
     def _resolve(self, host: str) -> frozenset[str]:
         try:
@@ -85,13 +95,18 @@ class ActiveCluster:
     def refresh(self) -> float:
         """Notes that the process is running, and judges the latest answers again. Returns the time."""
         with self._lock:
-            self._is_current &= self._freshness.is_fresh(now := clock())
-            self._freshness.on_awake(now)
+            now = self._note_awake()
             self._follow(now)
             return now
 
+    def _note_awake(self) -> float:
+        now = clock()
+        self._is_current &= self._age.is_fresh(now)
+        self._age.on_awake(now)
+        return now
+
     def _follow(self, now: float) -> None:
-        if self._is_closed or not self._freshness.is_fresh(now):
+        if self._is_closed or not self._age.is_fresh(now):
             return
         addresses = self._answers.get(self._settings.host)
         answer = self.routing.on_service_addresses(addresses, now) if addresses else None

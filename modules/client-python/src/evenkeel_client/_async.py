@@ -28,7 +28,7 @@ _attempt: ContextVar[Attempt] = ContextVar("attempt")
 class AsyncPool(Pool):
     def __init__(self, endpoint: Endpoint, ip: str) -> None:
         super().__init__(endpoint, ip)
-        self.closing: Future[None] | None = None
+        self._closing: Future[None] | None = None
         self._origin = f"{endpoint.url.scheme}://{f'[{ip}]' if ':' in ip else ip}:{endpoint.url.port}"
         self._loop: asyncio.AbstractEventLoop | None = None
         self._session: aiohttp.ClientSession | None = None
@@ -86,7 +86,11 @@ class AsyncPool(Pool):
     def close(self) -> None:
         self._is_closed = True
         if self._loop and not self._loop.is_closed():
-            self.closing = asyncio.run_coroutine_threadsafe(self._close_if_idle(), self._loop)
+            self._closing = asyncio.run_coroutine_threadsafe(self._close_if_idle(), self._loop)
+
+    async def wait_closed(self) -> None:
+        if self._closing and self._loop is asyncio.get_running_loop():
+            await asyncio.wrap_future(self._closing)
 
     async def _close_if_idle(self) -> None:
         if self._session and not self._in_flight:

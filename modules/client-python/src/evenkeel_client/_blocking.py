@@ -5,6 +5,7 @@ urllib3's pool is of no use here: it waits without a deadline, and does not know
 
 import gzip
 import socket
+import ssl
 import threading
 import zlib
 from contextlib import suppress
@@ -18,12 +19,18 @@ from ._rules.requests import Outcome, Response
 from ._settings import Endpoint
 
 
+class _Connection(HTTPConnection):
+    idle_since = 0.0
+    sending_on: socket.socket | None = None
+    """After the header ``Connection: close``, ``sock`` is None while the body is still being read."""
+
+
 class BlockingPool(Pool):
     def __init__(self, endpoint: Endpoint, ip: str) -> None:
         super().__init__(endpoint, ip)
         self._changed = threading.Condition(threading.Lock())
-        self._idle: list[tuple[HTTPConnection, float]] = []
-        self._in_use: dict[Attempt, HTTPConnection] = {}
+        self._idle: list[_Connection] = []
+        self._in_use: dict[Attempt, _Connection] = {}
         self._is_closed = False
 
     async def send(self, attempt: Attempt) -> Outcome:
@@ -42,17 +49,17 @@ class BlockingPool(Pool):
             self._release(attempt, is_reusable=isinstance(outcome, Response))
         return outcome
 
-    def _acquire(self, attempt: Attempt) -> HTTPConnection:
+    def _acquire(self, attempt: Attempt) -> _Connection:
         with self._changed:
             while len(self._in_use) >= self._endpoint.connections_per_node:
                 if attempt.is_aborted or attempt.time_left() <= 0:
                     raise TimeoutError("all connections are busy")
                 self._changed.wait(attempt.time_left())
-            connection, idle_since = self._idle.pop() if self._idle else (HTTPConnection(self._endpoint.url.host), 0)
+            connection = self._idle.pop() if self._idle else _Connection(self._endpoint.url.host)
             self._in_use[attempt] = connection
         # An idle connection is readable only if the other end has closed it.
         sock = connection.sock
-        if sock and (clock() - idle_since > attempt.request.kind.max_idle or wait_for_read(sock, timeout=0)):
+        if sock and (clock() - connection.idle_since > attempt.request.kind.max_idle or wait_for_read(sock, timeout=0)):
             connection.close()
         return connection
 
@@ -61,27 +68,28 @@ class BlockingPool(Pool):
             connection = self._in_use.pop(attempt, None)
             self._changed.notify()
             if connection and is_reusable and not attempt.is_aborted and not self._is_closed:
-                self._idle.append((connection, clock()))
+                connection.idle_since = clock()
+                self._idle.append(connection)
                 return
         if connection:
             connection.close()
 
-    def _connect(self, connection: HTTPConnection, attempt: Attempt) -> None:
+    def _connect(self, connection: _Connection, attempt: Attempt) -> None:
         connection.sock = sock = socket.socket(socket.AF_INET6 if ":" in self._ip else socket.AF_INET)
         sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         sock.settimeout(min(CONNECT_TIMEOUT, _timeout(attempt)))
         sock.connect((self._ip, self._endpoint.url.port))
         if tls := self._endpoint.tls:
-            name = self._endpoint.server_name
-            connection.sock = sock = tls.wrap_socket(sock, server_hostname=name, do_handshake_on_connect=False)
+            connection.sock = sock = _wrap(sock, tls, self._endpoint.server_name)
             sock.settimeout(_timeout(attempt))
             sock.do_handshake()
 
-    def _request(self, connection: HTTPConnection, attempt: Attempt) -> Response:
+    def _request(self, connection: _Connection, attempt: Attempt) -> Response:
         target, headers, body = self._encode(attempt.request)
         connection.sock.settimeout(_timeout(attempt))
         with self._changed:
             attempt.begin_sending()
+            connection.sending_on = connection.sock
         # A server may answer, for example with 413, and close the connection before it has read the body.
         with suppress(BrokenPipeError, ConnectionResetError):
             connection.request(attempt.request.method, target, body, headers)
@@ -97,7 +105,7 @@ class BlockingPool(Pool):
                 return
             attempt.is_aborted = True
             self._changed.notify_all()
-            if (connection := self._in_use.get(attempt)) and (sock := connection.sock):
+            if (connection := self._in_use.get(attempt)) and (sock := connection.sock or connection.sending_on):
                 with suppress(OSError):
                     # SSLSocket.shutdown would drop the TLS state that the caller's thread is using.
                     socket.socket.shutdown(sock, socket.SHUT_RDWR)
@@ -106,8 +114,15 @@ class BlockingPool(Pool):
         with self._changed:
             self._is_closed = True
             idle, self._idle = self._idle, []
-        for connection, _ in idle:
+        for connection in idle:
             connection.close()
+
+
+def _wrap(sock: socket.socket, tls: ssl.SSLContext, name: str) -> ssl.SSLSocket:
+    if issubclass(tls.sslsocket_class, socket.socket):
+        return tls.wrap_socket(sock, server_hostname=name, do_handshake_on_connect=False)
+    # The context is older than gevent's monkey patching, so it cannot wrap gevent's sockets by itself.
+    return ssl.SSLSocket(sock, server_hostname=name, do_handshake_on_connect=False, _context=tls)
 
 
 def _timeout(attempt: Attempt) -> float:

@@ -13,8 +13,8 @@ from ._errors import ClusterSwitchedError, NotSentError
 from ._pool import Attempt, Request
 from ._rules.health import State
 from ._rules.requests import Outcome, RequestKind, Response, is_complete, is_failure
-from ._service import InFlight, Service
-from ._side import Address, Side
+from ._service import Service
+from ._side import Address, InFlight, Side
 from ._source import Meta, Source
 
 # Calls poll for DNS and for the first check of the mark. That works alike with threads, greenlets and tasks.
@@ -69,9 +69,12 @@ class Call:
         return outcome
 
     async def _attempt_until_done(self) -> Outcome:
-        tries = 0
+        switches, tries = self._active.switches, 0
         while True:
             active = await self._await_active_side()
+            if switches != self._active.switches:
+                # The new cluster has not seen this call.
+                switches, tries, self._first_error = self._active.switches, 0, None
             if not (address := await self._choose(active)):
                 return self._first_error or NotSentError(f"{active.endpoint.url.host} does not answer its probes")
             is_fallback = address.side is not active
@@ -79,7 +82,7 @@ class Call:
             if is_complete(outcome) if is_fallback else not self._request.kind.can_repeat_after(outcome):
                 return outcome
             if self._time_left() <= 0:
-                return self._first_error or (outcome if not is_fallback else attempt.error(TimeoutError()))
+                return self._first_error or (attempt.error(TimeoutError()) if is_fallback else outcome)
             # An attempt that this client ended, or that reached no server, adds no load. It costs no retry.
             if attempt.is_aborted or address.is_retired:
                 continue
@@ -117,8 +120,6 @@ class Call:
 
     async def _choose(self, active: Side) -> Address | None:
         """Returns None if the call must end with its stale answer, or with an error."""
-        if self._failed and self._first_error and self._failed[0].is_retired:
-            self._first_error, self._failed = None, []  # After a switch, the call starts again.
         address = active.choose(self._failed)
         if address and address.health.state is State.UP and not self._first_error:
             return address
@@ -167,19 +168,21 @@ class Call:
         finally:
             del service.in_flight[attempt]
         if not attempt.is_aborted:
-            service.record(address, outcome)
+            self._active.on_outcome(address, outcome)
         if self._request.kind.is_search and not is_failure(outcome):
             address.health.on_search_answered(time.monotonic())
         return attempt, outcome
 
     def _may_send(self, address: Address, is_fallback: bool) -> bool:
+        if self._should_move(address, is_fallback):
+            return False
         if is_fallback:
             return address.side.mark.is_readable(clock())
         active = self._active
-        return active.is_fresh() and address.side is active.side and not (address.is_retired or self._has_lost_pin())
+        return active.is_fresh() and address.side is active.side and not self._has_lost_pin()
 
     def _should_move(self, address: Address, is_fallback: bool) -> bool:
-        """Called from another thread, while the call waits for this address."""
+        """The watching thread asks this too, while the call waits for the address."""
         if address.is_retired:
             return True
         if address.health.state is not State.DOWN or not (active := self._active.side):

@@ -18,6 +18,7 @@ def _resolve(host: str) -> list[str]:
 def _resolver_of(server: str) -> Resolver:
     import dns.message
     import dns.query
+    import dns.rcode
     import dns.rdata
     from dns.rdatatype import AAAA, CNAME, A
 
@@ -30,6 +31,8 @@ def _resolver_of(server: str) -> Resolver:
         for kind in (A, AAAA):
             query = dns.message.make_query(host, kind, use_edns=0)
             response = dns.query.udp(query, _resolve(address.strip("[]"))[0], port=int(port), timeout=1)
+            if response.rcode() == dns.rcode.SERVFAIL:
+                raise OSError(f"{server} answered SERVFAIL")
             records = [record for records in response.answer for record in records]
             if addresses := [str(record) for record in records if record.rdtype == kind]:
                 return addresses

@@ -88,6 +88,9 @@ class Pool(ABC):
     def close(self) -> None:
         """Closes each connection as soon as it is not in use."""
 
+    async def wait_closed(self) -> None:  # noqa: B027 Blocking connections close at once.
+        pass
+
     def _encode(self, request: Request) -> tuple[str, dict[str, str], bytes | None]:
         target, headers = self._endpoint.url.path_prefix + request.target, self._endpoint.headers | request.headers
         if request.body and self._endpoint.compress:

@@ -12,6 +12,8 @@ from elastic_transport.client_utils import basic_auth_to_header, url_to_node_con
 from ._cache import StaleAnswers
 from ._dns import Resolver
 
+_DEFAULT_PORTS = {"http": 80, "https": 443}
+
 
 @dataclass(frozen=True)
 class Cluster:
@@ -57,31 +59,25 @@ class Endpoint:
         if self.compress:
             headers["accept-encoding"] = "gzip"
         self.headers = {name.lower(): value for name, value in headers.items()}
-        self._shared = shared
-        self._ca_certs = cluster.ca_certs or shared.ca_certs or certifi.where()
-        self._given_tls = cluster.ssl_context or (None if cluster.ca_certs else shared.ssl_context)
-        self.tls: ssl.SSLContext | None = None
-        self.prepare_tls()
-        if self.tls and not self._given_tls and not shared.verify_certs and shared.ssl_show_warn:
-            warnings.warn(f"verify_certs=False is insecure for {url.host}", SecurityWarning, stacklevel=2)
-
-    def prepare_tls(self) -> None:
-        """A context from before gevent's monkey patching makes sockets that block, so it is created again."""
-        if self.url.scheme == "https" and not isinstance(self.tls, ssl.SSLContext):
-            self.tls = self._given_tls or self._create_tls()
-
-    def _create_tls(self) -> ssl.SSLContext:
-        shared, context = self._shared, ssl.create_default_context()
-        context.load_verify_locations(**{"capath" if os.path.isdir(self._ca_certs) else "cafile": self._ca_certs})
-        context.check_hostname = bool(shared.verify_certs) and shared.ssl_assert_hostname is not False
-        if not shared.verify_certs:
-            context.verify_mode = ssl.CERT_NONE
-        if shared.client_cert:
-            context.load_cert_chain(shared.client_cert, shared.client_key)
-        return context
+        ca_certs = cluster.ca_certs or shared.ca_certs or certifi.where()
+        given_tls = cluster.ssl_context or (None if cluster.ca_certs else shared.ssl_context)
+        self.tls = (given_tls or _create_tls(shared, ca_certs)) if url.scheme == "https" else None
 
 
-_DEFAULT_PORTS = {"http": 80, "https": 443}
+def _create_tls(shared: NodeConfig, ca_certs: str | os.PathLike[str]) -> ssl.SSLContext:
+    context = ssl.create_default_context()
+    if os.path.isdir(ca_certs):
+        context.load_verify_locations(capath=ca_certs)
+    else:
+        context.load_verify_locations(cafile=ca_certs)
+    if shared.client_cert:
+        context.load_cert_chain(shared.client_cert, shared.client_key)
+    context.check_hostname = bool(shared.verify_certs) and shared.ssl_assert_hostname is not False
+    if not shared.verify_certs:
+        context.verify_mode = ssl.CERT_NONE
+        if shared.ssl_show_warn:
+            warnings.warn("TLS with verify_certs=False is insecure", SecurityWarning, stacklevel=2)
+    return context
 
 
 @dataclass(frozen=True)

@@ -2,6 +2,7 @@
 
 import random
 from collections.abc import Callable, Container
+from typing import NamedTuple
 
 from ._blocking import BlockingPool
 from ._pool import Pool
@@ -29,6 +30,13 @@ class Address:
         self.is_retired = True
         self.pool.close()
         self.probe_pool.close()
+
+
+class InFlight(NamedTuple):
+    address: Address
+    pool: Pool
+    should_move: Callable[[], bool] | None
+    """None for a probe or a check of the mark."""
 
 
 class Side:

@@ -1,5 +1,6 @@
+import _thread
+import logging
 import os
-import threading
 import time
 from collections.abc import Callable
 
@@ -16,7 +17,15 @@ class Threads:
 
         def run() -> None:
             # Under gevent these threads are greenlets, which live on in a forked child.
-            while not self.is_stopped and os.getpid() == self._pid and (pause := step()) is not None:
+            while not self.is_stopped and os.getpid() == self._pid:
+                try:
+                    pause = step()
+                except Exception:  # All calls depend on these threads.
+                    logging.getLogger("evenkeel_client").exception("background work failed, and starts again in 1 s")
+                    pause = 1
+                if pause is None:
+                    return
                 time.sleep(pause)
 
-        threading.Thread(target=run, name="evenkeel-client", daemon=True).start()
+        # Under gevent, a threading.Thread prints an error in each forked child.
+        _thread.start_new_thread(run, ())

@@ -69,7 +69,7 @@ async def _block(seconds: float) -> None:
     time.sleep(seconds)
 
 
-class AsyncNode(_Node, BaseAsyncNode):  # type: ignore[misc]
+class AsyncNode(_Node, BaseAsyncNode):
     async def perform_request(  # type: ignore[override]
         self,
         method: str,
@@ -82,8 +82,7 @@ class AsyncNode(_Node, BaseAsyncNode):  # type: ignore[misc]
 
     async def close(self) -> None:  # type: ignore[override]
         for address in self.services.close():
-            if closing := getattr(address.pool, "closing", None):
-                await asyncio.wrap_future(closing)
+            await address.pool.wait_closed()
 
 
 class OneNode(NodePool):

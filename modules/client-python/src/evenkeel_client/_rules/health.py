@@ -1,16 +1,16 @@
 import math
 from enum import IntEnum
 
-PROBE_AFTER = 0.3
-PROBE_TIMEOUT = 0.5
-FIRST_RECOVERY = 5.0
+_PROBE_AFTER = 0.3
+_PROBE_TIMEOUT = 0.5
+# No search waits for this probe, and a distant cluster needs the time to show its round trip.
+_PROBE_TIMEOUT_WHILE_DOWN = 2
+_FIRST_RECOVERY = 5.0
 _MAX_RECOVERY = 60.0
 # An address that stays up for this long has had no relapse.
-_STABLE_AFTER = 120
+_STABLE_AFTER = 300
 # A probe may need a TCP handshake, a TLS handshake of two round trips, and its request.
 _ROUND_TRIPS_PER_PROBE = 4
-# A slow query is no measure of the distance.
-_MAX_ROUND_TRIP = 0.5
 
 
 class State(IntEnum):
@@ -31,8 +31,8 @@ class AddressHealth:
         self._failed_tries = 0
         self._searched_at = -math.inf
         self._silent_since = math.inf
-        self._round_trip = math.inf
-        self._recovery = FIRST_RECOVERY
+        self._round_trip = 0.0
+        self._recovery = _FIRST_RECOVERY
         self._up_at = -math.inf
 
     @property
@@ -41,8 +41,8 @@ class AddressHealth:
 
     @property
     def probe_timeout(self) -> float:
-        round_trip = 0 if self._round_trip == math.inf else min(self._round_trip, _MAX_ROUND_TRIP)
-        return PROBE_TIMEOUT + _ROUND_TRIPS_PER_PROBE * round_trip
+        timeout = _PROBE_TIMEOUT_WHILE_DOWN if self.state is State.DOWN else _PROBE_TIMEOUT
+        return timeout + _ROUND_TRIPS_PER_PROBE * self._round_trip
 
     def silence(self, now: float) -> float:
         """For how long probes and calls have got no response at all, not even an error status."""
@@ -51,16 +51,20 @@ class AddressHealth:
     def suspect(self) -> None:
         self._is_suspect = True
 
-    def on_response(self, duration: float) -> None:
+    def on_response(self) -> None:
         self._silent_since = math.inf
-        self._round_trip = min(self._round_trip, duration)
+
+    def on_round_trip(self, duration: float) -> None:
+        """Takes the duration of a request that costs the cluster nothing. One slow answer changes little."""
+        self.on_response()
+        self._round_trip = min(duration, 2 * self._round_trip + 0.01)
 
     def on_search_answered(self, now: float) -> None:
         """Only searches postpone the probe, because a node whose searches are stuck still answers other calls."""
         self._searched_at = now
 
     def on_waiting(self, since: float, now: float) -> None:
-        if now - max(since, self._searched_at) >= PROBE_AFTER:
+        if now - max(since, self._searched_at) >= _PROBE_AFTER:
             self.suspect()
 
     def on_probe_sent(self, now: float) -> None:
@@ -84,5 +88,5 @@ class AddressHealth:
             return
         if self.state is State.UP:
             is_relapse = now - self._up_at < _STABLE_AFTER
-            self._recovery = min(2 * self._recovery, _MAX_RECOVERY) if is_relapse else FIRST_RECOVERY
+            self._recovery = min(2 * self._recovery, _MAX_RECOVERY) if is_relapse else _FIRST_RECOVERY
         self.state = State.DOWN

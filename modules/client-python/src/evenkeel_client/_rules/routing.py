@@ -7,7 +7,7 @@ from enum import Enum, auto
 
 # A load balancer rotates its addresses, and the answers for two names are cached for different times.
 REMEMBER_ADDRESSES_FOR = 300
-MAX_PAUSE = 1.5
+_MAX_PAUSE = 1.5
 _WAIT_FOR_DNS = 2
 
 
@@ -50,7 +50,7 @@ class Routing(ABC):
         return Answer.OTHER_CLUSTER
 
 
-class NameRouting(Routing):
+class RoutingByAddress(Routing):
     """Knows only the service's name, so it takes new addresses for another cluster."""
 
     # Identifies the cluster. With the latest answer instead, A, then A and B, then B would never be a switch.
@@ -67,7 +67,7 @@ class NameRouting(Routing):
         return answer
 
 
-class ClusterRouting(Routing):
+class RoutingByCluster(Routing):
     """Compares the addresses of the service's name with the recent ones of each cluster."""
 
     def __init__(self, stale_dns_window: float) -> None:
@@ -96,7 +96,7 @@ class ClusterRouting(Routing):
         return answer
 
 
-class Freshness:
+class DnsAge:
     """Whether the answers from DNS are recent. A process that is new, forked or was frozen needs new ones.
 
     A lookup that fails counts too, and so does one that hangs, because the last addresses then stay.
@@ -108,7 +108,7 @@ class Freshness:
         self._awake_since = self._awake_at = -math.inf
 
     def on_awake(self, now: float) -> None:
-        if now - self._awake_at >= MAX_PAUSE:
+        if now - self._awake_at >= _MAX_PAUSE:
             self._awake_since = now
             self._pending = self._hosts
         self._awake_at = now
@@ -118,6 +118,6 @@ class Freshness:
             self._pending -= {host}
 
     def is_fresh(self, now: float) -> bool:
-        if now - self._awake_at >= MAX_PAUSE:
+        if now - self._awake_at >= _MAX_PAUSE:
             return False
         return not self._pending or now - self._awake_since >= _WAIT_FOR_DNS

@@ -1,0 +1,88 @@
+"""The two searches that the client sends by itself: the probe of an address, and the check of a cluster's mark."""
+
+import logging
+import time
+
+from ._active import ActiveCluster
+from ._clock import clock
+from ._errors import NotSentError
+from ._pool import Attempt, Request
+from ._rules.health import State
+from ._rules.requests import Outcome, RequestKind, Response, is_failure
+from ._settings import Settings
+from ._side import Address, InFlight, Side
+
+_log = logging.getLogger("evenkeel_client")
+PROBE_INTERVAL = 0.5
+MARK_INTERVAL = 1.0
+
+
+class Probe:
+    """Each public method is a step for a background thread, and returns the pause before the next one."""
+
+    def __init__(self, settings: Settings, active: ActiveCluster, in_flight: dict[Attempt, InFlight]) -> None:
+        self._index = settings.probe_index
+        self._alias = f"evenkeel-readable-{settings.service}"
+        self._active = active
+        self._in_flight = in_flight
+        self._refused_logins: set[Side] = set()
+
+    def check_address(self, address: Address) -> float | None:
+        health, before = address.health, address.health.state
+        health.on_probe_sent(time.monotonic())
+        outcome = self._count(address, self._index, health.probe_timeout)
+        if address.is_retired:
+            return None
+        self._active.on_outcome(address, outcome)
+        (health.on_probe_failed if is_failure(outcome) else health.on_probe_passed)(time.monotonic())
+        _log_change(address, before, outcome)
+        if health.state is State.UP and is_failure(outcome):
+            return 0
+        if health.state is not State.UP and address in address.side.addresses:
+            return PROBE_INTERVAL
+        address.is_being_probed = False
+        return None
+
+    def check_mark(self, side: Side) -> float:
+        if not side.addresses and not self._active.is_fresh():
+            return 0.01
+        started_at = sent_at = clock()
+        outcome: Outcome = NotSentError("no address")
+        for address in sorted(side.addresses, key=lambda it: it.health.state):
+            sent_at = clock()
+            outcome = self._count(address, self._alias, MARK_INTERVAL + address.health.probe_timeout)
+            if not is_failure(outcome):
+                break
+            address.health.suspect()
+        side.mark.on_check(outcome, sent_at, clock())
+        if isinstance(outcome, Response) and outcome.meta.status in (401, 403) and side not in self._refused_logins:
+            self._refused_logins.add(side)
+            _log.warning(
+                "searches cannot fall back to %s, which answered %d. Check its login, and let the role read %s and %s",
+                side.name,
+                outcome.meta.status,
+                self._alias,
+                self._index,
+            )
+        return max(0, started_at + MARK_INTERVAL - clock())
+
+    def _count(self, address: Address, index: str, timeout: float) -> Outcome:
+        request = Request(RequestKind.SEARCH, "GET", f"/{index}/_count", {"accept": "application/json"})
+        attempt = Attempt(request, address.side.source, time.monotonic() + timeout, lambda: not address.is_retired)
+        self._in_flight[attempt] = InFlight(address, address.probe_pool, None)
+        try:
+            outcome = address.probe_pool.exchange(attempt)
+        finally:
+            del self._in_flight[attempt]
+        if isinstance(outcome, Response):
+            address.health.on_round_trip(outcome.meta.duration)
+        return outcome
+
+
+def _log_change(address: Address, before: State, outcome: Outcome) -> None:
+    host, state = address.side.endpoint.url.host, address.health.state
+    if before is State.UP and state is State.DOWN:
+        reason = outcome.meta.status if isinstance(outcome, Response) else outcome
+        _log.warning("%s at %s is down, its probe failed twice: %s", host, address.ip, reason)
+    elif before is not State.UP and state is State.UP:
+        _log.info("%s at %s is up again", host, address.ip)

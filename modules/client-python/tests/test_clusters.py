@@ -1,0 +1,131 @@
+"""Which cluster a call reaches, and with which login."""
+
+import gc
+import pickle
+import socket
+import ssl
+import threading
+from contextlib import ExitStack
+
+import dns.message
+import dns.rrset
+import pytest
+import trustme
+from elasticsearch import ApiError, SSLError
+from fake_service import DEAD, LIMIT, PRIMARY, STANDBY, wait_until
+
+import evenkeel_client
+from evenkeel_client import Cluster, ClusterSwitchedError, NotSentError, StaleAnswers, source_of
+
+
+def test_each_cluster_gets_its_own_login_unless_the_call_has_one(service, connect_both):
+    service.standby.login = "ApiKey standby"
+    clusters = service.clusters | {"standby": Cluster(service.clusters["standby"], api_key="standby")}
+    client = connect_both(clusters=clusters, api_key="shared")
+    service.primary.play("200 503")
+
+    assert source_of(client.search()) == ("primary", False, None)
+    assert service.primary.headers["authorization"] == "ApiKey shared"
+    assert source_of(client.search()) == ("standby", True, None)
+    service.resolve_to(STANDBY)
+    assert source_of(client.search()) == ("standby", False, None)
+    assert service.standby.headers["host"] == f"standby.test:{service.port}"
+    assert b"ApiKey" not in pickle.dumps(client.search())
+    with pytest.raises(ApiError):
+        client.search(api_key="shared")
+    assert service.standby.headers["authorization"] == "ApiKey shared"
+
+
+def test_each_cluster_is_verified_with_its_own_host_and_ca(service, connect_both):
+    with ExitStack() as files:
+        clusters = {}
+        for name, host, server in [("primary", "primary.test", service.primary), ("standby", STANDBY, service.standby)]:
+            authority, server.tls = trustme.CA(), ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+            authority.issue_cert(host).configure_cert(server.tls)
+            ca_certs = files.enter_context(authority.cert_pem.tempfile())
+            clusters[name] = Cluster(f"https://{host}:{service.port}", ca_certs=ca_certs)
+        service.primary.play("200 503")
+        client = connect_both(clusters=clusters)
+        assert [client.search()["from"] for _ in range(2)] == [PRIMARY, STANDBY]
+
+        swapped = Cluster(clusters["primary"].url, ca_certs=ca_certs)
+        with pytest.raises(SSLError, match="not sent"):
+            connect_both(clusters=clusters | {"primary": swapped}).send("PUT /_bulk").result(LIMIT)
+
+
+@pytest.mark.parametrize("addresses", [[DEAD], [PRIMARY, STANDBY]])
+def test_a_name_that_matches_no_cluster_or_both_changes_nothing(service, connect_both, caplog, addresses):
+    client = connect_both()
+    client.search()
+    service.resolve_to(*addresses)
+
+    assert client.search()["from"] == PRIMARY
+    assert caplog.text.count("must belong to exactly one cluster") == 1
+    with pytest.raises(NotSentError, match=f"exactly one cluster, but primary has ..{PRIMARY}"):
+        connect_both().search()
+
+
+@pytest.mark.parametrize("knows_clusters", [False, True])
+def test_a_stale_answer_does_not_hold_a_new_client_on_a_dead_cluster(service, connect, connect_both, knows_clusters):
+    service.hosts["primary.test"], service.addresses = [DEAD], [STANDBY]
+    client = connect_both() if knows_clusters else connect()
+    client.search()
+    service.resolve_to(DEAD)
+    service.resolve_to(STANDBY)
+
+    assert client.send("POST /products/_doc").result(LIMIT)["from"] == STANDBY
+
+
+def test_a_pinned_client_stays_on_its_cluster_or_fails(service, connect_both):
+    client = connect_both(stale_answers=StaleAnswers(max_bytes=1 << 20, max_age=LIMIT))
+    before_the_first_lookup = client.pinned()
+    before_the_first_lookup.search()
+    client.search()
+    job = client.pinned()
+    service.primary.play("503+600")
+    with pytest.raises(ApiError):
+        job.search()
+
+    service.resolve_to(STANDBY)
+
+    for pinned in (job, before_the_first_lookup):
+        with pytest.raises(ClusterSwitchedError, match="not sent"):
+            pinned.send("PUT /_bulk", opaque_id="options keep the pin").result(LIMIT)
+    assert service.standby.requests == []
+    assert client.search()["from"] == client.pinned().search()["from"] == STANDBY
+
+
+def test_uses_the_name_server_in_the_environment(service, connect, monkeypatch):
+    def answer():
+        query, client = server.recvfrom(512)
+        response = dns.message.make_response(dns.message.from_wire(query))
+        response.answer.append(dns.rrset.from_text(f"{service.host}.", 0, "IN", "A", STANDBY))
+        server.sendto(response.to_wire(), client)
+
+    with socket.socket(type=socket.SOCK_DGRAM) as server:
+        server.bind(("127.0.0.1", 0))
+        monkeypatch.setenv("EVENKEEL_DNS", f"127.0.0.1:{server.getsockname()[1]}")
+        threading.Thread(target=answer, daemon=True).start()
+
+        assert connect(resolver=None).search()["from"] == STANDBY
+
+
+def test_a_client_that_is_closed_or_garbage_leaves_no_connection(service):
+    def used_client():
+        url = f"http://{service.host}:{service.port}"
+        client = evenkeel_client.connect(url, service="search", clusters=service.clusters, resolver=service.resolve)
+        client.search()
+        return client
+
+    used_client()
+    (closed := used_client()).close()
+
+    wait_until(lambda: gc.collect() >= 0 and not service.primary.connections | service.standby.connections)
+    with pytest.raises(NotSentError, match="closed"):
+        closed.search()
+
+
+@pytest.mark.parametrize("service, names", [(None, "ab"), ("search", "a"), ("search", "abc")])
+def test_clusters_are_two_and_need_the_name_of_the_service(service, names):
+    with pytest.raises(ValueError, match="clusters"):
+        evenkeel_client.connect("http://a:1", service=service, clusters=dict.fromkeys(names, "http://b:1"))

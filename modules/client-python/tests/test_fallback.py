@@ -1,0 +1,127 @@
+"""What the probe and the mark do to calls. The table in fallback.csv has the single calls."""
+
+from contextlib import closing
+
+import pytest
+from elasticsearch import ApiError, ConnectionTimeout
+from fake_service import DEAD, LIMIT, PRIMARY, STANDBY, FaultServer, wait_until
+from prometheus_client import REGISTRY
+
+from evenkeel_client import StaleAnswers, source_of
+
+
+@pytest.fixture(autouse=True)
+def fast_checks(monkeypatch):
+    monkeypatch.setattr("evenkeel_client._probe.PROBE_INTERVAL", 0.02)
+    monkeypatch.setattr("evenkeel_client._probe.MARK_INTERVAL", 0.1)
+    monkeypatch.setattr("evenkeel_client._rules.health._PROBE_AFTER", 0.02)
+
+
+def await_probes(server, count):
+    """The last of them may not have ended yet."""
+    before = server.probes
+    wait_until(lambda: server.probes >= before + count)
+
+
+def test_all_waiting_searches_move_and_return_while_writes_and_gets_stay(service, connect_both, monkeypatch):
+    monkeypatch.setattr("evenkeel_client._rules.health._FIRST_RECOVERY", 0.1)
+    service.primary.play("held")
+    client = connect_both(connections_per_node=5)
+    stay = [client.send("POST /products/_doc"), client.send("GET /products/_doc/1")]
+    wait_until(lambda: len(service.primary.requests) == 2)
+    searches = [client.send("POST /_search") for _ in range(40)]
+    wait_until(lambda: len(service.primary.requests) == 5)
+
+    service.primary.probe = "503"
+    assert {call.result(LIMIT)["from"] for call in searches} == {STANDBY}
+    assert client.search()["from"] == STANDBY
+    assert len(service.primary.requests) == 5
+
+    service.primary.probe = "200"
+    service.primary.release.set()
+    assert [call.result(LIMIT)["from"] for call in stay] == [PRIMARY, PRIMARY]
+    wait_until(lambda: client.search()["from"] == PRIMARY)
+    assert set(service.standby.requests) <= {"/_search", "/products/_search"}
+
+
+def test_calls_leave_an_address_that_is_down_for_another_one_without_a_mark(service, connect):
+    with closing(FaultServer(DEAD, service.port)) as second:
+        service.primary.play("hang")
+        client = connect()
+        waiting = client.send("POST /_search")
+        wait_until(lambda: service.primary.requests)
+        service.resolve_to(PRIMARY, DEAD)
+
+        service.primary.probe = "503"
+
+        assert waiting.result(LIMIT)["from"] == DEAD
+        assert {client.send("POST /products/_doc").result(LIMIT)["from"] for _ in range(20)} == {DEAD}
+        assert len(second.requests) == 21
+
+
+@pytest.mark.parametrize("mark, other", [("404", "200"), ("200", "partial")])
+def test_a_search_without_an_alternative_outlasts_a_pause(service, connect_both, mark, other):
+    service.standby.mark = mark
+    service.standby.play(other)
+    service.primary.play("held", probe="reset")
+    call = connect_both().send("POST /_search")
+    await_probes(service.primary, 10)
+
+    service.primary.release.set()
+
+    assert call.result(LIMIT)["from"] == PRIMARY
+
+
+def test_slow_searches_that_time_out_move_nothing_and_stop_no_write(service, connect_both):
+    client = connect_both()
+    client.search()
+    service.primary.play("hang")
+    for call in [client.send("POST /_search", request_timeout=0.2) for _ in range(12)]:
+        assert isinstance(call.exception(LIMIT), ConnectionTimeout)
+
+    service.primary.play("200")
+
+    assert client.send("POST /products/_doc").result(LIMIT)["from"] == PRIMARY
+    assert service.standby.requests == []
+
+
+@pytest.mark.parametrize("knows_clusters", [False, True])
+def test_the_cache_answers_without_waiting_while_all_is_down(service, connect, connect_both, knows_clusters):
+    cache = StaleAnswers(max_bytes=1 << 20, max_age=LIMIT)
+    client = (connect_both if knows_clusters else connect)(stale_answers=cache)
+    client.search()
+    service.primary.play("hang", probe="reset")
+    service.standby.play("hang", probe="reset")
+
+    assert source_of(client.search()).age > 0
+    sent = service.primary.requests + service.standby.requests
+    assert source_of(client.search()).age > 0
+    assert service.primary.requests + service.standby.requests == sent
+
+
+@pytest.mark.parametrize("answer, warnings", [("404", 0), ("403", 1)])
+def test_searches_stop_falling_back_when_the_mark_is_gone(service, connect_both, caplog, answer, warnings):
+    def is_available():
+        return REGISTRY.get_sample_value("evenkeel_client_fallback_available", {"service": service.host})
+
+    service.primary.play("503+600")
+    client = connect_both()
+    assert client.search()["from"] == STANDBY
+    wait_until(lambda: is_available() == 1)
+
+    service.standby.mark, before = answer, service.standby.mark_checks
+    wait_until(lambda: is_available() == 0 and service.standby.mark_checks >= before + 3)
+
+    with pytest.raises(ApiError):
+        client.search()
+    assert caplog.text.count("searches cannot fall back to standby") == warnings
+
+
+def test_searches_fall_back_to_the_primary_after_a_switch(service, connect_both):
+    service.primary.mark = "200"
+    client = connect_both()
+    client.search()
+    service.resolve_to(STANDBY)
+    service.standby.play("503")
+
+    assert source_of(client.search()) == ("primary", True, None)
