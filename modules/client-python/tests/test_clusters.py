@@ -2,16 +2,13 @@
 
 import gc
 import pickle
-import socket
 import ssl
-import threading
 from contextlib import ExitStack
 
-import dns.message
-import dns.rrset
 import pytest
 import trustme
 from elasticsearch import ApiError, SSLError
+from fake_dns import FakeDns
 from fake_service import DEAD, LIMIT, PRIMARY, STANDBY, wait_until
 
 import evenkeel_client
@@ -96,16 +93,9 @@ def test_a_pinned_client_stays_on_its_cluster_or_fails(service, connect_both):
 
 
 def test_uses_the_name_server_in_the_environment(service, connect, monkeypatch):
-    def answer():
-        query, client = server.recvfrom(512)
-        response = dns.message.make_response(dns.message.from_wire(query))
-        response.answer.append(dns.rrset.from_text(f"{service.host}.", 0, "IN", "A", STANDBY))
-        server.sendto(response.to_wire(), client)
-
-    with socket.socket(type=socket.SOCK_DGRAM) as server:
-        server.bind(("127.0.0.1", 0))
-        monkeypatch.setenv("EVENKEEL_DNS", f"127.0.0.1:{server.getsockname()[1]}")
-        threading.Thread(target=answer, daemon=True).start()
+    service.addresses = [STANDBY]
+    with FakeDns(service) as server:
+        monkeypatch.setenv("EVENKEEL_DNS", f"127.0.0.1:{server.server_address[1]}")
 
         assert connect(resolver=None).search()["from"] == STANDBY
 

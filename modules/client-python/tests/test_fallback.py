@@ -125,3 +125,11 @@ def test_searches_fall_back_to_the_primary_after_a_switch(service, connect_both)
     service.standby.play("503")
 
     assert source_of(client.search()) == ("primary", True, None)
+
+
+def test_a_filter_cannot_hide_a_partial_answer_of_the_other_side(service, connect_both):
+    service.primary.play("503")
+
+    connect_both().send("POST /bücher/_search?filter_path=hits").result(LIMIT)
+
+    assert service.standby.requests == ["/b%C3%BCcher/_search?filter_path=hits&allow_partial_search_results=false"]

@@ -1,4 +1,4 @@
-"""Connections for asyncio. Another thread aborts an attempt by letting its timeout expire."""
+"""Connections for asyncio. Another thread aborts an attempt, also at its deadline, by setting its timeout to 0."""
 
 import asyncio
 import sys
@@ -38,7 +38,7 @@ class AsyncPool(Pool):
     async def send(self, attempt: Attempt) -> Outcome:
         token = _attempt.set(attempt)
         try:
-            async with timeout(attempt.time_left() + 0.001) as self._in_flight[attempt]:
+            async with timeout(None) as self._in_flight[attempt]:
                 return await self._request(attempt)
         except (aiohttp.ClientError, OSError, asyncio.TimeoutError) as error:
             return attempt.error(error)

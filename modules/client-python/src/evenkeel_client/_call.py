@@ -12,7 +12,7 @@ from ._clock import clock
 from ._errors import ClusterSwitchedError, NotSentError
 from ._pool import Attempt, Request
 from ._rules.health import State
-from ._rules.requests import Outcome, RequestKind, Response, is_complete, is_failure
+from ._rules.requests import Outcome, RequestKind, Response, is_complete, is_failure, refuse_partial
 from ._service import Service
 from ._side import Address, InFlight, Side
 from ._source import Meta, Source
@@ -160,14 +160,16 @@ class Call:
         if self._attempts:
             service.meters.retries.inc()
         self._attempts += 1
-        source = Source(side.name, is_fallback=True) if is_fallback else side.source
-        attempt = Attempt(self._request, source, self._deadline, partial(self._may_send, address, is_fallback))
+        request, source = self._request, side.source
+        if is_fallback:
+            request, source = request._replace(target=refuse_partial(request.target)), Source(side.name, True)
+        attempt = Attempt(request, source, self._deadline, partial(self._may_send, address, is_fallback))
         service.in_flight[attempt] = InFlight(address, address.pool, partial(self._should_move, address, is_fallback))
         try:
             outcome = await address.pool.send(attempt)
         finally:
             del service.in_flight[attempt]
-        if not attempt.is_aborted:
+        if not attempt.is_aborted or attempt.time_left() <= 0:
             self._active.on_outcome(address, outcome)
         if self._request.kind.is_search and not is_failure(outcome):
             address.health.on_search_answered(time.monotonic())

@@ -98,9 +98,10 @@ class Pool(ABC):
         return target, headers, request.body or None
 
     def _response(self, attempt: Attempt, status: int, headers: Iterable[tuple[str, str]], body: bytes) -> Response:
-        merged = HttpHeaders()
+        merged: dict[str, str] = {}
         for name, value in headers:
             merged[name] = f"{merged[name]}, {value}" if name in merged else value
         is_rejection = status == 401 or (status // 100 == 4 and attempt.request.kind is not RequestKind.OTHER)
         duration = time.monotonic() - attempt.started_at
-        return Response(Meta(status, "1.1", merged, duration, self._endpoint.url, attempt.source, is_rejection), body)
+        meta = Meta(status, "1.1", HttpHeaders(merged), duration, self._endpoint.url, attempt.source, is_rejection)
+        return Response(meta, body)

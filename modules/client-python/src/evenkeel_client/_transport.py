@@ -2,6 +2,7 @@
 
 import asyncio
 import copy
+import re
 import time
 import warnings
 from typing import Any, TypeVar
@@ -26,6 +27,7 @@ from ._service import ServicePerProcess
 from ._source import Meta, with_source
 
 _NO_DEADLINE = 7 * 24 * 3600
+_NOT_IN_URLS = re.compile("[^!-~]+")
 _RETRY_OPTIONS = ("max_retries", "retry_on_status", "retry_on_timeout", "retry_backoff_base", "retry_backoff_cap")
 
 
@@ -39,7 +41,7 @@ class _Node(BaseNode):
         request = Request(
             RequestKind.of(method, target, body),
             method,
-            quote(target, safe="%/?&=:@!$'()*+,;[]"),
+            _NOT_IN_URLS.sub(lambda unsafe: quote(unsafe[0]), target),
             {name.lower(): value for name, value in headers.items()} if headers else {},
             body,
         )

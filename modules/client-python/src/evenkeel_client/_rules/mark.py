@@ -32,7 +32,7 @@ class Mark:
             if now - self._contact_at >= _LOST_AFTER:
                 self._trusted_from = now + _TRUSTED_AFTER
             self._contact_at = now
-            # A 429 says nothing about the mark.
-            if outcome.meta.status != 429:
+            # These two say nothing about the mark.
+            if outcome.meta.status not in (429, 500):
                 self._valid_until = sent_at + _VALID_FOR if is_complete(outcome) else -math.inf
         self._checked_at = sent_at

@@ -38,6 +38,14 @@ def is_complete(outcome: Outcome) -> bool:
         return False
 
 
+def refuse_partial(target: str) -> str:
+    """``filter_path`` can hide that an answer is partial, so the cluster must fail such a search instead."""
+    path, _, query = target.partition("?")
+    if path.endswith("/_search") and "filter_path=" in query and "allow_partial_search_results=" not in query:
+        return target + "&allow_partial_search_results=false"
+    return target
+
+
 def _is_partial(answer: dict[str, Any]) -> bool:
     return bool("error" in answer or answer.get("timed_out") or answer.get("_shards", {}).get("failed"))
 
