@@ -7,7 +7,7 @@ from contextlib import ExitStack
 
 import pytest
 import trustme
-from elasticsearch import ApiError, SSLError
+from elasticsearch import ApiError, SSLError, helpers
 from fake_dns import FakeDns
 from fake_service import DEAD, LIMIT, PRIMARY, STANDBY, wait_until
 
@@ -90,6 +90,20 @@ def test_a_pinned_client_stays_on_its_cluster_or_fails(service, connect_both):
             pinned.send("PUT /_bulk", opaque_id="options keep the pin").result(LIMIT)
     assert service.standby.requests == []
     assert client.search()["from"] == client.pinned().search()["from"] == STANDBY
+
+
+def test_the_helpers_of_the_official_client_keep_the_pin(service):
+    def documents():
+        yield {"n": 1}
+        yield {"n": 2}
+        service.resolve_to(STANDBY)
+        yield {"n": 3}
+
+    with evenkeel_client.connect(f"http://{service.host}:{service.port}", resolver=service.resolve) as client:
+        with pytest.raises(ClusterSwitchedError):
+            helpers.bulk(evenkeel_client.pinned(client), documents(), chunk_size=1)
+
+    assert service.primary.requests and not service.standby.requests
 
 
 def test_uses_the_name_server_in_the_environment(service, connect, monkeypatch):

@@ -13,6 +13,7 @@ from elastic_transport import (
     BaseAsyncNode,
     BaseNode,
     HttpHeaders,
+    NodeConfig,
     NodePool,
     Transport,
     TransportApiResponse,
@@ -34,6 +35,12 @@ _RETRY_OPTIONS = ("max_retries", "retry_on_status", "retry_on_timeout", "retry_b
 class _Node(BaseNode):
     services: ServicePerProcess
     pin: Pin | None = None
+    base_url = ""
+
+    def __init__(self, config: NodeConfig) -> None:
+        super().__init__(config)
+        # The official transport reads this property twice for each call.
+        self.base_url = super().base_url
 
     def _call(
         self, method: str, target: str, body: bytes | None, headers: HttpHeaders | None, timeout: Any, sleep: Any
