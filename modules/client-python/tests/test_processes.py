@@ -12,7 +12,7 @@ import trustme
 from fake_service import LIMIT, PRIMARY, STANDBY
 
 import evenkeel_client
-from evenkeel_client import StaleAnswers, _clock, _metrics
+from evenkeel_client import StaleAnswers, _clock, _metrics, source_of
 
 
 def run_forked(work):
@@ -65,6 +65,18 @@ def test_a_forked_worker_falls_back_at_once_whichever_locks_its_parent_held(serv
         for lock in locks:
             held.enter_context(lock)
         run_forked(work)
+
+
+def test_a_forked_worker_keeps_the_stale_answers_but_not_their_lock(service, client):
+    def work():
+        assert cache._lock is not lock
+        assert source_of(client.search()).age > 0
+
+    cache = client.transport.node_pool.get().services.settings.stale_answers
+    lock = cache._lock
+    service.primary.play("503")
+    service.standby.play("503")
+    run_forked(work)
 
 
 GEVENT = """

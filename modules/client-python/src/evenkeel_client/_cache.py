@@ -76,8 +76,9 @@ def _unlock_after_fork() -> None:
     """If a thread of the parent held the lock, it may have left its change half done."""
     for cache in _caches:
         if cache._lock.locked():
-            cache._lock = threading.Lock()
             cache._answers = TTLCache(cache._answers.maxsize, cache._answers.ttl, clock, _size_of)
+        # A thread that has just got the lock and still waits for the GIL holds it, although locked() is False.
+        cache._lock = threading.Lock()
 
 
 _caches: WeakSet[StaleAnswers] = WeakSet()
