@@ -32,7 +32,7 @@ final class Applications implements AutoCloseable {
     /** The default of Evenkeel's client. */
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     /** The first calls are slow, and so is the first replication. That would exaggerate the loss of direct writes. */
-private static final Duration WARM_UP = Duration.ofSeconds(8);
+    private static final Duration WARM_UP = Duration.ofSeconds(8);
     private static final Duration WITHIN = Duration.ofMinutes(2);
 
     private final Stage stage;
