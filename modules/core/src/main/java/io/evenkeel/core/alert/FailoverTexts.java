@@ -38,8 +38,9 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, List
             return new FailoverTexts(true, "A switch to " + use.other() + " is in progress", lines, List.of());
         }
         if (lasting.isEmpty()) {
+            // A hold of the service would also end the fallback of its searches.
             lines.add("To keep traffic on " + failed.cluster() + ": "
-                    + CommandLine.of(new Remedy.Hold(Subject.of(use.service()))));
+                    + CommandLine.of(new Remedy.Hold(Subject.of(failed.cluster()))));
             return new FailoverTexts(true, "Traffic moves to " + use.other() + " " + decision.when(now) + ", unless "
                     + failed.cluster() + " recovers", lines, List.of());
         }
