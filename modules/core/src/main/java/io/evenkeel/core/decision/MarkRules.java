@@ -7,6 +7,7 @@ import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.state.Comparisons;
 import io.evenkeel.core.decision.state.DataVerdict;
+import io.evenkeel.core.decision.state.KnownQueue;
 import io.evenkeel.core.decision.state.MarkHistory;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.time.Durations;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * REMOVE  a hold names the cluster or the service
  * REMOVE  it is in doubt: it has an outage, has lost data, stays behind, or has been active for 10 minutes
  * REMOVE  it was in doubt, and the gates standby and catch-up have not passed since
+ * REMOVE  it is inactive, and a queue is behind by a minute more than it may be
  * LEAVE   it is active, its data is not checked, or one of these gates does not pass
  * LEAVE   failovers are not armed, everything is held, or a rule has failed
  * SET     otherwise
@@ -92,6 +94,7 @@ final class MarkRules {
         var doubtedAt = doubt.isEmpty() ? null : Objects.requireNonNullElse(before.doubtedAt(), move.now());
         move.state().markHistories().put(key, new MarkHistory(activeSince, passedAt, doubtedAt));
         return hold(Predicate.not(StandingOrder.Hold::coversEverything)).or(() -> doubt)
+                .or(() -> activeSince == null ? stalledQueue() : Optional.empty())
                 .map(reason -> Mark.remove(cluster, reason))
                 .or(() -> obstacle(active).map(reason -> Mark.leave(cluster, reason)))
                 .orElseGet(() -> new Mark(cluster, Mark.Wish.SET, cluster + " has the data of " + active,
@@ -109,12 +112,30 @@ final class MarkRules {
      * cluster that is behind and has less than before was restored, so it does not only lag.
      */
     private Optional<String> lastingLag(@Nullable Instant passedAt) {
-        return checkedAt.filter(_ -> !data.allowsMove())
-                .filter(at -> passedAt == null || at.isAfter(passedAt.plus(SHORT_LAG))
-                        || comparisons.hasShrunk(service, cluster))
-                .map(at -> comparisons.judge(service, cluster, at))
+        return checkedAt.filter(_ -> !data.allowsMove()).flatMap(at -> {
+            if (passedAt == null || at.isAfter(passedAt.plus(SHORT_LAG))) {
+                return lag(service, at);
+            }
+            return comparisons.hasShrunk(service, cluster) ? lag(service.with(List.of()), at) : Optional.empty();
+        });
+    }
+
+    private Optional<String> lag(Service judged, Instant at) {
+        return Optional.of(comparisons.judge(judged, cluster, at))
                 .filter(DataVerdict.Behind.class::isInstance)
                 .map(DataVerdict::detail);
+    }
+
+    /** Queues fill while no comparison succeeds. This leaves no doubt, because only a comparison would end it. */
+    private Optional<String> stalledQueue() {
+        return service.queues()
+                .stream()
+                .filter(queue -> comparisons.queue(cluster, queue.index())
+                        .flatMap(KnownQueue::lag)
+                        .filter(lag -> lag.compareTo(queue.maxLag().plus(SHORT_LAG)) > 0)
+                        .isPresent())
+                .findFirst()
+                .map(_ -> data.detail());
     }
 
     private Optional<String> longActive(Instant activeSince) {

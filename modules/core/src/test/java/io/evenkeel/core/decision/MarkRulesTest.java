@@ -258,6 +258,44 @@ class MarkRulesTest {
         assertMark(STANDBY, REMOVE, "needs restore");
     }
 
+    private void readQueue(int secondsBehind) {
+        var backlog = new QueueReading.Backlog(secondsBehind, world.now.minusSeconds(secondsBehind), 0);
+        world.apply(new DecisionInput.QueueRead(
+                new QueueReading(SERVICE, STANDBY, "products", Duration.ZERO, backlog, false, null)));
+    }
+
+    /** With the active cluster, the comparisons of catchUp end. The queue is still read. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWriterThatStopsAfterTheDeathOfTheActiveClusterRemovesItAfterAMinute(boolean hasCatchUp) {
+        var queues = List.of(new WriteQueue("products", Duration.ofSeconds(30)));
+        world = world((hasCatchUp ? SEARCH : UNCHECKED).with(queues), true);
+        compare(9, 9);
+        compare(7, 7).hold("primary").cluster(PRIMARY, ClusterState.FAILED).later(600);
+        readQueue(30);
+        assertMark(STANDBY, SET, "");
+
+        world.later(60);
+        readQueue(90);
+        assertMark(STANDBY, LEAVE, "90 s behind");
+        world.later(1);
+        readQueue(91);
+        assertMark(STANDBY, REMOVE, "91 s behind");
+        readQueue(0);
+        assertMark(STANDBY, SET, "");
+    }
+
+    @Test
+    void aQueueThatIsStillReadDoesNotTurnAShortLagOfCatchUpIntoALongOne() {
+        world = world(SEARCH.with(List.of(new WriteQueue("products", Duration.ofSeconds(30)))), true);
+        readQueue(0);
+        compare(9, 9);
+        compare(12, 9).cluster(PRIMARY, ClusterState.FAILED).later(600);
+        readQueue(0);
+
+        assertMark(STANDBY, LEAVE, "is behind");
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"FAILED", "QUORUM_LOST"})
     void aClusterThatReturnsMustEarnItAgain(ClusterState outage) {
