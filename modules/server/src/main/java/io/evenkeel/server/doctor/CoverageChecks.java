@@ -55,11 +55,10 @@ record CoverageChecks(EvenkeelConfig config) {
     private Finding check(Cluster cluster) {
         try (var http = new ProbeHttp(cluster.credentials(cluster.login()), 1)) {
             var answer = http.get(cluster.urls().getFirst().toString(), METADATA, TIMEOUT);
-            if (answer instanceof ProbeResponse.Response(var status, var body) && status == 200
-                    && Json.tree(body).get("metadata") instanceof JsonNode metadata) {
-                return finding(cluster, metadata);
-            }
-            return notListed(cluster, Elasticsearch.problem(answer));
+            var metadata = answer instanceof ProbeResponse.Response(var status, var body) && status == 200
+                    ? Json.tree(body).get("metadata")
+                    : null;
+            return metadata == null ? notListed(cluster, Elasticsearch.problem(answer)) : finding(cluster, metadata);
         } catch (IllegalArgumentException | IllegalStateException unusable) {
             return notListed(cluster, String.valueOf(unusable.getMessage()));
         }
