@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Programs of others against one lab: the quick starts, all clients under load while the primary fails, and Chromium.
@@ -101,7 +101,8 @@ final class LabClientIT {
 
     /** The scenario searches with the Java client, and fails if one of these searches does. */
     @ParameterizedTest
-    @EnumSource(names = {"KILL_PRIMARY", "FREEZE_PRIMARY"})
+    // The kill is last, because nodes that have just restarted may be too slow for the load.
+    @ValueSource(strings = {"FREEZE_PRIMARY", "KILL_PRIMARY"})
     void noSearchFailsAndNoWriteReachesTheInactiveCluster(Scenario scenario) throws Exception {
         String mark = scenario.title().replace("-", "");
         Indices.create(lab.primaryUrl(), mark, 1);
