@@ -28,6 +28,7 @@ final class AddressHealth {
     private static final Duration PROBE_TIMEOUT_WHILE_DOWN = Duration.ofSeconds(2);
     /** A probe may need TCP and TLS handshakes first. */
     private static final int ROUND_TRIPS = 4;
+    private static final Duration DISTANT_ROUND_TRIP = Duration.ofMillis(300);
     private static final int TRIES = 2;
     private static final Duration FIRST_RECOVERY = Duration.ofSeconds(5);
     private static final Duration MAX_RECOVERY = Duration.ofSeconds(60);
@@ -67,10 +68,22 @@ final class AddressHealth {
         }
         if (contact == Contact.ANSWERED) {
             answeredAt = now;
-            searchedAt = isSearch ? now : searchedAt;
+            if (isSearch) {
+                onSearchAnswered(now);
+            }
         } else {
             failedAt = now;
             isSuspect = true;
+        }
+    }
+
+    private void onSearchAnswered(Instant now) {
+        searchedAt = now;
+        if (failedTries > 0 && state == State.UP) {
+            // The address works, so the probe may have had too little time. Its next answer shows the true round trip.
+            failedTries = 0;
+            isSuspect = true;
+            roundTrip = Collections.max(List.of(roundTrip, DISTANT_ROUND_TRIP));
         }
     }
 
@@ -112,8 +125,8 @@ final class AddressHealth {
     }
 
     private void onGoodProbe(Instant now) {
-        onCall(Contact.ANSWERED, true, now);
         failedTries = 0;
+        onCall(Contact.ANSWERED, true, now);
         if (state == State.UP) {
             return;
         }

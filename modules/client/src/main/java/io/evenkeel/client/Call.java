@@ -174,7 +174,7 @@ final class Call {
         exchange.outcome().thenAccept(outcome -> onEnd(attempt, outcome));
         var reason = abortReason;
         if (reason == null) {
-            side.pool().send(address.ip(), request, exchange);
+            side.pool().send(address.ip(), isFallback ? request.refusingPartialResults() : request, exchange);
         } else {
             exchange.fail(reason);
         }

@@ -7,10 +7,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +35,7 @@ final class Dispatcher implements AutoCloseable {
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService timer =
             new ScheduledThreadPoolExecutor(1, new DaemonThreads("timer"), new ThreadPoolExecutor.DiscardPolicy());
+    private volatile @Nullable Thread timerThread;
 
     Dispatcher(Settings settings, InstantSource clock, ClientMeters meters) {
         this.clock = clock;
@@ -46,6 +49,7 @@ final class Dispatcher implements AutoCloseable {
         if (!settings.clusters().isEmpty()) {
             meters.watchFallback(cluster::isFallbackAvailable);
         }
+        timer.execute(() -> timerThread = Thread.currentThread());
         timer.scheduleWithFixedDelay(this::supervise, 0, TICK.toNanos(), TimeUnit.NANOSECONDS);
     }
 
@@ -64,6 +68,17 @@ final class Dispatcher implements AutoCloseable {
 
     void schedule(Runnable step, Duration pause) {
         timer.schedule(step, pause.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    /**
+     * Keeps the application's code off the timer. If it blocked there, all deadlines, retries and probes would stop.
+     */
+    void runCallback(Runnable callback) {
+        if (Thread.currentThread().equals(timerThread)) {
+            ForkJoinPool.commonPool().execute(callback);
+        } else {
+            callback.run();
+        }
     }
 
     private void supervise() {

@@ -62,7 +62,7 @@ record FailoverHttpClient(Dispatcher dispatcher, OptionalInt pinnedAt) implement
                 call.abort(new InterruptedIOException("the call was cancelled"));
             }
         });
-        dispatcher.run(call).whenComplete((outcome, bug) -> {
+        dispatcher.run(call).whenCompleteAsync((outcome, bug) -> {
             try {
                 if (bug == null) {
                     response.complete(responseOf(outcome, endpoint, kind, options));
@@ -72,7 +72,7 @@ record FailoverHttpClient(Dispatcher dispatcher, OptionalInt pinnedAt) implement
             } catch (IOException | RuntimeException e) {
                 response.completeExceptionally(e);
             }
-        });
+        }, dispatcher::runCallback);
         return response;
     }
 

@@ -45,6 +45,16 @@ record PreparedRequest(String method, String path, SortedMap<String, String> par
         return joined.array();
     }
 
+    /** {@code filter_path} can hide that an answer is partial, so the cluster must fail such a search instead. */
+    PreparedRequest refusingPartialResults() {
+        if (!path.endsWith("/_search") || !parameters.containsKey("filter_path")) {
+            return this;
+        }
+        var strict = new TreeMap<>(parameters);
+        strict.putIfAbsent("allow_partial_search_results", "false");
+        return new PreparedRequest(method, path, strict, headers, body);
+    }
+
     String pathAndQuery() {
         var query = new StringJoiner("&", "?", "").setEmptyValue("");
         parameters.forEach((name, value) -> query.add(encode(name) + "=" + encode(value)));

@@ -60,6 +60,17 @@ final class AddressHealthTest {
     }
 
     @Test
+    void aSearchThatIsAnsweredBetweenFailedProbesShowsADistantCluster() {
+        health.suspect();
+        probe(Contact.NONE);
+        health.onCall(Contact.ANSWERED, true, now);
+        probe(Contact.NONE);
+
+        assertThat(health.state()).isEqualTo(State.UP);
+        assertThat(health.startProbe(now).orElseThrow()).isGreaterThan(Duration.ofMillis(1500));
+    }
+
+    @Test
     void eachRelapseDoublesTheRecoveryUpToAMinute() {
         assertThat(Stream.generate(this::secondsToRecover).limit(6)).containsExactly(5, 10, 20, 40, 60, 60);
 

@@ -24,11 +24,13 @@ final class DnsAgeTest {
     }
 
     @Test
-    void nameServersThatHangDelayCallsOnceAndAgainAfterAFreeze() {
+    void nameServersThatAreSlowOrHangDelayCallsOnlyAfterAFreeze() {
         for (int second = 1; second < 20; second++) {
-            assertThat(age.mustWait(T0.plusSeconds(second))).isEqualTo(second == 2 || second == 3);
+            assertThat(age.mustWait(T0.plusSeconds(second))).isFalse();
         }
-        assertThat(age.mustWait(T0.plusSeconds(60))).isTrue();
+        for (int second = 60; second < 80; second++) {
+            assertThat(age.mustWait(T0.plusSeconds(second))).isEqualTo(second < 62);
+        }
     }
 
     @Test

@@ -62,6 +62,31 @@ final class FallbackTest {
     }
 
     @Test
+    void aFilterCannotHideAPartialAnswerOfTheOtherSide() throws Exception {
+        service.primary.play("503");
+        try (var transport = service.clusters().buildTransport()) {
+            assertThat(send(transport, SEARCH + "?filter_path=hits")).succeedsWithin(LIMIT);
+
+            assertThat(service.standby.requests).singleElement()
+                    .asString()
+                    .startsWith(SEARCH + "?allow_partial_search_results=false&filter_path=hits ");
+        }
+    }
+
+    @Test
+    void aCallbackThatBlocksStopsNoRetry() throws Exception {
+        service.primary.play("hang");
+        try (var transport = service.clusters().deadline(Duration.ofMillis(500)).buildTransport()) {
+            var recovered = send(transport, SEARCH).exceptionally(first -> {
+                service.primary.play("503");
+                return send(transport, "GET /").exceptionally(second -> null).join();
+            });
+
+            assertThat(recovered).succeedsWithin(Duration.ofSeconds(20));
+        }
+    }
+
+    @Test
     void waitingSearchesLeaveAHangingClusterAndWritesStay() throws Exception {
         service.primary.fail("held");
         try (var transport = service.clusters().maxConnections(5).buildTransport()) {
