@@ -92,6 +92,20 @@ def test_a_pinned_client_stays_on_its_cluster_or_fails(service, connect_both):
     assert client.search()["from"] == client.pinned().search()["from"] == STANDBY
 
 
+def test_closing_a_pinned_client_leaves_the_shared_one_open(connect):
+    client = connect()
+    client.pinned().close()
+
+    assert client.search()["from"] == PRIMARY
+
+
+def test_neither_an_error_nor_a_repr_shows_a_login():
+    assert "secret" not in repr(Cluster("https://user:secret@a:1"))
+    with pytest.raises(ValueError, match="line break") as error:
+        evenkeel_client.connect("http://a:1", api_key="secret\n")
+    assert "secret" not in str(error.value)
+
+
 def test_the_helpers_of_the_official_client_keep_the_pin(service):
     def documents():
         yield {"n": 1}
@@ -127,6 +141,12 @@ def test_a_client_that_is_closed_or_garbage_leaves_no_connection(service):
     wait_until(lambda: gc.collect() >= 0 and not service.primary.connections | service.standby.connections)
     with pytest.raises(NotSentError, match="closed"):
         closed.search()
+
+
+@pytest.mark.parametrize("setting", ["service", "probe_index"])
+def test_a_pattern_is_refused_because_it_would_count_as_a_mark_on_any_cluster(setting):
+    with pytest.raises(ValueError, match=setting):
+        evenkeel_client.connect("http://a:1", **{setting: "*"})
 
 
 @pytest.mark.parametrize("service, names", [(None, "ab"), ("search", "a"), ("search", "abc")])

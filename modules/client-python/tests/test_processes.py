@@ -60,7 +60,7 @@ def test_a_forked_worker_falls_back_at_once_whichever_locks_its_parent_held(serv
     service.primary.play("503")
     state = client.transport.node_pool.get().services.running()
     locks = [state.active._lock, state.budget._lock, state.settings.stale_answers._lock, _metrics.CALLS._lock]
-    locks += [state.active.side.addresses[0].pool._changed, state.meters.calls["fallback"]._sum._lock]
+    locks += [state.active.side.addresses[0].pool._lock, state.meters.calls["fallback"]._sum._lock]
     with ExitStack() as held:
         for lock in locks:
             held.enter_context(lock)

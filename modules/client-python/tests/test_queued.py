@@ -1,14 +1,16 @@
 """With the mock broker of librdkafka. ApplicationsClientIT in modules/client has the tests with a real one."""
 
+import gc
 import subprocess
 import sys
 import textwrap
+import weakref
 from concurrent.futures import wait
 
 import pytest
 from confluent_kafka import KafkaException
 from fake_kafka import FakeKafka
-from fake_service import LIMIT
+from fake_service import LIMIT, wait_until
 from prometheus_client import REGISTRY
 
 from evenkeel_client.queued import LostWritesError, QueuedWrites
@@ -36,6 +38,17 @@ def run(servers, code, *, first="", deadline=LIMIT):
     result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, timeout=LIMIT)
     assert result.returncode == 0 and "Traceback" not in result.stderr, result.stderr
     return result.stderr
+
+
+def test_an_instance_that_is_garbage_stores_its_writes_and_leaves_no_producer(kafka):
+    writes = QueuedWrites("search", {"bootstrap.servers": kafka.servers})
+    write = writes.delete("products", "1")
+    publisher = weakref.ref(writes._publisher())
+
+    del writes
+
+    write.result(LIMIT)
+    wait_until(lambda: gc.collect() >= 0 and publisher() is None)
 
 
 def test_a_failed_write_is_logged_and_counted_and_raised_once_unless_its_future_was_read(caplog):

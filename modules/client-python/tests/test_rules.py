@@ -140,6 +140,16 @@ def test_the_probe_waits_longer_for_a_distant_cluster_but_not_after_one_slow_ans
     assert health.probe_timeout == pytest.approx(1.3)
 
 
+def test_a_search_that_is_answered_between_failed_probes_shows_a_distant_cluster():
+    health = AddressHealth()
+    health.on_probe_failed(0.8)
+    health.on_search_answered(0.9)
+    health.on_probe_failed(1.3)
+
+    assert health.state is State.UP
+    assert health.probe_timeout > 1.5
+
+
 def test_silence_counts_from_the_first_probe_and_ends_with_any_response():
     health = AddressHealth()
     for now in (100, 101):

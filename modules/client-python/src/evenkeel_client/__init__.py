@@ -3,6 +3,7 @@
 To read the code, start at ``_call``, the course of a call. ``_rules`` has the decisions, without I/O.
 """
 
+import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -128,6 +129,10 @@ def _attach(
         raise ValueError(
             'clusters needs the name of the service in Evenkeel\'s configuration, such as service="search"'
         )
+    for setting, value in (("service", service), ("probe_index", probe_index)):
+        # A pattern would get 200 from any cluster, also from one without the mark.
+        if value is not None and not re.fullmatch("[a-z0-9._-]+", value):
+            raise ValueError(f"{setting} must have only lower-case letters, digits, '.', '_' and '-', was {value}")
     node: Any = client.transport.node_pool.get()
     named: Mapping[Any, Cluster | str] = clusters or {None: url}
     endpoints = {

@@ -5,7 +5,7 @@ import sys
 from concurrent.futures import Future
 from contextlib import suppress
 from contextvars import ContextVar
-from typing import Any
+from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary
 
 import aiohttp
@@ -25,21 +25,30 @@ else:
 _attempt: ContextVar[Attempt] = ContextVar("attempt")
 
 
+class _Session(NamedTuple):
+    loop: asyncio.AbstractEventLoop
+    http: aiohttp.ClientSession
+    turns: asyncio.Semaphore
+    """Serves in order of arrival. With aiohttp's own limit, busy tasks take each free connection."""
+
+
 class AsyncPool(Pool):
     def __init__(self, endpoint: Endpoint, ip: str) -> None:
         super().__init__(endpoint, ip)
-        self._closing: Future[None] | None = None
+        self._closing: tuple[asyncio.AbstractEventLoop, Future[None]] | None = None
         self._origin = f"{endpoint.url.scheme}://{f'[{ip}]' if ':' in ip else ip}:{endpoint.url.port}"
-        self._loop: asyncio.AbstractEventLoop | None = None
-        self._session: aiohttp.ClientSession | None = None
-        self._in_flight: dict[Attempt, Timeout] = {}
+        self._session: _Session | None = None
+        self._in_flight: dict[Attempt, tuple[asyncio.AbstractEventLoop, Timeout]] = {}
         self._is_closed = False
 
     async def send(self, attempt: Attempt) -> Outcome:
+        session = self._open_session()
         token = _attempt.set(attempt)
         try:
-            async with timeout(None) as self._in_flight[attempt]:
-                return await self._request(attempt)
+            async with timeout(None) as limit:
+                self._in_flight[attempt] = (session.loop, limit)
+                async with session.turns:
+                    return await self._request(session.http, attempt)
         except (aiohttp.ClientError, OSError, asyncio.TimeoutError) as error:
             return attempt.error(error)
         finally:
@@ -48,9 +57,9 @@ class AsyncPool(Pool):
             if self._is_closed:
                 await self._close_if_idle()
 
-    async def _request(self, attempt: Attempt) -> Response:
+    async def _request(self, http: aiohttp.ClientSession, attempt: Attempt) -> Response:
         target, headers, body = self._encode(attempt.request)
-        async with self._open_session().request(
+        async with http.request(
             attempt.request.method,
             URL(self._origin + target, encoded=True),
             data=body,
@@ -60,51 +69,50 @@ class AsyncPool(Pool):
         ) as response:
             return self._response(attempt, response.status, response.headers.items(), await response.read())
 
-    def _open_session(self) -> aiohttp.ClientSession:
-        loop = asyncio.get_running_loop()
-        if self._session is None or self._loop is not loop:
-            self._loop = loop
-            self._session = aiohttp.ClientSession(
+    def _open_session(self) -> _Session:
+        loop, session = asyncio.get_running_loop(), self._session
+        if session is None or session.loop is not loop:
+            http = aiohttp.ClientSession(
                 skip_auto_headers=("accept", "accept-encoding", "user-agent"),
                 cookie_jar=aiohttp.DummyCookieJar(),
                 timeout=aiohttp.ClientTimeout(total=None, sock_connect=CONNECT_TIMEOUT),
                 connector=_Connector(self._endpoint),
             )
-        return self._session
+            session = self._session = _Session(loop, http, asyncio.Semaphore(self._endpoint.connections_per_node))
+        return session
 
     def abort(self, attempt: Attempt) -> None:
-        if self._loop:
+        if running := self._in_flight.get(attempt):
+            loop, limit = running
             with suppress(RuntimeError):  # The loop is closed.
-                self._loop.call_soon_threadsafe(self._expire, attempt)
+                loop.call_soon_threadsafe(self._expire, attempt, limit)
 
-    def _expire(self, attempt: Attempt) -> None:
+    def _expire(self, attempt: Attempt, limit: Timeout) -> None:
         if attempt in self._in_flight and attempt.can_abort():
             attempt.is_aborted = True
             with suppress(RuntimeError):  # The timeout has expired already.
-                self._in_flight[attempt].reschedule(0)
+                limit.reschedule(0)
 
     def close(self) -> None:
         self._is_closed = True
-        if self._loop and not self._loop.is_closed():
-            self._closing = asyncio.run_coroutine_threadsafe(self._close_if_idle(), self._loop)
+        if (session := self._session) and not session.loop.is_closed():
+            self._closing = (session.loop, asyncio.run_coroutine_threadsafe(self._close_if_idle(), session.loop))
 
     async def wait_closed(self) -> None:
-        if self._closing and self._loop is asyncio.get_running_loop():
-            await asyncio.wrap_future(self._closing)
+        if self._closing and self._closing[0] is asyncio.get_running_loop():
+            await asyncio.wrap_future(self._closing[1])
 
     async def _close_if_idle(self) -> None:
         if self._session and not self._in_flight:
             session, self._session = self._session, None
-            await session.close()
+            await session.http.close()
 
 
 class _Connector(aiohttp.TCPConnector):
     """Skips connections that may be dead, and reports the moment from which a request counts as sent."""
 
     def __init__(self, endpoint: Endpoint) -> None:
-        super().__init__(
-            limit=endpoint.connections_per_node, ssl=endpoint.tls or True, keepalive_timeout=RequestKind.READ.max_idle
-        )
+        super().__init__(limit=0, ssl=endpoint.tls or True, keepalive_timeout=RequestKind.READ.max_idle)
         self._idle_since: WeakKeyDictionary[Any, float] = WeakKeyDictionary()
 
     async def connect(self, *args: Any, **kwargs: Any) -> aiohttp.connector.Connection:

@@ -28,7 +28,8 @@ class _Connection(HTTPConnection):
 class BlockingPool(Pool):
     def __init__(self, endpoint: Endpoint, ip: str) -> None:
         super().__init__(endpoint, ip)
-        self._changed = threading.Condition(threading.Lock())
+        self._lock = threading.Lock()
+        self._queue: dict[Attempt, threading.Lock] = {}
         self._idle: list[_Connection] = []
         self._in_use: dict[Attempt, _Connection] = {}
         self._is_closed = False
@@ -50,27 +51,37 @@ class BlockingPool(Pool):
         return outcome
 
     def _acquire(self, attempt: Attempt) -> _Connection:
-        with self._changed:
-            while len(self._in_use) >= self._endpoint.connections_per_node:
-                if attempt.is_aborted or attempt.time_left() <= 0:
-                    raise TimeoutError("all connections are busy")
-                self._changed.wait(attempt.time_left())
-            connection = self._idle.pop() if self._idle else _Connection(self._endpoint.url.host)
-            self._in_use[attempt] = connection
+        # Under gevent a Condition yields while it holds its lock, and a timeout in that moment would lose a connection.
+        turn = threading.Lock()
+        turn.acquire()
+        with self._lock:
+            self._queue[attempt] = turn
+            self._admit_first()
+        turn.acquire(timeout=_timeout(attempt))
+        if (connection := self._in_use.get(attempt)) is None:
+            raise TimeoutError("all connections are busy")
         # An idle connection is readable only if the other end has closed it.
         sock = connection.sock
         if sock and (clock() - connection.idle_since > attempt.request.kind.max_idle or wait_for_read(sock, timeout=0)):
             connection.close()
         return connection
 
+    def _admit_first(self) -> None:
+        """In order of arrival. Otherwise busy threads take each free connection, and the others reach the deadline."""
+        if self._queue and len(self._in_use) < self._endpoint.connections_per_node:
+            first = next(iter(self._queue))
+            self._in_use[first] = self._idle.pop() if self._idle else _Connection(self._endpoint.url.host)
+            self._queue.pop(first).release()
+
     def _release(self, attempt: Attempt, *, is_reusable: bool) -> None:
-        with self._changed:
+        with self._lock:
+            self._queue.pop(attempt, None)
             connection = self._in_use.pop(attempt, None)
-            self._changed.notify()
             if connection and is_reusable and not attempt.is_aborted and not self._is_closed:
                 connection.idle_since = clock()
                 self._idle.append(connection)
-                return
+                connection = None
+            self._admit_first()
         if connection:
             connection.close()
 
@@ -87,7 +98,7 @@ class BlockingPool(Pool):
     def _request(self, connection: _Connection, attempt: Attempt) -> Response:
         target, headers, body = self._encode(attempt.request)
         connection.sock.settimeout(_timeout(attempt))
-        with self._changed:
+        with self._lock:
             attempt.begin_sending()
             connection.sending_on = connection.sock
         # A server may answer, for example with 413, and close the connection before it has read the body.
@@ -100,18 +111,19 @@ class BlockingPool(Pool):
         return self._response(attempt, response.status, response.getheaders(), body)
 
     def abort(self, attempt: Attempt) -> None:
-        with self._changed:
+        with self._lock:
             if not attempt.can_abort():
                 return
             attempt.is_aborted = True
-            self._changed.notify_all()
+            if turn := self._queue.pop(attempt, None):
+                turn.release()
             if (connection := self._in_use.get(attempt)) and (sock := connection.sock or connection.sending_on):
                 with suppress(OSError):
                     # SSLSocket.shutdown would drop the TLS state that the caller's thread is using.
                     socket.socket.shutdown(sock, socket.SHUT_RDWR)
 
     def close(self) -> None:
-        with self._changed:
+        with self._lock:
             self._is_closed = True
             idle, self._idle = self._idle, []
         for connection in idle:

@@ -19,7 +19,8 @@ _DEFAULT_PORTS = {"http": 80, "https": 443}
 class Cluster:
     """One cluster of a service. Without its own login or CA, it uses those that were passed to ``connect``."""
 
-    url: str
+    url: str = field(repr=False)
+    """It may hold a login."""
     _: KW_ONLY
     api_key: str | tuple[str, str] | None = field(default=None, repr=False)
     basic_auth: str | tuple[str, str] | None = field(default=None, repr=False)
@@ -59,6 +60,10 @@ class Endpoint:
         if self.compress:
             headers["accept-encoding"] = "gzip"
         self.headers = {name.lower(): value for name, value in headers.items()}
+        for name, value in self.headers.items():
+            # Otherwise each check of the mark would fail, and log the value.
+            if "\n" in value or "\r" in value:
+                raise ValueError(f"the header {name} has a line break. If it was read from a file, strip it")
         ca_certs = cluster.ca_certs or shared.ca_certs or certifi.where()
         given_tls = cluster.ssl_context or (None if cluster.ca_certs else shared.ssl_context)
         self.tls = (given_tls or _create_tls(shared, ca_certs)) if url.scheme == "https" else None

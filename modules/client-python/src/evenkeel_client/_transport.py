@@ -71,7 +71,8 @@ class BlockingNode(_Node):
             return done.value
 
     def close(self) -> None:
-        self.services.close()
+        if not self.pin:
+            self.services.close()
 
 
 async def _block(seconds: float) -> None:
@@ -90,7 +91,7 @@ class AsyncNode(_Node, BaseAsyncNode):
         return await self._call(method, target, body, headers, request_timeout, asyncio.sleep).run()
 
     async def close(self) -> None:  # type: ignore[override]
-        for address in self.services.close():
+        for address in [] if self.pin else self.services.close():
             await address.pool.wait_closed()
 
 
@@ -99,7 +100,10 @@ class OneNode(NodePool):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        [self.node] = self.all()
+        [self.node] = super().all()
+
+    def all(self) -> list[BaseNode]:
+        return [self.node]
 
     def get(self) -> BaseNode:
         return self.node
@@ -145,7 +149,7 @@ def pinned(client: Client) -> Client:
     """Returns a client for a job whose calls must all reach the same cluster, such as building an index.
 
     After a switch, each of its calls raises :class:`ClusterSwitchedError`. It neither falls back nor serves stale
-    answers. It shares the connections of ``client``, so do not close it.
+    answers. It shares the connections of ``client``, and needs no closing.
     """
     nodes = client.transport.node_pool
     if not isinstance(nodes, OneNode) or not isinstance(nodes.node, _Node):

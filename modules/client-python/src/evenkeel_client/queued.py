@@ -9,6 +9,7 @@ import os
 import re
 import threading
 import time
+import weakref
 from collections import deque
 from collections.abc import Iterable, Mapping
 from concurrent.futures import Future
@@ -77,6 +78,7 @@ class QueuedWrites:
         # A producer does not survive a fork, so each process creates its own at its first write.
         self._publishers: dict[int, _Publisher] = {}
         self._is_closed = False
+        weakref.finalize(self, _stop, self._publishers).atexit = False
 
     def index(self, index: str, id: str, document: Mapping[str, Any]) -> Future[None]:
         """Creates or replaces a whole document."""
@@ -134,6 +136,11 @@ class QueuedWrites:
 
     def __exit__(self, *_: object) -> None:
         self.close()
+
+
+def _stop(publishers: Mapping[int, "_Publisher"]) -> None:
+    for publisher in publishers.values():
+        publisher.stop()
 
 
 @dataclass
@@ -218,7 +225,7 @@ class _Publisher:
 
     def _run(self, at_exit: multiprocessing.util.Finalize) -> None:
         # A greenlet, unlike a thread, also continues in a forked child.
-        while not self._is_closed and self._pid == os.getpid():
+        while (self._pending or not self._is_closed) and self._pid == os.getpid():
             self._poll()
             if not self._pending:
                 # An idle producer still needs polls, for its log and to renew its login.
@@ -269,4 +276,8 @@ class _Publisher:
         try:
             self.flush()
         finally:
-            self._is_closed = True
+            self.stop()
+
+    def stop(self) -> None:
+        """The thread ends when no write is pending."""
+        self._is_closed = True

@@ -11,6 +11,7 @@ _MAX_RECOVERY = 60.0
 _STABLE_AFTER = 300
 # A probe may need a TCP handshake, a TLS handshake of two round trips, and its request.
 _ROUND_TRIPS_PER_PROBE = 4
+_DISTANT_ROUND_TRIP = 0.3
 
 
 class State(IntEnum):
@@ -62,6 +63,10 @@ class AddressHealth:
     def on_search_answered(self, now: float) -> None:
         """Only searches postpone the probe, because a node whose searches are stuck still answers other calls."""
         self._searched_at = now
+        if self._failed_tries and self.state is State.UP:
+            # The address works, so the probe may have had too little time. Its next answer shows the true round trip.
+            self._failed_tries = 0
+            self._round_trip = max(self._round_trip, _DISTANT_ROUND_TRIP)
 
     def on_waiting(self, since: float, now: float) -> None:
         if now - max(since, self._searched_at) >= _PROBE_AFTER:
