@@ -7,6 +7,8 @@ local MARK_EXPIRES_AFTER = 3.5
 local LOST_AFTER, DISTRUSTED_FOR = 10, 30
 -- A load balancer changes its addresses, and the service's name may show that later than the cluster's name.
 local ADDRESS_KEPT_FOR = 300
+-- A cluster that fails the probe, but keeps answering the check of its mark this slowly, is far away and not down.
+local SLOW_CHECK, FAR_AFTER = 0.4, 3
 local FIRST_CHECK_WITHIN = 2
 local PAUSED_AFTER, LOOKUP_WITHIN = 2, 1.5
 
@@ -41,12 +43,12 @@ local function disable_duplicates(backend)
     end
 end
 
--- Ends the searches that hang on the old cluster after a switch, which repeats them.
+-- Without the clusters' hosts, only a new address shows a switch. Ending a search repeats it there.
 local last_address = {}
-local function leave_old_addresses(backend)
+local function leave_old_addresses(backend, known)
     for _, server in pairs(core.backends[backend].servers) do
         local address = server:get_addr()
-        if last_address[server] and last_address[server] ~= address then
+        if last_address[server] and last_address[server] ~= address and not known[address] then
             server:shut_sess()
         end
         last_address[server] = address
@@ -57,7 +59,11 @@ local function read_probes(cluster)
     local up = {}
     for address, server in pairs(servers(cluster.name)) do
         cluster.seen[address] = now()
-        up[address] = server:get_stats().status:find("^UP") ~= nil
+        local stats = server:get_stats()
+        up[address] = stats.status:find("^UP")
+        if up[address] and stats.check_status == "L7OK" then
+            cluster.slow_from = now()
+        end
     end
     for address, seen in pairs(cluster.seen) do
         cluster.seen[address] = now() - seen < ADDRESS_KEPT_FOR and seen or nil
@@ -67,16 +73,21 @@ end
 
 -- HAProxy counts a new server as up before its first check, so only the result of a check proves the mark.
 local function read_mark(cluster)
-    local answered, marked = false, false
+    local answered, marked, quick = false, false, false
     for _, server in pairs(servers(cluster.name .. "-fallback")) do
         local stats = server:get_stats()
         local result, code = stats.check_status, stats.check_code
-        marked = marked or result == "L7OK"
-        answered = answered or marked or result == "L7RSP" or result == "L7STS" and (code < 502 or code > 504)
+        if result == "L7OK" or result == "L7RSP" or result == "L7STS" and (code < 502 or code > 504) then
+            answered, marked = true, marked or result == "L7OK"
+            quick = quick or stats.check_duration < SLOW_CHECK * 1000
+        end
     end
     if answered then
         if os.time() - cluster.contact > LOST_AFTER then
             cluster.trusted_from = now() + DISTRUSTED_FOR
+        end
+        if quick or cluster.checked and now() - cluster.checked > MARK_EXPIRES_AFTER then
+            cluster.slow_from = now()
         end
         cluster.contact, cluster.checked, cluster.marked = os.time(), now(), marked
     end
@@ -84,6 +95,11 @@ end
 
 local function is_readable(cluster)
     return cluster.marked and now() - cluster.checked < MARK_EXPIRES_AFTER and now() >= cluster.trusted_from
+end
+
+local function is_far(cluster)
+    return cluster.checked and now() - cluster.checked < MARK_EXPIRES_AFTER
+        and cluster.checked - cluster.slow_from > FAR_AFTER
 end
 
 local function has_one_of(cluster, addresses)
@@ -115,6 +131,15 @@ local function other()
     return active and clusters[active.name == "primary" and "standby" or "primary"]
 end
 
+-- Ends the waiting searches that have an alternative now, which repeats them there.
+local function end_waiting(cluster)
+    if cluster ~= active or not next(cluster.up) and not is_far(cluster) and is_readable(other()) then
+        for _, server in pairs(core.backends[cluster.name .. "-waiting"].servers) do
+            server:shut_sess()
+        end
+    end
+end
+
 -- After the process or its machine was frozen, its DNS answers and marks are old. Only the wall clock shows that.
 local last_awake, resumed = os.time(), -math.huge
 local function notice_pause()
@@ -139,7 +164,7 @@ core.register_init(function()
         local prefix = "SEARCH_" .. name:upper()
         clusters[name] = {
             name = name, host = os.getenv(prefix .. "_TLS_NAME"), login = os.getenv(prefix .. "_LOGIN"),
-            seen = {}, up = {}, contact = os.time(), trusted_from = started,
+            seen = {}, up = {}, contact = os.time(), trusted_from = started, slow_from = -math.huge,
         }
     end
     active = not HAS_STANDBY and clusters.primary or nil
@@ -151,43 +176,41 @@ core.register_task(function()
     end
     while true do
         notice_pause()
-        leave_old_addresses("waiting")
-        read_probes(clusters.primary)
         if HAS_STANDBY then
-            read_probes(clusters.standby)
-            read_mark(clusters.primary)
-            read_mark(clusters.standby)
+            for _, cluster in pairs(clusters) do
+                read_probes(cluster)
+                read_mark(cluster)
+            end
             follow(servers("service"))
+            end_waiting(clusters.primary)
+            end_waiting(clusters.standby)
         else
-            leave_old_addresses("primary")
+            -- A name may show only some of its addresses at a time, so one that is known ends no healthy search.
+            leave_old_addresses("primary", clusters.primary.seen)
+            leave_old_addresses("primary-waiting", {})
+            read_probes(clusters.primary)
         end
         core.msleep(100)
     end
 end)
 
--- Sets txn.active and txn.readable to the names of these clusters, if there are such.
+-- Sets txn.active and txn.readable to the names of these clusters, if there are such, and txn.far.
 core.register_action("find-clusters", { "http-req" }, function(txn)
     await_facts()
     if active then
         txn:set_var("txn.active", active.name)
+        txn:set_var("txn.far", is_far(active) or false)
     end
     if other() and is_readable(other()) then
         txn:set_var("txn.readable", other().name)
     end
 end)
 
--- Sets txn.server to a server of "service" whose address passes the probes, and txn.active to its cluster as of now.
+-- Sets txn.server to a server of this backend whose address passes the probes.
 core.register_action("find-server", { "http-req" }, function(txn)
-    await_facts()
-    local addresses, up = servers("service"), {}
-    if HAS_STANDBY then
-        follow(addresses)
-    end
-    if active then
-        txn:set_var("txn.active", active.name)
-        for address, server in pairs(addresses) do
-            up[#up + 1] = active.up[address] and server.name or nil
-        end
+    local cluster, up = clusters[txn:get_var("txn.active")], {}
+    for address, server in pairs(servers(txn.f:be_name())) do
+        up[#up + 1] = cluster.up[address] and server.name or nil
     end
     if #up > 0 then
         txn:set_var("txn.server", up[math.random(#up)])

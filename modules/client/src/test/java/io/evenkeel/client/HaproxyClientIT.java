@@ -1,5 +1,6 @@
 package io.evenkeel.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +13,7 @@ import io.evenkeel.testkit.process.FreePorts;
 import io.evenkeel.testkit.process.LabProcesses;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -38,6 +40,9 @@ final class HaproxyClientIT implements PublishedZones {
     private static final String SEARCH = "POST /products/_search";
     private static final String WRITE = "PUT /products/_doc/1";
     private static final String FALLBACK = "X-Evenkeel-Fallback";
+
+    private static final Map<String, String> FAILING_PROBES = Map.of("SEARCH_PROBE_INDEX", SecuredCluster.STUCK_INDEX,
+            "SEARCH_PROBE_TIMEOUT", "400ms", "SEARCH_TIMEOUT", "1m");
 
     private final int port = FreePorts.find(List.of("127.0.86.1", "127.0.86.2"));
     @AutoClose
@@ -198,6 +203,87 @@ final class HaproxyClientIT implements PublishedZones {
     }
 
     @Test
+    void aWriteThatIsRetriedDuringASwitchDoesNotTakeItsLoginAlong() throws Exception {
+        String dead = "127.0.86.9";
+        addresses = List.of(dead);
+        try (var proxy = start(Map.of("SEARCH_PRIMARY_HOST", dead))) {
+            awaitLog(proxy, "the active cluster is primary");
+            var write = http.sendAsync(proxy.request(WRITE, "{}").build(), BodyHandlers.ofString());
+
+            addresses = List.of(standby.address);
+
+            write.get();
+            assertThat(standby.calls).extracting(SecuredCluster.Call::login).doesNotContain(primary.login);
+        }
+    }
+
+    @Test
+    void writesStayWhileTheNameLeadsToNeitherCluster() throws Exception {
+        primary.status = 200;
+        try (var proxy = start(Map.of("SEARCH_STANDBY_HOST", "127.0.86.9"))) {
+            awaitLog(proxy, "the active cluster is primary");
+
+            addresses = List.of(standby.address);
+
+            awaitLog(proxy, "or to neither");
+            assertThat(send(proxy.request(WRITE, "{}")).body()).isEqualTo("primary");
+        }
+    }
+
+    @Test
+    void aSearchThatHangsMovesAtASwitch() throws Exception {
+        primary.status = SecuredCluster.NO_ANSWER;
+        primary.markStatus = 404;
+        standby.markStatus = 404;
+        try (var proxy = start(FAILING_PROBES)) {
+            var search = http.sendAsync(proxy.request(SEARCH, "{}").build(), BodyHandlers.ofString());
+            awaitLog(proxy, "backend primary has no server");
+            await().atMost(TwoClusters.LIMIT).until(() -> !primary.calls.isEmpty());
+
+            addresses = List.of(standby.address);
+
+            assertThat(search.get().body()).isEqualTo("standby");
+        }
+    }
+
+    @Test
+    void aClusterThatIsTooFarForTheProbeKeepsItsSearches() throws Exception {
+        primary.status = 200;
+        primary.markDelay = Duration.ofMillis(600);
+        try (var proxy = start(FAILING_PROBES)) {
+            awaitLog(proxy, "backend primary has no server");
+            await().atMost(TwoClusters.LIMIT).until(() -> send(proxy.request(SEARCH, "{}")).body().equals("primary"));
+
+            primary.markDelay = Duration.ZERO;
+
+            awaitFallback(proxy, standby);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"localhost:9200, Origin: http://evil.test, 403", "localhost:9200, Sec-Fetch-Site: cross-site, 403",
+            "evil.test:9200, Accept: */*, 403", "localhost:9200, Sec-Fetch-Mode: cors, 200",
+            "[::1]:9200, Accept: */*, 200", "search.client.test:9200, Accept: */*, 200",
+            "proxy.test, Authorization: ApiKey secret-of-primary, 200"})
+    void aWebPageDoesNotGetTheLogin(String host, String header, String expected) throws Exception {
+        primary.status = 200;
+        try (var socket = new Socket("127.0.0.1", URI.create(shared.url()).getPort())) {
+            String request = "POST /a/_close HTTP/1.1\r\nHost: %s\r\n%s\r\n\r\n".formatted(host, header);
+            socket.getOutputStream().write(request.getBytes(UTF_8));
+
+            assertThat(new String(socket.getInputStream().readNBytes(12), UTF_8)).endsWith(expected);
+        }
+    }
+
+    @Test
+    void anAnswerMayHaveManyWarnings() throws Exception {
+        primary.status = 200;
+        primary.warnings = 150;
+
+        assertThat(send(shared.request(WRITE, "{}")).headers().allValues("Warning")).hasSize(150);
+    }
+
+    @Test
     void aLoginOnTheCallWins() throws Exception {
         assertThat(send(shared.request(SEARCH, "{}").header("Authorization", "Basic own")).statusCode()).isEqualTo(401);
         assertThat(primary.calls).extracting(SecuredCluster.Call::login).containsExactly("Basic own");
@@ -249,14 +335,21 @@ final class HaproxyClientIT implements PublishedZones {
     @Test
     void aNameThatLeadsToBothClustersIsLoggedAndMovesNoSearch() throws Exception {
         primary.status = 200;
-        addresses = List.of(primary.address, standby.address);
+        try (var proxy = start(Map.of())) {
+            awaitLog(proxy, "the active cluster is primary");
 
-        await().atMost(TwoClusters.LIMIT)
-                .until(() -> Files.readString(shared.process().log()).contains("leads to both clusters"));
-        for (int call = 0; call < 10; call++) {
-            assertThat(send(shared.request(SEARCH, "{}")).body()).isEqualTo("primary");
-            assertThat(send(shared.request(WRITE, "{}")).body()).isEqualTo("primary");
+            addresses = List.of(primary.address, standby.address);
+
+            awaitLog(proxy, "leads to both clusters");
+            for (int call = 0; call < 10; call++) {
+                assertThat(send(proxy.request(SEARCH, "{}")).body()).isEqualTo("primary");
+                assertThat(send(proxy.request(WRITE, "{}")).body()).isEqualTo("primary");
+            }
         }
+    }
+
+    private static void awaitLog(Proxy proxy, String text) {
+        await().atMost(TwoClusters.LIMIT).until(() -> Files.readString(proxy.process().log()).contains(text));
     }
 
     private void assertStays(HttpRequest.Builder request) throws Exception {

@@ -9,14 +9,19 @@ import io.evenkeel.testkit.process.ServerCertificate;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
 
 /** A fake cluster that accepts only its own API key, and whose certificate has only its own name. */
 final class SecuredCluster implements AutoCloseable {
     static final int NO_ANSWER = 0;
+    /** A probe of this index gets no answer. */
+    static final String STUCK_INDEX = "stuck";
 
     record Call(String host, String login, int clientPort) {}
 
@@ -30,6 +35,8 @@ final class SecuredCluster implements AutoCloseable {
     volatile int status;
     volatile String body;
     volatile int markStatus;
+    volatile Duration markDelay;
+    volatile int warnings;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final HttpsServer server;
 
@@ -50,6 +57,8 @@ final class SecuredCluster implements AutoCloseable {
         status = 200;
         body = name;
         markStatus = 200;
+        markDelay = Duration.ZERO;
+        warnings = 0;
         calls.clear();
     }
 
@@ -61,8 +70,10 @@ final class SecuredCluster implements AutoCloseable {
         if (path.equals("/evenkeel-canary/_count")) {
             send(exchange, accepted ? 200 : 401, "{}");
         } else if (path.equals("/evenkeel-readable-search/_count")) {
+            LockSupport.parkNanos(markDelay.toNanos());
             send(exchange, accepted ? markStatus : 401, "{\"count\":1,\"_shards\":{\"failed\":0}}");
-        } else {
+        } else if (!path.equals("/" + STUCK_INDEX + "/_count")) {
+            exchange.getResponseHeaders().put("Warning", Collections.nCopies(warnings, "299 deprecated"));
             calls.add(new Call(headers.getFirst("Host"), headers.getFirst("Authorization"),
                     exchange.getRemoteAddress().getPort()));
             send(exchange, accepted ? status : 401, body);
