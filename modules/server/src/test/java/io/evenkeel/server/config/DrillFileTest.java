@@ -18,7 +18,7 @@ class DrillFileTest {
         try (var files = Files.list(Path.of("../../deploy/comparison"))) {
             var compared = files.map(Path::toString).filter(name -> name.endsWith(".yaml"));
 
-            assertThat(Stream.concat(DrillFile.SHIPPED.stream(), compared).map(DrillFile::read)).hasSize(12)
+            assertThat(Stream.concat(DrillFile.SHIPPED.stream(), compared).map(DrillFile::read)).hasSize(11)
                     .allMatch(drill -> drill.rto().isPositive()
                             && Duration.ZERO.equals(drill.rpo().get(WriteKind.QUEUED)));
         }
