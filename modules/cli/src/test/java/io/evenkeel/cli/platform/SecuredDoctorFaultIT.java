@@ -102,8 +102,9 @@ final class SecuredDoctorFaultIT {
             assertThat(statusForAnApplication()).isEqualTo(404);
 
             // As standby.md sets it by hand.
-            Indices.call(node.url(), "PUT", "/evenkeel-canary/_alias/evenkeel-readable-search",
-                    "{\"is_hidden\": true}");
+            Indices.call(node.url(), "POST", "/_aliases", """
+                    {"actions": [{"add":
+                      {"index": "evenkeel-canary", "alias": "evenkeel-readable-search", "is_hidden": true}}]}""");
             assertThat(admin.read()).hasFieldOrPropertyWithValue("present", true);
             Indices.call(node.url(), "DELETE", "/evenkeel-canary/_alias/evenkeel-readable-search", "");
             assertThat(admin.read()).hasFieldOrPropertyWithValue("present", false);
