@@ -83,7 +83,7 @@ final class WatchFaultIT {
         assertThat(link.find()).isTrue();
         assertThat(watch.log()).content()
                 .contains("primary (shop-0) is HEALTHY: 1 of 1 nodes are up", "standby (shop-1) is HEALTHY",
-                        "zone zone-a: no master could be elected", "the last copy of 5 shards",
+                        "zone zone-a: no master could be elected", "the last copy of 6 shards",
                         "This login finds no index evenkeel-canary");
         try (var http = HttpClient.newHttpClient()) {
             var status = request(link.group(1) + "/api/v1/status", link.group(2)).build();
