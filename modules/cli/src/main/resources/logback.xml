@@ -8,7 +8,7 @@
   </appender>
   <logger name="io.evenkeel" level="${EVENKEEL_LOG_LEVEL:-INFO}"/>
   <!-- A drill reports what its clients saw. Their warnings about its own fault would break into that report. -->
-  <logger name="io.evenkeel.client" level="${EVENKEEL_LOG_LEVEL:-ERROR}"/>
+  <logger name="io.evenkeel.client.Probe" level="ERROR"/>
   <logger name="org.apache.kafka" level="${EVENKEEL_KAFKA_LOG_LEVEL:-ERROR}"/>
   <!-- The broker inside evenkeel watch. -->
   <logger name="kafka" level="${EVENKEEL_KAFKA_LOG_LEVEL:-ERROR}"/>

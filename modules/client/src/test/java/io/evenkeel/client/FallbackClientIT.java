@@ -197,7 +197,10 @@ final class FallbackClientIT implements PublishedZones {
     private Map<String, List<Search>> searchThrough(Fault fault, Duration time) throws Exception {
         // A client may fall back while the cores are busy with its start. It would then not have to find the fault.
         await().atMost(FakeService.LIMIT)
-                .until(() -> search(Duration.ofSeconds(2), () -> null).values().stream().flatMap(List::stream).noneMatch(Search::isFallback));
+                .until(() -> search(Duration.ofSeconds(2), () -> null).values()
+                        .stream()
+                        .flatMap(List::stream)
+                        .noneMatch(Search::isFallback));
         assertThat(primary.getFirst().requests).anyMatch(request -> request.contains("/_doc"));
         var seen = search(time, () -> {
             fault.strike(primary);
