@@ -80,9 +80,9 @@ class Probe:
 
 
 def _log_change(address: Address, before: State, outcome: Outcome) -> None:
-    host, state = address.side.endpoint.url.host, address.health.state
+    cluster, state = address.side.name or address.side.endpoint.url.host, address.health.state
     if before is State.UP and state is State.DOWN:
         reason = outcome.meta.status if isinstance(outcome, Response) else outcome
-        _log.warning("%s at %s is down, its probe failed twice: %s", host, address.ip, reason)
+        _log.warning("%s at %s is down, its probe failed twice: %s", cluster, address.ip, reason)
     elif before is not State.UP and state is State.UP:
-        _log.info("%s at %s is up again", host, address.ip)
+        _log.info("%s at %s is up again", cluster, address.ip)
