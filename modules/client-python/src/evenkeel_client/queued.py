@@ -105,7 +105,7 @@ class QueuedWrites:
         publisher = self._publisher()
         publisher.send(write, self._topics + index, id.encode(), value, self._deadline)
         if self._is_closed or multiprocessing.util.is_exiting():
-            # The last flush may be over.
+            # The last flush may have ended.
             publisher.wait([write])
         return write
 
