@@ -48,11 +48,11 @@ if [ "${#missing[@]}" -gt 0 ]; then
   apt_install "${missing[@]}"
 fi
 
-# Confluent's own client, for ConfluentClientIT.
+# Confluent's own client for ConfluentClientIT, and botocore for ManagedDomainClientIT.
 python=${HOME:?}/.cache/evenkeel/python
-if ! "$python/bin/python" -c 'import confluent_kafka.schema_registry.avro' 2>/dev/null; then
+if ! "$python/bin/python" -c 'import botocore, confluent_kafka.schema_registry.avro' 2>/dev/null; then
   python3 -m venv "$python" || { apt_install python3-venv && python3 -m venv "$python"; }
-  "$python/bin/pip" install -q 'confluent-kafka[avro,schemaregistry]==2.16.2'
+  "$python/bin/pip" install -q 'confluent-kafka[avro,schemaregistry]==2.16.2' botocore==1.45.8
 fi
 
 # For DashboardClientIT and NginxClientIT. Playwright drives Debian's Chromium, and downloads no browser.

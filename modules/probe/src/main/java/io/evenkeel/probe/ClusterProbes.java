@@ -101,11 +101,13 @@ final class ClusterProbes implements AutoCloseable {
         return nodeHttp.idleConnections();
     }
 
-    /** Starts to read members and facts. */
+    /** Starts to read members and facts. Only the probes and replacements of nodes need them. */
     void start() {
-        members.start();
-        facts.start();
-        returns.start();
+        if (settings.discovery().findsNodes()) {
+            members.start();
+            facts.start();
+            returns.start();
+        }
     }
 
     /** This agent may have become responsible for the cluster. */

@@ -22,6 +22,7 @@ import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.core.probe.ProbeResult.Purpose;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.events.Keys;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.probe.cluster.ClusterProbe;
 import io.evenkeel.probe.data.DataProbe;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
@@ -40,7 +41,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -59,7 +59,7 @@ final class LoginScopeTest {
     /** Claims to be a cluster whose only node is itself. */
     private final FakeMembers strangers = new FakeMembers().with("c3", "stranger", "data");
     private final FakeElasticsearch stranger = strangers.server("c3");
-    private final Credentials credentials = new Credentials(() -> Optional.of(KEY), null).sentTo(List.of(seed.url()));
+    private final Credentials credentials = new Credentials(Login.of(KEY), null).sentTo(List.of(seed.url()));
     private final ClusterSettings settings = new ClusterSettings(CLUSTER, "search",
             DiscoverySettings.of(List.of(seed.url()), List.of(), List.of()), "canary",
             new ProbePace(Duration.ofMillis(200), Duration.ofMillis(190)), List.of(VANTAGE), credentials);

@@ -1,20 +1,19 @@
 package io.evenkeel.writer;
 
+import io.evenkeel.events.login.Login;
 import java.net.URI;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * How the writer reaches a cluster. Both suppliers are called for each request, because secrets and certificates
- * change.
+ * How the writer reaches a cluster.
  *
  * @param urls nodes or load balancers, used in turn
- * @param authorization value of the header {@code Authorization}; empty for none
+ * @param login may sign only if there is one URL
  * @param tls returns the same object until the certificates change
  */
-public record ClusterAccess(List<URI> urls, Supplier<Optional<String>> authorization, Supplier<SSLContext> tls) {
+public record ClusterAccess(List<URI> urls, Login login, Supplier<SSLContext> tls) {
 
     public ClusterAccess {
         urls = urls.stream().map(url -> URI.create(url.toString().replaceFirst("/+$", ""))).toList();

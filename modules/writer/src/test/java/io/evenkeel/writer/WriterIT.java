@@ -333,8 +333,8 @@ final class WriterIT {
         index.startAndFill();
         var settings = index.settings();
         var access = new HashMap<>(settings.clusters());
-        access.computeIfPresent(STANDBY, (_, real) -> new ClusterAccess(List.of(URI.create("http://127.0.0.1:1")),
-                real.authorization(), real.tls()));
+        access.computeIfPresent(STANDBY,
+                (_, real) -> new ClusterAccess(List.of(URI.create("http://127.0.0.1:1")), real.login(), real.tls()));
 
         try (var clients = new WriterClients(new WriterSettings(settings.kafka(), settings.topics(), settings.indices(),
                 access, WriterSettings.CHECKPOINT_INTERVAL))) {

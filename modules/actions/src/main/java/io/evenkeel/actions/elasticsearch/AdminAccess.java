@@ -1,20 +1,19 @@
 package io.evenkeel.actions.elasticsearch;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.events.login.Login;
 import java.net.URI;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * How to change a cluster. Both suppliers are called again and again, because secrets and certificates change.
+ * How to change a cluster.
  *
  * @param urls of nodes or load balancers
- * @param authorization value of the header {@code Authorization}; empty for none
+ * @param tls called again and again, because certificates change
  */
-public record AdminAccess(ClusterId cluster, List<URI> urls, Supplier<Optional<String>> authorization,
-        Supplier<SSLContext> tls) {
+public record AdminAccess(ClusterId cluster, List<URI> urls, Login login, Supplier<SSLContext> tls) {
 
     public AdminAccess {
         urls = List.copyOf(urls);

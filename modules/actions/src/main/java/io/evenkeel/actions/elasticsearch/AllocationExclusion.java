@@ -4,15 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.evenkeel.core.action.CallResult;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps shards away from one node. It names the node by its id, because the new node may get the same name and address.
- * The same request notes in a cluster setting that Evenkeel has added this id.
+ * A {@link ClusterNote} has the scope to which Evenkeel has added this id.
  */
 record AllocationExclusion(ClusterSession session, String nodeId) {
 
@@ -66,7 +66,8 @@ record AllocationExclusion(ClusterSession session, String nodeId) {
         String scope = scopeInForce(settings);
         var ids = excluded(settings, scope);
         if (ids.add(nodeId)) {
-            update(scope, ids, scope);
+            note().write(List.of(scope));
+            update(scope, ids);
         }
         return new CallResult.Done("excluded the node from shard allocation");
     }
@@ -81,17 +82,19 @@ record AllocationExclusion(ClusterSession session, String nodeId) {
     }
 
     CallResult readRemoval() throws CallFailedException {
-        return session.settings().path(PERSISTENT).has(noteKey())
+        return !note().read().isEmpty()
                 ? new CallResult.NotDone("the node is excluded")
                 : new CallResult.Done(session.cluster() + " has no exclusion of Evenkeel for this node");
     }
 
     CallResult remove() throws CallFailedException {
-        var settings = session.settings();
-        String scope = settings.path(PERSISTENT).path(noteKey()).asText(PERSISTENT);
-        var ids = excluded(settings, scope);
-        ids.remove(nodeId);
-        update(scope, ids, null);
+        for (String scope : note().read()) {
+            var ids = excluded(session.settings(), scope);
+            if (ids.remove(nodeId)) {
+                update(scope, ids);
+            }
+        }
+        note().write(List.of());
         return new CallResult.Done("removed the allocation exclusion");
     }
 
@@ -114,14 +117,13 @@ record AllocationExclusion(ClusterSession session, String nodeId) {
         return ClusterSession.values(settings.path(scope).path(EXCLUDED));
     }
 
-    private void update(String scope, Set<String> ids, @Nullable String note) throws CallFailedException {
+    private void update(String scope, Set<String> ids) throws CallFailedException {
         var change = JsonNodeFactory.instance.objectNode();
         change.withObjectProperty(scope).put(EXCLUDED, ids.isEmpty() ? null : String.join(",", ids));
-        change.withObjectProperty(PERSISTENT).put(noteKey(), note);
         session.put("/_cluster/settings", change);
     }
 
-    private String noteKey() {
-        return "cluster.metadata.evenkeel.excluded." + nodeId;
+    private ClusterNote note() {
+        return ClusterNote.about(session, "excluded", nodeId);
     }
 }

@@ -126,8 +126,7 @@ public final class CanaryAlias implements MarkAlias {
     private ClusterSession session() {
         if (session == null) {
             session = new ClusterSession(
-                    new AdminAccess(access.cluster(), List.of(urls.getFirst()), access.authorization(), access.tls()),
-                    TIMEOUT);
+                    new AdminAccess(access.cluster(), List.of(urls.getFirst()), access.login(), access.tls()), TIMEOUT);
         }
         session.renew(TIMEOUT);
         return session;

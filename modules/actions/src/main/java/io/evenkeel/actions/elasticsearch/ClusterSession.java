@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.events.login.AwsRefusal;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -105,8 +107,7 @@ final class ClusterSession implements AutoCloseable {
     /** Tries the next address only if the request was not sent. */
     JsonNode send(String method, String path, @Nullable Object body) throws CallFailedException {
         try {
-            var content = body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(Json.bytes(body));
-            var request = request(path).method(method, content).build();
+            var request = request(method, path, body == null ? new byte[0] : Json.bytes(body));
             return read(http.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(), MAX_BYTES))
                     .get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
         } catch (ExecutionException failed) {
@@ -128,15 +129,20 @@ final class ClusterSession implements AutoCloseable {
         }
     }
 
-    private HttpRequest.Builder request(String path) throws CallFailedException {
+    private HttpRequest request(String method, String path, byte[] body) throws CallFailedException {
         if (System.nanoTime() - deadlineNanos >= 0) {
             throw noAnswer("timed out");
         }
-        var request = HttpRequest.newBuilder(URI.create(urls.getFirst().toString().replaceFirst("/+$", "") + path))
+        var url = URI.create(urls.getFirst().toString().replaceFirst("/+$", "") + path);
+        var request = HttpRequest.newBuilder(url)
+                .method(method, BodyPublishers.ofByteArray(body))
                 .header("Content-Type", "application/json");
         try {
-            access.authorization().get().ifPresent(login -> request.header("Authorization", login));
-            return request;
+            var headers = new HashMap<>(access.login().headers(method, url, body));
+            // This client insists on setting it itself, to the same value.
+            headers.remove("Host");
+            headers.forEach(request::header);
+            return request.build();
         } catch (IllegalStateException unreadable) {
             throw new CallFailedException(new CallResult.Denied(
                     "the admin login of " + cluster() + " can't be read: " + unreadable.getMessage()));
@@ -153,7 +159,9 @@ final class ClusterSession implements AutoCloseable {
         if (status == 200 && body.isContainerNode()) {
             return body;
         }
-        String error = (cluster() + " answers " + status + " " + body.at("/error/reason").asText()).strip();
+        String error = (cluster() + " answers "
+                + AwsRefusal.in(status, body).orElseGet(() -> status + " " + body.at("/error/reason").asText()))
+                .strip();
         throw new CallFailedException(switch (status) {
             case 401, 403 -> new CallResult.Denied(error + ". Check the login in clusters.admin");
             // Earlier requests of the same call may have taken effect.

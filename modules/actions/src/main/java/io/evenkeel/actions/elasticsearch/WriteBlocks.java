@@ -6,12 +6,11 @@ import io.evenkeel.core.cluster.ServiceId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
 
 /**
- * The write blocks of one service on one cluster. A cluster setting lists the indices that Evenkeel blocks. It is
+ * The write blocks of one service on one cluster. A {@link ClusterNote} lists the indices that Evenkeel blocks. It is
  * written before the block and removed after it, so an index that somebody else has blocked is never on it.
  */
 record WriteBlocks(ClusterSession session, ServiceId service) {
@@ -32,7 +31,7 @@ record WriteBlocks(ClusterSession session, ServiceId service) {
                             "the admin login sees no index " + pattern + " on " + session.cluster());
                 }
             }
-            return new CallResult.NotDone("Evenkeel has blocked " + own().size() + " indices so far");
+            return new CallResult.NotDone("Evenkeel has blocked " + note().read().size() + " indices so far");
         } catch (CallFailedException failed) {
             // Unlike a call that is denied half-way, a denied read proves that nothing was changed.
             return failed.result() instanceof CallResult.Denied(var why)
@@ -43,13 +42,13 @@ record WriteBlocks(ClusterSession session, ServiceId service) {
 
     CallResult block(List<String> patterns) throws CallFailedException {
         var blocks = blocks(patterns);
-        var own = own();
+        var own = note().read();
         blocks.forEach((index, blocked) -> {
             if (!blocked) {
                 own.add(index);
             }
         });
-        note(own);
+        note().write(own);
         for (var indices : batches(own.stream().filter(blocks::containsKey).toList())) {
             session.put(ClusterSession.path(indices) + "/_block/write", null);
         }
@@ -57,18 +56,19 @@ record WriteBlocks(ClusterSession session, ServiceId service) {
     }
 
     CallResult readUnblock() throws CallFailedException {
-        return own().isEmpty()
+        return note().read().isEmpty()
                 ? new CallResult.Done(session.cluster() + " has no write block of Evenkeel")
                 : new CallResult.NotDone("writes are blocked");
     }
 
     CallResult unblock() throws CallFailedException {
-        var blocked = blocks(own()).entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey).toList();
+        var blocked =
+                blocks(note().read()).entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey).toList();
         for (var indices : batches(blocked)) {
             session.put(ClusterSession.path(indices) + "/_settings",
                     JsonNodeFactory.instance.objectNode().putNull(BLOCK));
         }
-        note(List.of());
+        note().write(List.of());
         return new CallResult.Done("removed the write block from " + session.cluster());
     }
 
@@ -89,18 +89,8 @@ record WriteBlocks(ClusterSession session, ServiceId service) {
         return blocks;
     }
 
-    private SortedSet<String> own() throws CallFailedException {
-        return ClusterSession.values(session.settings().path("persistent").path(noteKey()));
-    }
-
-    private void note(Collection<String> indices) throws CallFailedException {
-        var change = JsonNodeFactory.instance.objectNode();
-        change.putObject("persistent").put(noteKey(), indices.isEmpty() ? null : String.join(",", indices));
-        session.put("/_cluster/settings", change);
-    }
-
-    private String noteKey() {
-        return "cluster.metadata.evenkeel.blocked." + service;
+    private ClusterNote note() {
+        return ClusterNote.about(session, "blocked", service.value());
     }
 
     private static List<List<String>> batches(Collection<String> names) {

@@ -17,6 +17,7 @@ import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.QueueProbe;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
@@ -79,6 +80,8 @@ final class ClusterTasksFaultIT {
 
     @AfterEach
     void reset() {
+        call("PUT", "/_component_template/evenkeel-none", "{'template': {}}");
+        call("DELETE", "/_component_template/evenkeel-*", "");
         call("PUT", "/_cluster/settings", "{'persistent': {'cluster.*': null}, 'transient': {'cluster.*': null}}");
         call("DELETE", "/orders-1,orders-2,orders-3,canary-1,canary-2?ignore_unavailable=true", "");
     }
@@ -98,9 +101,8 @@ final class ClusterTasksFaultIT {
     /** One of the two addresses of each cluster is dead. */
     private Effect effect(Kind kind, String id, Duration timeout) {
         var urls = List.of(URI.create("http://127.0.0.1:1"), node.url());
-        var clusters = Stream.of(REAL, TWIN)
-                .map(cluster -> new AdminAccess(cluster, urls, Optional::empty, () -> tls))
-                .toList();
+        var clusters =
+                Stream.of(REAL, TWIN).map(cluster -> new AdminAccess(cluster, urls, Login.NONE, () -> tls)).toList();
         var service = new DecisionPolicy.Service(SERVICE, REAL, TWIN,
                 new CatchUp(List.of("orders-*"), "at", CatchUp.MAX_LAG));
         Command change = switch (kind) {
@@ -128,8 +130,8 @@ final class ClusterTasksFaultIT {
     }
 
     private MarkAlias mark(String canary, boolean isOwn, boolean isUnknown) {
-        var access = new AdminAccess(REAL, List.of(URI.create("http://127.0.0.1:1"), node.url()), Optional::empty,
-                () -> tls);
+        var access =
+                new AdminAccess(REAL, List.of(URI.create("http://127.0.0.1:1"), node.url()), Login.NONE, () -> tls);
         return new CanaryAlias(access, canary, SERVICE,
                 new CanaryAlias.Uuids(uuid -> isOwn && !uuid.isEmpty(), _ -> isUnknown));
     }
@@ -213,11 +215,12 @@ final class ClusterTasksFaultIT {
         carryOut(Kind.AWAIT_CATCH_UP);
         assertThatThrownBy(() -> write("orders-1")).hasMessageContaining("cluster_block_exception");
 
+        assertThat(settings().path("persistent")).isEmpty();
         call("DELETE", "/orders-3", "");
         carryOut(Kind.UNBLOCK_WRITES);
         write("orders-1");
         assertThatThrownBy(() -> write("orders-2")).hasMessageContaining("cluster_block_exception");
-        assertThat(settings().path("persistent")).isEmpty();
+        assertThat(call("GET", "/_component_template", "").toString()).doesNotContain("evenkeel");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The first line of a status. It is OK only if the data is fresh and every cluster is judged. */
 public record Headline(Verdict verdict, String text) {
@@ -36,11 +37,16 @@ public record Headline(Verdict verdict, String text) {
 
     /** A hold or a dry run needs no attention. But a reader of the first line must not feel protected. */
     private static String unprotected(FleetStatus status) {
-        var names = status.services().stream().filter(service -> !service.canFailOver()).map(ServiceRow::name).toList();
-        return names.isEmpty()
-                ? ""
-                : ". But " + (names.size() == 1 ? names.getFirst() : count(names.size(), "service"))
-                        + " would not fail over now.";
+        String gaps = name(status, service -> !service.canFailOver()).map(" But %s would not fail over now."::formatted)
+                .orElse("")
+                + name(status, ServiceRow::isUnchecked).map(" The data of %s is not checked."::formatted).orElse("");
+        return gaps.isEmpty() ? "" : "." + gaps;
+    }
+
+    /** The name of one service, or the number of several. */
+    private static Optional<String> name(FleetStatus status, Predicate<ServiceRow> wanted) {
+        var names = status.services().stream().filter(wanted).map(ServiceRow::name).toList();
+        return names.size() > 1 ? Optional.of(count(names.size(), "service")) : names.stream().findFirst();
     }
 
     private static Headline unknown(String why) {
@@ -103,7 +109,7 @@ public record Headline(Verdict verdict, String text) {
         int up = status.clusters().stream().mapToInt(ClusterRow::nodesUp).sum();
         String services = status.services().isEmpty() ? "" : count(status.services().size(), "service") + " served, ";
         String clusters = share(clustersIn(status, ClusterState.HEALTHY), status.clusters().size(), "cluster");
-        return services + clusters + " healthy, " + share(up, nodes, "node") + " up";
+        return services + clusters + " healthy" + (nodes == 0 ? "" : ", " + share(up, nodes, "node") + " up");
     }
 
     private static long clustersIn(FleetStatus status, ClusterState state) {

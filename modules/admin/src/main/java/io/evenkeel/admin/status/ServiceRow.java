@@ -23,7 +23,9 @@ public record ServiceRow(String name, String active, String other, boolean onPri
 
     public enum Readiness {
         READY,
-        /** Everything is ready, but the service is not armed. */
+        /** It would fail over, but nothing checks that the other cluster has the data. */
+        UNCHECKED,
+        /** All other gates pass, but the service is not armed. */
         DRY_RUN,
         BLOCKED
     }
@@ -66,7 +68,11 @@ public record ServiceRow(String name, String active, String other, boolean onPri
         if (!check.problems().isEmpty()) {
             return new Failover(Readiness.BLOCKED, check.problems().getFirst(), null);
         }
-        return new Failover(check.isYes() ? Readiness.READY : Readiness.DRY_RUN, decision.reason(), null);
+        var unchecked = check.service().describeUnchecked(check.other());
+        return check.isYes()
+                ? new Failover(unchecked.isEmpty() ? Readiness.READY : Readiness.UNCHECKED, decision.reason(), null)
+                : new Failover(Readiness.DRY_RUN, decision.reason() + unchecked.map(". Also: "::concat).orElse(""),
+                        null);
     }
 
     boolean uses(String cluster) {
@@ -82,7 +88,11 @@ public record ServiceRow(String name, String active, String other, boolean onPri
     }
 
     public boolean canFailOver() {
-        return failover.readiness() == Readiness.READY;
+        return failover.readiness() == Readiness.READY || isUnchecked();
+    }
+
+    boolean isUnchecked() {
+        return failover.readiness() == Readiness.UNCHECKED;
     }
 
     public boolean canFallBack() {
@@ -90,6 +100,6 @@ public record ServiceRow(String name, String active, String other, boolean onPri
     }
 
     public boolean isNormal() {
-        return onPrimary && state == ClusterState.HEALTHY && canFailOver();
+        return onPrimary && state == ClusterState.HEALTHY && failover.readiness() == Readiness.READY;
     }
 }

@@ -7,7 +7,7 @@ import io.evenkeel.channels.secret.Secrets;
 import io.evenkeel.probe.endpoint.HealthEndpoint;
 import io.evenkeel.probe.endpoint.HealthEndpointSettings;
 import io.evenkeel.probe.http.Credentials;
-import io.evenkeel.probe.http.Login;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.server.config.ClusterLogin;
 import io.evenkeel.server.process.ShutdownSignal;
 import java.net.URI;

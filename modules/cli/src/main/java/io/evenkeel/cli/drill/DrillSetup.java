@@ -11,7 +11,9 @@ import io.evenkeel.drills.load.DrillClient;
 import io.evenkeel.drills.load.ServiceAccess;
 import io.evenkeel.drills.load.WriteKind;
 import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.probe.http.TlsTrust;
+import io.evenkeel.server.config.ClusterLogin;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.run.Rehearsals;
@@ -101,7 +103,7 @@ final class DrillSetup implements AutoCloseable {
 
     private ServiceAccess access() {
         return new ServiceAccess(side(service.primary()), side(service.standby()), service.resolver(),
-                config.drills().login()::header,
+                () -> config.drills().login().map(ClusterLogin::authorization),
                 new KafkaService(service.id().value(),
                         new KafkaSettings(config.kafka().clientSettings()).admin("evenkeel-drill"),
                         config.kafka().topicPrefix()),
@@ -110,7 +112,7 @@ final class DrillSetup implements AutoCloseable {
 
     private ServiceAccess.Side side(ClusterId id) {
         return new ServiceAccess.Side(id.value(), endpoint(id).resolve("/"),
-                TlsTrust.context(cluster(id).credentials(config.drills().login())).get());
+                TlsTrust.context(cluster(id).credentials(Login.NONE)).get());
     }
 
     private String recordName() {

@@ -38,7 +38,9 @@ record ClusterReport(PrintWriter out, Instant now) {
         line("next check", ReportTimes.relative(why.nextCheck(), now));
         votes(why);
         vantages(why);
-        nodes(nodes);
+        if (!nodes.isEmpty()) {
+            nodes(nodes);
+        }
     }
 
     private void line(String what, String text) {

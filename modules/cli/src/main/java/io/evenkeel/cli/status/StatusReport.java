@@ -142,6 +142,7 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
         var notBefore = failover.notBefore();
         return switch (failover.readiness()) {
             case READY -> "yes";
+            case UNCHECKED -> "yes, data not checked";
             case DRY_RUN -> "no, dry run";
             case BLOCKED ->
                 (notBefore == null || !notBefore.isAfter(status.age().now()) ? "blocked" : relative(notBefore)) + ": "
@@ -193,10 +194,14 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
         var shown = select(status.clusters(), ClusterRow::isNormal, ClusterRow::state);
         var table = new TextTable("CLUSTER", "STATE", "SINCE", "NODES UP", "VOTERS", "NOT UP", "SEARCHES");
         shown.forEach(cluster -> table.row(cluster.name(), cluster.state().name(), since(cluster.since()),
-                cluster.nodesUp() + "/" + cluster.nodes().size(),
-                cluster.voters().up() + "/" + cluster.voters().expected(), notUp(cluster), searches(cluster)));
+                share(cluster.nodesUp(), cluster.nodes().size()),
+                share(cluster.voters().up(), cluster.voters().expected()), notUp(cluster), searches(cluster)));
         printTable(table);
         printOthers(shown, status.clusters(), "healthy with every node up");
+    }
+
+    private static String share(int up, int total) {
+        return total == 0 ? "-" : up + "/" + total;
     }
 
     private static String searches(ClusterRow cluster) {

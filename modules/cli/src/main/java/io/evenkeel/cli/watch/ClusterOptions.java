@@ -6,7 +6,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,6 +26,11 @@ final class ClusterOptions {
     private @Nullable String user;
     @Option(names = "--api-key-file", paramLabel = "FILE", description = "log in with the API key in this file")
     private @Nullable Path apiKey;
+    @Option(names = "--sigv4", paramLabel = "REGION",
+            description = "sign with your AWS credentials, for Amazon OpenSearch Service in this Region")
+    private @Nullable String sigv4;
+    @Option(names = "--endpoint-only", description = "leave out the nodes, because only the URL can be reached")
+    private boolean endpointOnly;
     @Option(names = "--ca-certificate", paramLabel = "FILE", description = "PEM file with the CA of the nodes")
     private @Nullable Path ca;
     @Option(names = "--canary-index", paramLabel = "NAME",
@@ -35,6 +42,8 @@ final class ClusterOptions {
     private @Nullable String standby;
     @Option(names = "--standby-api-key-file", paramLabel = "FILE", description = "default: the same as the first")
     private @Nullable Path standbyApiKey;
+    @Option(names = "--standby-sigv4", paramLabel = "REGION", description = "default: the same as the first")
+    private @Nullable String standbySigv4;
     @Option(names = "--standby-ca-certificate", paramLabel = "FILE", description = "default: the same as the first")
     private @Nullable Path standbyCa;
 
@@ -47,19 +56,23 @@ final class ClusterOptions {
      * @throws ConfigException with one sentence, if an address, a login or a CA is wrong
      */
     List<NamedCluster> connect() {
-        if (user != null && apiKey != null) {
-            throw NamedCluster.refused("Use --user or --api-key-file, not both.");
+        if (Stream.of(user, apiKey, sigv4).filter(Objects::nonNull).count() > 1) {
+            throw NamedCluster.refused("Use only one of --user, --api-key-file and --sigv4.");
         }
-        String canary = index == null || index.isEmpty() ? null : index;
-        var clusters = new ArrayList<>(List.of(new NamedCluster("primary", address(url), login(apiKey, PASSWORD),
-                Optional.ofNullable(ca), canary, null)));
+        var clusters = new ArrayList<>(List.of(cluster("primary", url, login(sigv4, apiKey, PASSWORD), ca)));
         if (standby != null) {
-            clusters.add(new NamedCluster("standby", address(standby),
-                    login(standbyApiKey == null ? apiKey : standbyApiKey,
-                            System.getenv(STANDBY_PASSWORD) == null ? PASSWORD : STANDBY_PASSWORD),
-                    Optional.ofNullable(standbyCa == null ? ca : standbyCa), canary, null));
+            var login = standbySigv4 == null && standbyApiKey == null
+                    ? login(sigv4, apiKey, System.getenv(STANDBY_PASSWORD) == null ? PASSWORD : STANDBY_PASSWORD)
+                    : login(standbySigv4, standbyApiKey, STANDBY_PASSWORD);
+            clusters.add(cluster("standby", standby, login, standbyCa == null ? ca : standbyCa));
         }
         return clusters.stream().map(cluster -> cluster.connect(this::variable)).toList();
+    }
+
+    private NamedCluster cluster(String id, String address, NamedCluster.Login login, @Nullable Path trusted) {
+        return new NamedCluster(id, address(address), login, Optional.ofNullable(trusted),
+                index == null || index.isEmpty() ? null : index, null,
+                endpointOnly || login instanceof NamedCluster.Login.SigV4);
     }
 
     private static URI address(String text) {
@@ -72,7 +85,10 @@ final class ClusterOptions {
         return URI.create(text.replaceFirst("/+$", ""));
     }
 
-    private NamedCluster.Login login(@Nullable Path key, String passwordVariable) {
+    private NamedCluster.Login login(@Nullable String region, @Nullable Path key, String passwordVariable) {
+        if (region != null) {
+            return new NamedCluster.Login.SigV4(region);
+        }
         if (key != null) {
             return new NamedCluster.Login.ApiKey(key.toAbsolutePath());
         }

@@ -20,10 +20,18 @@ final class FindingsReport {
 
     static void print(Findings findings, PrintWriter out) {
         long up = findings.nodes().stream().filter(node -> node.state() == NodeState.UP).count();
+        String nodes =
+                findings.nodes().isEmpty() ? "" : ": %d of %d nodes are up".formatted(up, findings.nodes().size());
         out.println();
-        out.println(Printable.line("%s (%s) is %s: %d of %d nodes are up%s".formatted(findings.id(),
-                findings.clusterName(), findings.state(), up, findings.nodes().size(),
-                findings.state() == ClusterState.HEALTHY ? "" : "; " + findings.reason())));
+        out.println(Printable.line("%s (%s) is %s%s%s".formatted(findings.id(), findings.clusterName(),
+                findings.state(), nodes, findings.state() == ClusterState.HEALTHY ? "" : "; " + findings.reason())));
+        if (!findings.nodes().isEmpty()) {
+            printNodes(findings, out);
+        }
+        section(out, "Not checked", findings.notChecked());
+    }
+
+    private static void printNodes(Findings findings, PrintWriter out) {
         out.println();
         var table = new TextTable("NODE", "STATE", "ZONE", "ROLES", "REPLACEABLE");
         findings.nodes()
@@ -37,7 +45,6 @@ final class FindingsReport {
                 .toList();
         section(out, "The cluster could not lose", losses.isEmpty() ? List.of("nothing was found") : losses);
         section(out, "Evenkeel could not replace", obstacles(findings));
-        section(out, "Not checked", findings.notChecked());
     }
 
     /** Names each obstacle once, with the nodes that have it. */

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,7 +84,8 @@ public final class WatchCommand implements Callable<Integer> {
         while (!signal.await(POLL)) {
             boolean late = Instant.now().isAfter(deadline);
             var rows = local.clusters();
-            if (late || rows.stream().allMatch(Findings::isJudged)) {
+            if (late || IntStream.range(0, watched.size())
+                    .allMatch(i -> Findings.isJudged(watched.get(i), rows.get(i)))) {
                 var findings = new ArrayList<Findings>();
                 for (int i = 0; i < watched.size(); i++) {
                     findings.add(Findings.of(watched.get(i), rows.get(i), local.fleet().nodeTargets(),

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
                 " 2:wrong command line or configuration"},
         footer = """
                 evenkeel can-failover
-                evenkeel can-failover search && echo ready""")
+                evenkeel can-failover search && echo possible""")
 public final class CanFailOverCommand implements Callable<Integer> {
 
     @Mixin

@@ -22,6 +22,7 @@ record FailoverReport(PrintWriter out, AsOf asOf) {
             out.println(check.service().id() + ", if " + check.active() + " failed now:");
             new GateTable(check.decision().gates()).print(out, asOf.present().asOf());
             check.problems().forEach(problem -> out.println("problem: " + problem));
+            check.notProtected().forEach(gap -> out.println("not protected: " + gap.text() + ". Fix: " + gap.fix()));
             check.notChecked().forEach(part -> out.println("not checked: " + part));
         }
         out.println();
@@ -36,8 +37,9 @@ record FailoverReport(PrintWriter out, AsOf asOf) {
 
     private static String possible(FailoverCheck check) {
         var decision = check.decision();
+        String yes = check.service().checksData() ? "yes" : "yes, data not checked";
         return switch (decision.verdict()) {
-            case ACT -> check.isYes() ? "yes" : "no";
+            case ACT -> check.isYes() ? yes : "no";
             case DRY_RUN -> "no, dry run";
             case WAIT -> decision.nextCheckAt() != null ? "not before " + decision.nextCheckAt() : "not yet";
             case REFUSE, CLOSED -> "no";

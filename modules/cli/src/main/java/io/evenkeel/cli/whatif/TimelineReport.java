@@ -1,7 +1,6 @@
 package io.evenkeel.cli.whatif;
 
 import io.evenkeel.cli.TextTable;
-import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.core.whatif.AssumedLoss;
 import io.evenkeel.core.whatif.Timeline;
@@ -11,6 +10,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code evenkeel what-if} as text. */
@@ -27,7 +27,9 @@ record TimelineReport(PrintWriter out, AsOf asOf) {
     }
 
     private static String described(AssumedLoss loss) {
-        var nodes = loss.nodes().stream().map(NodeId::toString).collect(Collectors.joining(", "));
+        var nodes = Stream.concat(loss.endpoints().stream(), loss.nodes().stream())
+                .map(Object::toString)
+                .collect(Collectors.joining(", "));
         return (nodes.isEmpty() ? "no node" : nodes)
                 + (loss.zones().isEmpty() ? "" : "; and every vantage in " + String.join(", ", loss.zones()));
     }

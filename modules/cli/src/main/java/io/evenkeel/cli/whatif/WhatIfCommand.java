@@ -70,7 +70,7 @@ public final class WhatIfCommand implements Callable<Integer> {
 
     private AssumedLoss loss(DecisionSnapshot present) {
         try {
-            return AssumedLoss.of(subject, present.state());
+            return AssumedLoss.of(subject, present.state(), present.policies().decision());
         } catch (IllegalArgumentException unknown) {
             throw new ParameterException(spec.commandLine(), unknown.getMessage(), unknown);
         }

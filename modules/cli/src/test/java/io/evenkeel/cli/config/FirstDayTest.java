@@ -18,14 +18,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What would fail only in a failover is refused when the file is read. */
 class FirstDayTest {
 
-    private static final String FILE = """
-            kafka: {bootstrapServers: "127.0.0.1:1"}
-            schemaRegistry: {url: "http://127.0.0.1:1"}
-            vantages: [{name: a, zone: a}]
-            clusters: [{id: a, seeds: ["http://a:9200"]}, {id: b, seeds: ["http://b:9200"]}]
-            services: [{name: search, primary: a, standby: b, dns: {strategy: health-check, healthCheckId: h,
-              hostedZoneId: Z1, recordName: es.example.com}}]
-            """;
+    private static final String FILE =
+            """
+                    kafka: {bootstrapServers: "127.0.0.1:1"}
+                    schemaRegistry: {url: "http://127.0.0.1:1"}
+                    vantages: [{name: a, zone: a}]
+                    clusters: [{id: a, seeds: ["http://a:9200"]}, {id: b, seeds: ["http://b:9200"]}]
+                    services: [{name: search, primary: a, standby: b, checkData: false, dns: {strategy: health-check, healthCheckId: h,
+                      hostedZoneId: Z1, recordName: es.example.com}}]
+                    """;
 
     @TempDir
     Path folder;
@@ -43,6 +44,11 @@ class FirstDayTest {
     @CsvSource(delimiter = '|', value = {
             "strategy: health-check, | role: r, | strategy: must be cloudwatch-alarm or health-check. cloudwatch-alarm also",
             "health-check | weighted | health-check is faster, but needs the API of Route 53 in us-east-1",
+            "checkData: false, | '' | nothing checks that b has the data. Add catchUp",
+            "checkData: false, | checkData: false, catchUp: {indices: [a], timeField: at}, | checkData: must not be false",
+            "id: a, | id: a, sigv4: {region: us-east-1}, | needs the endpoint of the domain as the only address",
+            "id: a, | id: a, sigv4: {}, | must name the Region of the domain",
+            "seeds: [\"http://a:9200\"] | endpoint: \"http://a\", autoScalingGroups: [g] | no node is watched or replaced",
             "//a:9200 | //app_es_1:9200 | must not have an underscore",
             "id: a, | id: a, caCertificate: OWN_FILE, | contains no certificate",
             "id: a, | id: a, clientCertificate: OWN_FILE, | clientKey: is missing"})

@@ -67,7 +67,7 @@ final class BrokerRestartFaultIT {
                                     """::formatted)
                             .collect(Collectors.joining()),
                     """
-                            services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
+                            services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
                             decision: {armed: true, standbyProof: 10s, failOverAfter: %ds, facts: {use: off}}
                             """
                             .formatted(PipelineBench.healthCheck(route53, "search"), FAIL_OVER_AFTER.toSeconds()));

@@ -37,7 +37,7 @@ final class ClockJumpsTest {
                 """
                         clusters:
                         %s%s
-                        services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
+                        services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
                         decision: {armed: true, approval: [], standbyProof: 0s, failOverAfter: %ds, facts: {use: off}}
                         alerts:
                           channels:

@@ -88,7 +88,7 @@ final class DashboardClientIT {
         try (var route53 = bench.route53()) {
             return bench.run("run", "{name: vantage-a, zone: us-east-1a}", clusters,
                     """
-                            services: [{name: search, primary: search-east, standby: search-west, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
+                            services: [{name: search, primary: search-east, standby: search-west, checkData: false, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
                             decision: {armed: true, approval: [replace], actAfter: 0s, standbyProof: 0s, failOverAfter: 0s,
                                        facts: {use: off}}
                             api:

@@ -48,8 +48,8 @@ final class ExplainTest {
 
     @Test
     void whyShowsACluster() throws Exception {
-        assertThat(pipeline.call(0, "why shop")).containsSubsequence("shop ", "masters", "0 of 0 masters up", "VANTAGE",
-                "NODE", "n1", "data", "DOWN");
+        assertThat(pipeline.call(0, "why shop")).containsSubsequence("shop ", "masters", "no master is watched",
+                "VANTAGE", "NODE", "n1", "data", "DOWN");
     }
 
     @Test

@@ -123,7 +123,7 @@ final class LargeFleetFaultIT {
     private static String services() {
         return IntStream.range(0, SERVICES)
                 .mapToObj(
-                        i -> "  - {name: s%d, primary: c%d, standby: c%d, dns: {strategy: health-check, healthCheckId: none-%1$d, checkRecords: false}}\n"
+                        i -> "  - {name: s%d, primary: c%d, standby: c%d, checkData: false, dns: {strategy: health-check, healthCheckId: none-%1$d, checkRecords: false}}\n"
                                 .formatted(i, 2 * i, 2 * i + 1))
                 .collect(Collectors.joining("", "services:\n", ""));
     }

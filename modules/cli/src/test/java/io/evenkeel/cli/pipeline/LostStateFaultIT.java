@@ -104,7 +104,7 @@ final class LostStateFaultIT {
                                 .formatted(id))
                         .collect(Collectors.joining()),
                 """
-                        services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
+                        services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
                         decision: {armed: true, standbyProof: 0s, failOverAfter: 0s, facts: {use: off}}
                         """
                         .formatted(healthCheck) + hook.configuration(folder, "0s"));

@@ -94,18 +94,20 @@ final class RehearsalFaultIT {
         return dns.entrySet()
                 .stream()
                 .map(service -> """
-                          - {name: %s, primary: shop, standby: spare, dns: {%s, resolver: "127.0.0.1:%d"}}
-                        """.formatted(service.getKey(), service.getValue(), resolver))
+                          - {name: %s, primary: shop, standby: spare, checkData: false, dns: {%s, resolver: "127.0.0.1:%d"}}
+                        """
+                        .formatted(service.getKey(), service.getValue(), resolver))
                 .collect(Collectors.joining("", "services:\n", ""));
     }
 
-    private static String zone(Route53Client route53, String reference) {
+    static String zone(Route53Client route53, String reference) {
         String id =
                 route53.createHostedZone(request -> request.name("lab").callerReference(reference)).hostedZone().id();
         return id.substring(id.lastIndexOf('/') + 1);
     }
 
-    private static void create(Route53Client route53, String zone, String name, String healthCheck) {
+    /** The name leads to 127.0.0.1, or to 127.0.0.2 after a failover. */
+    static void create(Route53Client route53, String zone, String name, String healthCheck) {
         var primary = record(name, "127.0.0.1").failover(ResourceRecordSetFailover.PRIMARY)
                 .setIdentifier("one")
                 .healthCheckId(healthCheck)

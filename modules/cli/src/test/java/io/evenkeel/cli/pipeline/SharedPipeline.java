@@ -40,7 +40,7 @@ final class SharedPipeline implements AutoCloseable {
             var run = bench.run("run", "{name: vantage-a, zone: zone-a}",
                     CLUSTERS.stream().map(id -> FakeAgent.clusterItem(id, 1)).collect(Collectors.joining()),
                     """
-                            services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
+                            services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
                             decision: {armed: false, standbyProof: 0s, failOverAfter: 0s, brake: {incidents: 1000}, facts: {use: off}}
                             """
                             .formatted(PipelineBench.healthCheck(route53, "search"))

@@ -86,7 +86,7 @@ final class StopsTest {
                 """
                         clusters:
                         %s
-                        services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
+                        services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
                         decision: {%s}
                         """
                         .formatted(

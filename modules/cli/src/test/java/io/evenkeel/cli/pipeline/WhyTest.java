@@ -38,7 +38,7 @@ final class WhyTest {
                         clusters:
                           - {id: primary, seeds: ["http://127.0.0.1:1"]}
                           - {id: standby, seeds: ["http://127.0.0.1:1"]}
-                        services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
+                        services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
                         """);
         pipeline.pause();
     }

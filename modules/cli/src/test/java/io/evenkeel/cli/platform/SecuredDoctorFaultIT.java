@@ -9,6 +9,7 @@ import io.evenkeel.cli.Evenkeel;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.testkit.elasticsearch.ApiKey;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
@@ -28,7 +29,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -112,9 +112,8 @@ final class SecuredDoctorFaultIT {
     }
 
     private MarkAlias mark(ApiKey key) {
-        var login = Optional.of("ApiKey " + key.create(node.url()));
-        return new CanaryAlias(
-                new AdminAccess(new ClusterId("primary"), List.of(node.url()), () -> login, NodeLogin::tls),
+        var login = Login.of("ApiKey " + key.create(node.url()));
+        return new CanaryAlias(new AdminAccess(new ClusterId("primary"), List.of(node.url()), login, NodeLogin::tls),
                 Indices.CANARY_INDEX, new ServiceId("search"), new CanaryAlias.Uuids(_ -> true, _ -> false));
     }
 

@@ -96,7 +96,10 @@ class StatusReportTest {
         services.add(new ServiceRow("shop", "logs-a", "logs-b", true, ClusterState.HEALTHY,
                 new Failover(readiness, "ann holds shop", null), markOn("logs-b"), null));
 
-        assertThat(status().headline().text()).startsWith("OK: ").endsWith("But shop would not fail over now.");
+        assertThat(status().headline().text()).startsWith("OK: ")
+                .endsWith(readiness == Readiness.UNCHECKED
+                        ? "The data of shop is not checked."
+                        : "But shop would not fail over now.");
     }
 
     @Test

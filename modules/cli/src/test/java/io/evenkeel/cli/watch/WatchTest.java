@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class WatchTest {
 
     private static final NamedCluster SHOP = new NamedCluster("primary", URI.create("https://es:9200"),
-            new NamedCluster.Login.Password("ann \"#", "SECRET"), Optional.empty(), null, "shop: #1");
+            new NamedCluster.Login.Password("ann \"#", "SECRET"), Optional.empty(), null, "shop: #1", false);
     private static final List<NodeTarget> TARGETS = List.of(node("m1", "a", "master"), node("m2", "b", "master"),
             node("m3", "c", "master"), node("d1", "a", "data"), node("d2", "a", "data"), node("d3", "b", "data"));
     /** Both copies of "near" are in zone a, and the second copy of "alone" has not started. */
@@ -97,7 +97,7 @@ final class WatchTest {
     @Test
     void thePrintedConfigurationIsAcceptedAndIsADryRun() {
         var standby = new NamedCluster("standby", URI.create("http://other:9200"), new NamedCluster.Login.None(),
-                Optional.empty(), "products", "other");
+                Optional.empty(), "products", "other", false);
         var found = findings(TARGETS, Optional.of(LAYOUT));
         var config =
                 ConfigFile.parse("printed", ConfigText.forInstallation(List.of(SHOP, standby), List.of(found, found)));
@@ -115,7 +115,7 @@ final class WatchTest {
             http://127.0.0.1:1                                     | check the address and the port
             https://127.0.0.1:1 --ca-certificate /no/such.pem      | /no/such.pem
             https://127.0.0.1:1 --api-key-file /no/such.key        | /no/such.key
-            https://127.0.0.1:1 --user ann --api-key-file some.key | not both
+            https://127.0.0.1:1 --user ann --api-key-file some.key | only one of
             """)
     void aMistakeGetsOneSentence(String line, String advice) {
         assertThat(refusal(line.split(" ", -1))).contains(advice).doesNotContain("ann:secret");

@@ -99,11 +99,9 @@ final class RestoreAndSwitchFaultIT {
         var access = requireNonNull(settings.clusters().get(STANDBY));
         var task = new Command.ClusterTask(Command.ClusterTask.Kind.AWAIT_CATCH_UP,
                 new Command.FailOver(TestIndex.SERVICE, PRIMARY, STANDBY, 1));
-        return new ElasticsearchTasks(
-                List.of(new AdminAccess(STANDBY, access.urls(), access.authorization(), access.tls())), index.reader(),
-                revision -> Optional.of(DecisionPolicy.defaults(revision, List.of(service))), Duration.ofSeconds(30))
-                .effect(task, "r1")
-                .orElseThrow();
+        return new ElasticsearchTasks(List.of(new AdminAccess(STANDBY, access.urls(), access.login(), access.tls())),
+                index.reader(), revision -> Optional.of(DecisionPolicy.defaults(revision, List.of(service))),
+                Duration.ofSeconds(30)).effect(task, "r1").orElseThrow();
     }
 
     private void leaveStandbyToAnotherConsumer() {

@@ -275,7 +275,8 @@ final class ClusterAlerts {
         return new ServiceUse(service.id(), other, known == null ? ClusterState.UNKNOWN : known.state(),
                 active.equals(cluster), hasFailedOver(service, status) || movedInOutage, move != null && move.proved(),
                 Boolean.TRUE.equals(state.marks().get(key(service.id(), other))) && known != null && !known.isLost(),
-                decision(service, cluster), state.comparisons().describeWrong(service, other));
+                decision(service, cluster),
+                service.describeUnchecked(other).or(() -> state.comparisons().describeWrong(service, other)));
     }
 
     /** Empty also if it is older than the failure: then it says that the cluster has not failed. */

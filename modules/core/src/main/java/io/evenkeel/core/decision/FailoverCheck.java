@@ -29,9 +29,30 @@ import java.util.stream.Stream;
  * @param decision the assumed decision with each gate's answer
  * @param problems with Route 53, the service's name or the standby, as {@code run} has found them
  * @param notChecked what only a change would prove
+ * @param notProtected what the configuration leaves out, even if the answer is yes
  */
 public record FailoverCheck(Service service, ClusterId active, ClusterState activeState, ClusterId other,
-        ClusterState otherState, ActionVerdict decision, List<String> problems, List<String> notChecked) {
+        ClusterState otherState, ActionVerdict decision, List<String> problems, List<String> notChecked,
+        List<Gap> notProtected) {
+
+    /** A protection that the configuration turns off. */
+    public record Gap(String text, String fix) {
+
+        /** @param to the cluster that a failover would use */
+        public static List<Gap> of(Service service, ClusterId to) {
+            var gaps = new ArrayList<Gap>();
+            service.describeUnchecked(to)
+                    .ifPresent(
+                            text -> gaps.add(new Gap(text, "replace checkData: false with catchUp or a queued index")));
+            if (service.metric() != null && !service.hasFallback()) {
+                gaps.add(new Gap(
+                        "nothing moves traffic while Evenkeel is down or in dry run, because dns.fallback is off",
+                        "when " + service.standby()
+                                + " has the data, turn it on. In Terraform: standby_verified = true"));
+            }
+            return gaps;
+        }
+    }
 
     /** Evaluates a copy: the state stays as it is, and nothing is requested. */
     public static FailoverCheck of(DecisionState state, DecisionPolicy policy, Service service, Instant now) {
@@ -61,13 +82,14 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
         }
         var other = service.other(active);
         return new FailoverCheck(service, active, cluster.state(), other, state.cluster(other).state(),
-                assumed(decision, cluster), problems, traffic == null ? List.of() : traffic.check().notChecked());
+                assumed(decision, cluster), problems, traffic == null ? List.of() : traffic.check().notChecked(),
+                Gap.of(service, other));
     }
 
     /** The same answer, with problems that are more important than its own. */
     public FailoverCheck with(List<String> obstacles) {
         return new FailoverCheck(service, active, activeState, other, otherState, decision,
-                Stream.concat(obstacles.stream(), problems.stream()).toList(), notChecked);
+                Stream.concat(obstacles.stream(), problems.stream()).toList(), notChecked, notProtected);
     }
 
     public boolean isYes() {

@@ -119,7 +119,7 @@ final class GateEvaluator {
         var fault = context.fault();
         // An incident that closes and opens again keeps its id and restarts its count, so the id needs the version too.
         String id = fault.key() + "@" + fault.version() + "#" + (fault.requests().made() + 1);
-        String reason = "all " + answers.size() + " gates passed";
+        String reason = "all " + answers.size() + " gates passed" + caveat(context);
         var cause = new OperationCause.ByFault(fault.incident(), reason, fault.key(), fault.version());
         var state = step.state();
         state.put(fault.requested());
@@ -136,6 +136,12 @@ final class GateEvaluator {
 
         publish(context, Verdict.ACT, reason, answers, operation.id(), null);
 
+    }
+
+    private static String caveat(GateContext.Automatic context) {
+        return context instanceof GateContext.Failover move
+                ? move.service().describeUnchecked(move.to()).map(", but "::concat).orElse("")
+                : "";
     }
 
     private void publish(GateContext.Automatic context, Verdict verdict, String reason, List<GateAnswer> answers,

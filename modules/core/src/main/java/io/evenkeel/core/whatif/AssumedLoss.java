@@ -1,15 +1,18 @@
 package io.evenkeel.core.whatif;
 
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeSearch;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Regions;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.ClusterSituation;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.NodeSituation;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -24,8 +27,10 @@ import java.util.stream.Stream;
  * @param subject as the user typed it
  * @param nodes refuse connections
  * @param zones their vantages are lost too
+ * @param endpoints lost clusters that have no watched node
  */
-public record AssumedLoss(Subject subject, SortedSet<NodeId> nodes, SortedSet<String> zones) {
+public record AssumedLoss(Subject subject, SortedSet<NodeId> nodes, SortedSet<String> zones,
+        List<ClusterId> endpoints) {
 
     public AssumedLoss {
         nodes = Collections.unmodifiableSortedSet(new TreeSet<>(nodes));
@@ -37,10 +42,11 @@ public record AssumedLoss(Subject subject, SortedSet<NodeId> nodes, SortedSet<St
      *
      * @throws IllegalArgumentException for an unknown name, with the known ones
      */
-    public static AssumedLoss of(Subject subject, DecisionState state) {
+    public static AssumedLoss of(Subject subject, DecisionState state, DecisionPolicy policy) {
         return switch (subject) {
-            case Subject.Zone(var name) -> ofZones(subject, name::equals, state);
-            case Subject.Region(var name) -> ofZones(subject, zone -> Regions.ofZone(zone).equals(name), state);
+            case Subject.Zone(var name) -> ofZones(subject, name::equals, state, List.of());
+            case Subject.Region(var name) ->
+                ofZones(subject, zone -> Regions.ofZone(zone).equals(name), state, endpointsIn(name, state, policy));
             case Subject.Node node -> ofNode(node, state);
             case Subject.Named _,
                     Subject.Everything _,
@@ -53,12 +59,27 @@ public record AssumedLoss(Subject subject, SortedSet<NodeId> nodes, SortedSet<St
     private static AssumedLoss ofNode(Subject.Node subject, DecisionState state) {
         var targets = nodesOf(known(subject.withoutNode(), state)).map(NodeSituation::target).toList();
         var node = NodeSearch.find(subject, targets).node();
-        return new AssumedLoss(subject, new TreeSet<>(Set.of(node)), new TreeSet<>());
+        return new AssumedLoss(subject, new TreeSet<>(Set.of(node)), new TreeSet<>(), List.of());
     }
 
     private static AssumedLoss ofCluster(Subject subject, DecisionState state) {
-        return new AssumedLoss(subject, nodesOf(known(subject, state)).map(node -> node.target().node())
-                .collect(Collectors.toCollection(TreeSet::new)), new TreeSet<>());
+        var cluster = known(subject, state);
+        var nodes = nodesOf(cluster).map(node -> node.target().node()).collect(Collectors.toCollection(TreeSet::new));
+        return new AssumedLoss(subject, nodes, new TreeSet<>(),
+                nodes.isEmpty() ? List.of(cluster.cluster()) : List.of());
+    }
+
+    /** Without nodes, only the configuration says where a cluster is. */
+    private static List<ClusterId> endpointsIn(String region, DecisionState state, DecisionPolicy policy) {
+        return state.clusters()
+                .values()
+                .stream()
+                .filter(cluster -> nodesOf(cluster).findAny().isEmpty())
+                .map(ClusterSituation::cluster)
+                .filter(id -> policy.services()
+                        .stream()
+                        .anyMatch(service -> service.uses(id) && region.equals(service.region(id))))
+                .toList();
     }
 
     private static ClusterSituation known(Subject cluster, DecisionState state) {
@@ -70,7 +91,8 @@ public record AssumedLoss(Subject subject, SortedSet<NodeId> nodes, SortedSet<St
         return known;
     }
 
-    private static AssumedLoss ofZones(Subject subject, Predicate<String> wanted, DecisionState state) {
+    private static AssumedLoss ofZones(Subject subject, Predicate<String> wanted, DecisionState state,
+            List<ClusterId> endpoints) {
         var all = state.clusters()
                 .values()
                 .stream()
@@ -79,7 +101,7 @@ public record AssumedLoss(Subject subject, SortedSet<NodeId> nodes, SortedSet<St
                 .filter(zone -> !zone.equals(NodeTarget.UNKNOWN_ZONE))
                 .collect(Collectors.toCollection(TreeSet::new));
         var zones = all.stream().filter(wanted).collect(Collectors.toCollection(TreeSet::new));
-        if (zones.isEmpty()) {
+        if (zones.isEmpty() && endpoints.isEmpty()) {
             throw new IllegalArgumentException(
                     "there is no node or vantage in " + subject + "; zones: " + String.join(", ", all));
         }
@@ -91,7 +113,7 @@ public record AssumedLoss(Subject subject, SortedSet<NodeId> nodes, SortedSet<St
                         .filter(node -> zones.contains(node.target().zone()))
                         .map(node -> node.target().node())
                         .collect(Collectors.toCollection(TreeSet::new)),
-                zones);
+                zones, endpoints);
     }
 
     /** Empty unless a whole Region is lost. */
@@ -109,7 +131,7 @@ public record AssumedLoss(Subject subject, SortedSet<NodeId> nodes, SortedSet<St
 
     boolean takesAll(ClusterSituation cluster) {
         var all = nodesOf(cluster).map(node -> node.target().node()).toList();
-        return !all.isEmpty() && nodes.containsAll(all);
+        return all.isEmpty() ? endpoints.contains(cluster.cluster()) : nodes.containsAll(all);
     }
 
     boolean takes(Vantage vantage) {
@@ -117,7 +139,7 @@ public record AssumedLoss(Subject subject, SortedSet<NodeId> nodes, SortedSet<St
     }
 
     boolean touches(ClusterSituation cluster) {
-        return nodes.stream().map(NodeId::cluster).anyMatch(cluster.cluster()::equals)
+        return takesAll(cluster) || nodes.stream().map(NodeId::cluster).anyMatch(cluster.cluster()::equals)
                 || cluster.expectedVantages().stream().anyMatch(this::takes);
     }
 }

@@ -50,10 +50,13 @@ record LostCluster(ClusterSituation situation, AssumedLoss loss, KnownFacts fact
     }
 
     ClusterView view(boolean lost) {
+        if (lost && loss.endpoints().contains(situation.cluster())) {
+            return new ClusterView(1, 0, Proof.FAILED, Colour.UNKNOWN, Master.UNKNOWN, "assumed");
+        }
         var data = nodes(NodeTarget::holdsData);
         boolean works = situation.state() != ClusterState.FAILED && !(lost && hits(data) && answering(data, true) == 0);
         int answering = answering(nodes(), lost);
-        return new ClusterView(nodes().size(), lost && hits(nodes()) ? answering : Math.max(1, answering),
+        return new ClusterView(Math.max(1, nodes().size()), lost && hits(nodes()) ? answering : Math.max(1, answering),
                 works ? Proof.SERVED : Proof.FAILED, colour(lost), hasMaster(lost) ? Master.SEEN : Master.ABSENT,
                 hasMaster(lost) ? new Members.Listed(members()) : new Members.Unknown(), "assumed");
     }

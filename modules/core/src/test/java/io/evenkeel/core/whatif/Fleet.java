@@ -189,7 +189,7 @@ final class Fleet {
 
     Timeline without(String subject, Duration horizon) {
         var policies = new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(), policy);
-        return WhatIf.of(new DecisionSnapshot(state, policies, now), AssumedLoss.of(Subject.parse(subject), state),
-                _ -> INTERVAL, horizon);
+        return WhatIf.of(new DecisionSnapshot(state, policies, now),
+                AssumedLoss.of(Subject.parse(subject), state, policies.decision()), _ -> INTERVAL, horizon);
     }
 }

@@ -14,6 +14,7 @@ import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.facts.ClusterFacts.NodeDisk;
@@ -29,6 +30,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class WhatIfTest {
+
+    private static final DecisionPolicy NO_SERVICES = DecisionPolicy.defaults("r1", List.of());
     private static final Placement ACROSS_REGIONS = new Placement("us-east-1", "us-west-2", "us-west-2");
     private static final MetricPolicy METRIC = new MetricPolicy("us-west-2", MetricPolicy.PERIOD, true);
 
@@ -249,7 +252,7 @@ class WhatIfTest {
     @Test
     void aRegionDoesNotMatchLongerNames() {
         var fleet = inRegions("us-east-10a");
-        assertThat(AssumedLoss.of(Subject.parse("region:us-east-1"), fleet.state()).zones())
+        assertThat(AssumedLoss.of(Subject.parse("region:us-east-1"), fleet.state(), NO_SERVICES).zones())
                 .containsExactly("us-east-1a", "us-east-1b", "us-east-1c");
     }
 
@@ -297,11 +300,11 @@ class WhatIfTest {
     @Test
     void anUnknownNameIsRejectedWithTheKnownOnes() {
         var state = Fleet.inThreeZones().state();
-        assertThatThrownBy(() -> AssumedLoss.of(Subject.parse("primary/d9"), state))
+        assertThatThrownBy(() -> AssumedLoss.of(Subject.parse("primary/d9"), state, NO_SERVICES))
                 .hasMessageContaining("There are: d1, d2, d3, m1, m2, m3");
-        assertThatThrownBy(() -> AssumedLoss.of(Subject.parse("prim"), state))
+        assertThatThrownBy(() -> AssumedLoss.of(Subject.parse("prim"), state, NO_SERVICES))
                 .hasMessageContaining("there are: primary, standby");
-        assertThatThrownBy(() -> AssumedLoss.of(Subject.parse("zone:zz"), state))
+        assertThatThrownBy(() -> AssumedLoss.of(Subject.parse("zone:zz"), state, NO_SERVICES))
                 .hasMessageContaining("zones: za, zb, zc");
     }
 }

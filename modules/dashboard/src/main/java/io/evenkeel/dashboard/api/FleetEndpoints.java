@@ -4,6 +4,7 @@ import io.evenkeel.admin.status.ClusterDetail;
 import io.evenkeel.admin.status.Overview;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.whatif.AssumedLoss;
@@ -22,7 +23,8 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
 
     record Incident(List<Alert> alerts, List<Decision> decisions) {}
 
-    record Failover(boolean possible, List<GateAnswer> gates, List<String> problems, List<String> notChecked) {}
+    record Failover(boolean possible, List<GateAnswer> gates, List<String> problems, List<String> notChecked,
+            List<String> notProtected) {}
 
     /** @param version of the API; a page that was loaded for another one reloads itself */
     record Hello(String version, String name, String access, String login) {}
@@ -73,7 +75,7 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
         return policy.service(name)
                 .map(present::failover)
                 .map(check -> new Failover(check.isYes(), check.decision().gates(), check.problems(),
-                        check.notChecked()))
+                        check.notChecked(), check.notProtected().stream().map(FailoverCheck.Gap::text).toList()))
                 .map(failover -> ApiResponse.of(200, failover))
                 .orElseGet(() -> notFound("service", name));
     }
@@ -82,7 +84,7 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
         var present = ports.fleet().decision();
         AssumedLoss loss;
         try {
-            loss = AssumedLoss.of(subject, present.state());
+            loss = AssumedLoss.of(subject, present.state(), present.policies().decision());
         } catch (IllegalArgumentException unknown) {
             return ApiResponse.error(404, String.valueOf(unknown.getMessage()));
         }

@@ -86,8 +86,8 @@ public final class KafkaFailures {
         return switch (refusal) {
             case SslAuthenticationException tls -> "The TLS handshake with Kafka failed: " + innermost(tls)
                     + ". Check ssl.truststore.location and the certificates of the brokers";
-            case AuthenticationException login ->
-                "Kafka refuses the login: " + login.getMessage() + ". Check user and password in kafka.properties";
+            case AuthenticationException login -> "Kafka refuses the login: " + login.getMessage()
+                    + ". Check user and password in kafka.properties, or with Amazon MSK the IAM policy of this role";
             // The admin client does not say which topics.
             case TopicAuthorizationException topics when !topics.unauthorizedTopics().isEmpty() ->
                 "Kafka refuses access to topics " + String.join(", ", topics.unauthorizedTopics()) + RIGHTS;

@@ -16,9 +16,10 @@ import java.util.stream.Stream;
  *     node's name is the instance id
  * @param aws where the groups are
  * @param retiredFor time until the record of a RETIRED target is deleted, 7 days by default
+ * @param findsNodes false for a cluster that is watched by its endpoint only. That is then the one seed
  */
 public record DiscoverySettings(List<String> seeds, List<StaticNode> nodes, List<String> autoScalingGroups,
-        AwsPlace aws, String zoneAttribute, String instanceAttribute, Duration retiredFor) {
+        AwsPlace aws, String zoneAttribute, String instanceAttribute, Duration retiredFor, boolean findsNodes) {
 
     public static final String ZONE_ATTRIBUTE = "zone";
     public static final String INSTANCE_ATTRIBUTE = "instance_id";
@@ -43,19 +44,19 @@ public record DiscoverySettings(List<String> seeds, List<StaticNode> nodes, List
                 .toList();
     }
 
-    /** In the Region of the process. */
-    public DiscoverySettings(List<String> seeds, List<StaticNode> nodes, List<String> autoScalingGroups,
-            String zoneAttribute, String instanceAttribute, Duration retiredFor) {
-        this(seeds, nodes, autoScalingGroups, AwsPlace.OWN, zoneAttribute, instanceAttribute, retiredFor);
+    public static DiscoverySettings ofEndpoint(String url) {
+        return new DiscoverySettings(List.of(url), List.of(), List.of(), AwsPlace.OWN, ZONE_ATTRIBUTE,
+                INSTANCE_ATTRIBUTE, RETIRED_FOR, false);
     }
 
     public DiscoverySettings in(AwsPlace place) {
         return new DiscoverySettings(seeds, nodes, autoScalingGroups, place, zoneAttribute, instanceAttribute,
-                retiredFor);
+                retiredFor, findsNodes);
     }
 
     /** With defaults for the rest. */
     public static DiscoverySettings of(List<String> seeds, List<StaticNode> nodes, List<String> autoScalingGroups) {
-        return new DiscoverySettings(seeds, nodes, autoScalingGroups, ZONE_ATTRIBUTE, INSTANCE_ATTRIBUTE, RETIRED_FOR);
+        return new DiscoverySettings(seeds, nodes, autoScalingGroups, AwsPlace.OWN, ZONE_ATTRIBUTE, INSTANCE_ATTRIBUTE,
+                RETIRED_FOR, true);
     }
 }

@@ -90,15 +90,8 @@ public final class MemberQuery {
      */
     private Optional<Listing> read(String url, Duration timeout) {
         try {
-            if (!(http.get(url, STATE, timeout) instanceof ProbeResponse.Response(int status, String body))
-                    || status != 200) {
-                return Optional.empty();
-            }
-            var state = Json.tree(body);
-            String uuid = Elasticsearch.clusterUuid(state);
-            boolean foreign = known.origin(uuid) != Origin.OWN
-                    || (clusterName != null && !state.path("cluster_name").asText().equals(clusterName));
-            if (foreign) {
+            var state = ownState(url, timeout).orElse(null);
+            if (state == null) {
                 return Optional.empty();
             }
             var members = members(state.path("nodes"), reports(url, timeout), URI.create(url).getScheme());
@@ -109,7 +102,7 @@ public final class MemberQuery {
                 return Optional.empty();
             }
             scope.retain(members.stream().map(SeenNode::id).collect(Collectors.toSet()));
-            return Optional.of(new Listing(uuid, members));
+            return Optional.of(new Listing(Elasticsearch.clusterUuid(state), members));
         } catch (IllegalArgumentException e) {
             LOG.atWarn()
                     .setMessage("members can't be read from this URL")
@@ -119,6 +112,22 @@ public final class MemberQuery {
                     .log();
             return Optional.empty();
         }
+    }
+
+    /** A listing without members, for a cluster that is watched by its endpoint only. */
+    Optional<Listing> readIdentity(String url, Duration timeout) {
+        return ownState(url, timeout).filter(Elasticsearch::hasMaster)
+                .map(state -> new Listing(Elasticsearch.clusterUuid(state), List.of()));
+    }
+
+    private Optional<JsonNode> ownState(String url, Duration timeout) {
+        if (!(http.get(url, STATE, timeout) instanceof ProbeResponse.Response(int status, String body))
+                || status != 200) {
+            return Optional.empty();
+        }
+        return Optional.of(Json.tree(body))
+                .filter(state -> known.origin(Elasticsearch.clusterUuid(state)) == Origin.OWN)
+                .filter(state -> clusterName == null || state.path("cluster_name").asText().equals(clusterName));
     }
 
     private static Map<String, String> urls(List<SeenNode> members) {

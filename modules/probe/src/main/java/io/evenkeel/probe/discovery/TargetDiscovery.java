@@ -123,6 +123,9 @@ public final class TargetDiscovery {
     }
 
     private Optional<MemberQuery.Listing> members() throws InterruptedException {
+        if (!subject.settings().findsNodes()) {
+            return members.readIdentity(subject.settings().urls().getFirst(), subject.timeout());
+        }
         var listing = members.read(candidates(), subject.timeout());
         return listing.isEmpty()
                 ? listing

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <li>A node in a warm pool is RETIRED, until it is in service and has joined.
  * <li>A new incarnation of a node is EXPECTED. So is a new node that replaced one of the same name.
  * <li>A node that could not be probed becomes RETIRED once Elasticsearch no longer lists it.
+ * <li>When a cluster is changed to be watched by its endpoint only, its nodes become RETIRED.
  * <li>A target that has been RETIRED for long enough is deleted.
  * </ul>
  */
@@ -244,7 +245,8 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
 
         /** @param before the record of the same incarnation */
         private Phase phase(NodeId node, @Nullable NodeTarget before, @Nullable GroupInstance instance) {
-            if (before != null && !seen.containsKey(node) && hasAnotherName(before)) {
+            if (!plan.settings().findsNodes()
+                    || (before != null && !seen.containsKey(node) && hasAnotherName(before))) {
                 return Phase.RETIRED;
             }
             if (instance != null) {

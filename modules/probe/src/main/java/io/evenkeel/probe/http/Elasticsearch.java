@@ -6,6 +6,7 @@ import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.events.login.AwsRefusal;
 import java.net.URI;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,7 @@ public final class Elasticsearch {
             case ProbeResponse.Failed(var reason, var detail) -> reason + ", " + detail;
             case ProbeResponse.Response answer -> ServerError.in(answer)
                     .map(ServerError::toString)
+                    .or(() -> AwsRefusal.in(answer.status(), Json.tree(answer.body())))
                     .orElseGet(() -> "HTTP " + answer.status() + ", not from Elasticsearch");
         };
     }

@@ -1,6 +1,7 @@
 package io.evenkeel.probe.http;
 
 import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.events.login.Login;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -201,7 +202,7 @@ public final class ProbeHttp implements AutoCloseable {
         request.setHeader(HttpHeaders.HOST, target.authority());
         request.setHeader(HttpHeaders.USER_AGENT, "evenkeel-probe");
         request.setHeader(HttpHeaders.ACCEPT, "application/json");
-        login.header().ifPresent(header -> request.setHeader(HttpHeaders.AUTHORIZATION, header));
+        login.headers("GET", url, new byte[0]).forEach(request::setHeader);
         return request;
     }
 

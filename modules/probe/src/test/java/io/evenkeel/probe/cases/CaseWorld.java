@@ -30,7 +30,7 @@ import io.evenkeel.probe.ProbePace;
 import io.evenkeel.probe.cluster.ClusterProbe;
 import io.evenkeel.probe.discovery.TargetBook;
 import io.evenkeel.probe.http.Credentials;
-import io.evenkeel.probe.http.Login;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.node.NodeProbe;
 import io.evenkeel.probe.testing.Certificate;

@@ -4,13 +4,14 @@ import static io.evenkeel.probe.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.events.login.Login;
 import io.evenkeel.probe.testing.RawServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -150,8 +151,8 @@ final class ConnectionsTest {
     @Tag("real-time")
     void theTimeToReadAPasswordDoesNotCountAgainstTheServer() throws Exception {
         var timeout = Duration.ofSeconds(2);
-        Login slow = () -> new CompletableFuture<Optional<String>>()
-                .completeOnTimeout(Optional.of("ApiKey k"), timeout.toMillis(), TimeUnit.MILLISECONDS)
+        Login slow = (_, _, _) -> new CompletableFuture<Map<String, String>>()
+                .completeOnTimeout(Map.of(Login.AUTHORIZATION, "ApiKey k"), timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         try (var node = RawServer.answering(200, "hello");
                 var client =

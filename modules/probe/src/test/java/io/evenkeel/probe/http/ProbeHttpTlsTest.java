@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.events.file.PemFiles;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.probe.testing.Certificate;
 import io.evenkeel.probe.testing.RawServer;
 import java.io.IOException;

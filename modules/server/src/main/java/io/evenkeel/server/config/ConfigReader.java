@@ -90,6 +90,7 @@ final class ConfigReader {
         }
         var health = health(clusterSections, clusters, services, actAfter, failovers);
         var writes = new WritesReader(new Topics(kafka.topicPrefix()), clusters, services).read(root.section("writer"));
+        requireDataChecks(root.sections("services"), services, writes);
         var decision = decision(decisionSection, actAfter, services, writes, failovers);
         var actions = actions(root.section("actions"));
         var alertsReader = new AlertsReader(services, kafka.topicPrefix());
@@ -183,14 +184,19 @@ final class ConfigReader {
     private static Cluster cluster(Section section) {
         var id = checked(section, "id", section.text("id"), ClusterId::new, new ClusterId("missing"));
         var pace = pace(section.section("probe"));
-        var cluster = new Cluster(id, section.textOrNull("clusterName"), urls(section, "seeds"),
-                section.sections("nodes").stream().map(ConfigReader::staticNode).toList(), groups(section),
+        var seeds = urls(section, "seeds");
+        var nodes = section.sections("nodes").stream().map(ConfigReader::staticNode).toList();
+        boolean endpointOnly = seeds.isEmpty() && nodes.isEmpty();
+        var cluster = new Cluster(id, section.textOrNull("clusterName"), seeds, nodes, groups(section),
                 aws(section.section("aws")), section.text("canaryIndex", "evenkeel-canary"), pace,
-                ClusterLogin.read(section), ClusterLogin.read(section.section("admin")),
+                ClusterLogin.read(section, endpointOnly), ClusterLogin.read(section.section("admin"), endpointOnly),
                 section.optionalText("caCertificate").map(Path::of), clientCertificate(section),
                 section.optionalUrl("endpoint"));
-        if (cluster.seeds().isEmpty() && cluster.nodes().isEmpty()) {
-            section.complain("seeds", "must list at least one address, unless 'nodes' is set");
+        if (cluster.urls().isEmpty()) {
+            section.complain("seeds", "must list at least one address, unless 'nodes' or 'endpoint' is set");
+        } else if (endpointOnly && !cluster.autoScalingGroups().isEmpty()) {
+            section.complain("autoScalingGroups",
+                    "needs seeds or nodes. With only an endpoint, no node is watched or replaced");
         }
         return cluster;
     }
@@ -270,6 +276,21 @@ final class ConfigReader {
                 .filter(it -> it.id().equals(id))
                 .flatMap(it -> Stream.ofNullable(it.aws().region()))
                 .findFirst();
+    }
+
+    /** An empty standby passes all other gates. So only the user may decide that nothing checks its data. */
+    private static void requireDataChecks(List<Section> sections, List<Service> services, Writes writes) {
+        for (int i = 0; i < services.size(); i++) {
+            var service = services.get(i);
+            boolean isChecked = service.catchUp().isPresent() || !writes.queuesOf(service.id()).isEmpty();
+            if (sections.get(i).flag("checkData", true) != isChecked) {
+                sections.get(i)
+                        .complain("checkData", isChecked
+                                ? "must not be false, because the service has catchUp or a queued index"
+                                : "nothing checks that " + service.standby()
+                                        + " has the data. Add catchUp, or an index in writer.indices. To fail over even to an empty standby, set checkData: false");
+            }
+        }
     }
 
     private static CatchUp catchUp(Section section) {

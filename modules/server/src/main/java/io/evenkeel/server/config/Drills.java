@@ -3,7 +3,6 @@ package io.evenkeel.server.config;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.drills.Fault;
-import io.evenkeel.probe.http.Login;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
@@ -18,10 +17,10 @@ import java.util.stream.Collectors;
  *
  * @param clusters those that a drill may break; empty if drills are off
  * @param faults by name, with those that are built in
- * @param login of the drill's clients, for both clusters
+ * @param login of the drill's clients, for both clusters. Like all our clients, they do not sign
  * @param simulatedAws only the lab sets it
  */
-public record Drills(Set<ClusterId> clusters, SortedMap<String, Fault> faults, Login login,
+public record Drills(Set<ClusterId> clusters, SortedMap<String, Fault> faults, Optional<ClusterLogin> login,
         Optional<URI> simulatedAws) {
 
     static Drills read(Section section, List<ClusterId> known) {
@@ -38,6 +37,6 @@ public record Drills(Set<ClusterId> clusters, SortedMap<String, Fault> faults, L
                 section.section("faults").complain(name, "is built in. Choose another name");
             }
         });
-        return new Drills(clusters, faults, ClusterLogin.read(section), section.optionalUrl("simulatedAws"));
+        return new Drills(clusters, faults, ClusterLogin.readWithSecret(section), section.optionalUrl("simulatedAws"));
     }
 }

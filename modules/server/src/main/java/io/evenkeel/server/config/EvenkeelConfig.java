@@ -11,12 +11,12 @@ import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Topics;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.events.signing.Admission;
 import io.evenkeel.events.signing.Signer;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.probe.http.ClientCertificate;
 import io.evenkeel.probe.http.Credentials;
-import io.evenkeel.probe.http.Login;
 import io.evenkeel.writer.IndexCopy;
 import java.net.URI;
 import java.nio.file.Path;
@@ -117,8 +117,19 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
             return new Credentials(as, caCertificate.orElse(null), clientCertificate.orElse(null)).sentTo(configured);
         }
 
+        /**
+         * Whether its nodes are out of reach, as at Amazon OpenSearch Service. They are then neither watched nor
+         * replaced.
+         */
+        public boolean isEndpointOnly() {
+            return seeds.isEmpty() && nodes.isEmpty();
+        }
+
         /** Where requests about the whole cluster go. */
         public List<URI> urls() {
+            if (isEndpointOnly()) {
+                return endpoint.stream().toList();
+            }
             return seeds.isEmpty() ? nodes.stream().map(StaticNode::url).toList() : seeds;
         }
 

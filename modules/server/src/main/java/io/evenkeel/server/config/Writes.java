@@ -6,7 +6,7 @@ import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.probe.http.ClientCertificate;
-import io.evenkeel.probe.http.Login;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.writer.QueuedIndex;
 import java.net.URI;
 import java.nio.file.Path;

@@ -99,9 +99,9 @@ record WritesReader(Topics topics, List<Cluster> clusters, List<Service> service
         if (urls.isEmpty()) {
             urls = cluster.urls();
         }
-        var login = ClusterLogin.read(section);
+        var login = ClusterLogin.read(section, urls.size() == 1);
         return new Writes.Target(urls, login,
-                section.has("restore") ? ClusterLogin.read(section.section("restore")) : login, cluster.caCertificate(),
-                cluster.clientCertificate());
+                section.has("restore") ? ClusterLogin.read(section.section("restore"), urls.size() == 1) : login,
+                cluster.caCertificate(), cluster.clientCertificate());
     }
 }

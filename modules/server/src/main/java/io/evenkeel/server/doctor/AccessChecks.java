@@ -4,14 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.actions.aws.SigV4Login;
 import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.events.login.AwsRefusal;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.probe.data.IndexReader;
 import io.evenkeel.probe.discovery.DiscoverySettings;
 import io.evenkeel.probe.facts.FactReader;
 import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.Elasticsearch;
-import io.evenkeel.probe.http.Login;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
 import io.evenkeel.server.config.EvenkeelConfig;
@@ -44,8 +46,10 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
         var problems = new ArrayList<String>();
         var subject = new FactReader.Subject(cluster.id(), cluster.clusterName(), "doctor", List.of(),
                 DiscoverySettings.INSTANCE_ATTRIBUTE, timeout);
-        new FactReader(subject, http, ClusterIdentity.NEW, _ -> List.of(), System::nanoTime).read(List.of(url))
-                .ifPresent(facts -> problems.addAll(facts.problems().values()));
+        if (!cluster.isEndpointOnly()) {
+            new FactReader(subject, http, ClusterIdentity.NEW, _ -> List.of(), System::nanoTime).read(List.of(url))
+                    .ifPresent(facts -> problems.addAll(facts.problems().values()));
+        }
         for (var catchUp : config.catchUpsOf(cluster.id())) {
             for (String index : catchUp.indices()) {
                 try {
@@ -103,6 +107,9 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
                             "set it. Write blocks, drains and the mark that lets searches fall back need it")
                     .when(!cluster.login().equals(Login.NONE)));
         }
+        if (login instanceof SigV4Login) {
+            return List.of(Finding.skipped(who + " is not checked: OpenSearch cannot list its privileges"));
+        }
         var wanted = Map.of("cluster", onCluster, "index",
                 Stream.of(onIndices).filter(entry -> !entry.names().isEmpty()).toList());
         String query = "?source_content_type=application/json&source="
@@ -113,9 +120,10 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
                 return granted(who, Json.tree(body));
             }
             // OpenSearch does not have this API.
-            return List.of(answer instanceof ProbeResponse.Response(var status, _) && status == 401
-                    ? Finding.failed(who + " is refused", "correct its apiKey, or its user and password")
-                    : Finding.skipped(who + " is not checked: " + Elasticsearch.problem(answer)));
+            return List.of(answer instanceof ProbeResponse.Response(var status, var body) && status == 401
+                    && AwsRefusal.in(status, Json.tree(body)).isEmpty()
+                            ? Finding.failed(who + " is refused", "correct its apiKey, or its user and password")
+                            : Finding.skipped(who + " is not checked: " + Elasticsearch.problem(answer)));
         } catch (IllegalArgumentException | IllegalStateException unreadable) {
             // Its secret may only be on the machines that use it.
             return List.of(Finding.skipped(who + " is not checked: " + unreadable.getMessage()));

@@ -9,7 +9,9 @@ import io.evenkeel.channels.Secret;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
-import io.evenkeel.probe.http.Login;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.events.login.AwsRefusal;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
 import io.evenkeel.server.config.ChannelConfig;
@@ -20,6 +22,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -48,9 +51,7 @@ record ClusterChecks(EvenkeelConfig config) {
     }
 
     private List<Finding> cluster(Cluster cluster) throws JsonProcessingException {
-        var seed = Stream.concat(cluster.seeds().stream(), cluster.nodes().stream().map(EvenkeelConfig.StaticNode::url))
-                .findFirst()
-                .orElseThrow();
+        var seed = cluster.urls().getFirst();
         try (var http = new ProbeHttp(cluster.credentials(cluster.login()), 1)) {
             var reached = reached(cluster, seed, http.get(seed.toString(), "/_cluster/health", TIMEOUT));
             var findings = new ArrayList<>(List.of(reached));
@@ -70,8 +71,12 @@ record ClusterChecks(EvenkeelConfig config) {
 
     private static Finding reached(Cluster cluster, URI seed, ProbeResponse answer) {
         return switch (answer) {
-            case ProbeResponse.Response(var status, _) when status == 401 || status == 403 -> Finding
-                    .failed(cluster.id() + " refuses the login with " + status, "correct apiKey, or user and password");
+            case ProbeResponse.Response(var status, var body) when status == 401 || status == 403 ->
+                AwsRefusal.in(status, Json.tree(body))
+                        .map(refusal -> Finding.failed(cluster.id() + ": " + refusal,
+                                "allow es:ESHttp* on the domain, and set sigv4 with its Region"))
+                        .orElseGet(() -> Finding.failed(cluster.id() + " refuses the login with " + status,
+                                "correct apiKey, or user and password"));
             case ProbeResponse.Response _ -> Finding.OK;
             case ProbeResponse.Failed(var reason, var detail) when reason == FailureReason.TLS ->
                 Finding.failed(cluster.id() + " at " + seed + ": " + detail,
@@ -105,7 +110,8 @@ record ClusterChecks(EvenkeelConfig config) {
     List<Finding> groups() {
         var clusters = config.clusters().stream().filter(cluster -> !cluster.autoScalingGroups().isEmpty()).toList();
         if (clusters.isEmpty()) {
-            return List.of(Finding.skipped("no cluster has autoScalingGroups, so no node is replaced"));
+            return List.of(Finding.skipped("no cluster has autoScalingGroups, so no node is replaced")
+                    .when(!config.clusters().stream().allMatch(Cluster::isEndpointOnly)));
         }
         try (var aws = AwsAdapters.open(TIMEOUT)) {
             return clusters.stream().flatMap(cluster -> groups(cluster, aws.in(cluster.aws()))).toList();
@@ -128,7 +134,9 @@ record ClusterChecks(EvenkeelConfig config) {
                                         group.getKey() + " has suspended processes: "
                                                 + String.join(", ", group.getValue().suspended()),
                                         "aws autoscaling resume-processes --auto-scaling-group-name " + group.getKey())
-                                .when(!group.getValue().suspended().isEmpty())));
+
+                                // Rebalancing should be off, because it terminates nodes.
+                                .when(!Set.of("AZRebalance").containsAll(group.getValue().suspended()))));
     }
 
     /** The reads that only a replacement makes, for one instance. Each process may have a role of its own. */

@@ -2,6 +2,7 @@ package io.evenkeel.server.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.http.Elasticsearch;
@@ -12,6 +13,7 @@ import io.evenkeel.server.config.EvenkeelConfig.Cluster;
 import io.evenkeel.server.config.EvenkeelConfig.Service;
 import io.evenkeel.server.process.AdminSessions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -33,6 +35,17 @@ record CoverageChecks(EvenkeelConfig config) {
 
     /** An index or a data stream that applications can search. */
     private record Searchable(String name, List<String> aliases) {}
+
+    /** What the configuration of each service turns off. */
+    List<Finding> gaps() {
+        var findings = new ArrayList<>(List.of(Finding.OK));
+        for (var service : config.policies().decision().services()) {
+            FailoverCheck.Gap.of(service, service.standby())
+                    .forEach(gap -> findings
+                            .add(Finding.warning(service.id() + " is not fully protected: " + gap.text(), gap.fix())));
+        }
+        return findings;
+    }
 
     List<Finding> beforeStart() {
         return check(Service::primary);

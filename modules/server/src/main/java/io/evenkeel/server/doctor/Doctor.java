@@ -61,6 +61,7 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
         groups.put("clusters", outside::clusters);
         if (!config.services().isEmpty()) {
             var coverage = new CoverageChecks(config);
+            groups.put("protection", coverage::gaps);
             groups.put("indices", isBeforeStart ? coverage::beforeStart : coverage::whileRunning);
         }
         groups.put("auto scaling", outside::groups);

@@ -35,19 +35,24 @@ public final class AgentSetup {
                 .stream()
                 .filter(service -> service.primary().equals(cluster.id()))
                 .toList();
-        var discovery =
-                DiscoverySettings
-                        .of(cluster.seeds().stream().map(URI::toString).toList(),
-                                cluster.nodes()
-                                        .stream()
-                                        .map(node -> new StaticNode(node.name(), node.url().toString(), node.zone(),
-                                                new HashSet<>(node.roles())))
-                                        .toList(),
-                                cluster.autoScalingGroups())
-                        .in(cluster.aws());
-        return new ClusterSettings(cluster.id(), cluster.clusterName(), discovery, cluster.canaryIndex(),
+
+        return new ClusterSettings(cluster.id(), cluster.clusterName(), discovery(cluster), cluster.canaryIndex(),
                 cluster.pace(), read.vantages(), access(cluster), services,
                 cluster.endpoint().map(URI::toString).orElse(null));
+    }
+
+    private static DiscoverySettings discovery(EvenkeelConfig.Cluster cluster) {
+        if (cluster.isEndpointOnly()) {
+            return DiscoverySettings.ofEndpoint(cluster.urls().getFirst().toString());
+        }
+        var nodes = cluster.nodes()
+                .stream()
+                .map(node -> new StaticNode(node.name(), node.url().toString(), node.zone(),
+                        new HashSet<>(node.roles())))
+                .toList();
+        return DiscoverySettings
+                .of(cluster.seeds().stream().map(URI::toString).toList(), nodes, cluster.autoScalingGroups())
+                .in(cluster.aws());
     }
 
     private static Credentials access(EvenkeelConfig.Cluster cluster) {

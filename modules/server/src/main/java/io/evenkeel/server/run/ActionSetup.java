@@ -59,7 +59,7 @@ record ActionSetup(EvenkeelConfig config, AwsAdapters aws, PreflightProbe probe)
     }
 
     private static AdminAccess admin(EvenkeelConfig.Cluster cluster) {
-        return new AdminAccess(cluster.id(), cluster.urls(), cluster.admin()::header,
+        return new AdminAccess(cluster.id(), cluster.urls(), cluster.admin(),
                 TlsTrust.context(cluster.credentials(cluster.admin())));
     }
 

@@ -96,10 +96,14 @@ public final class ConfigText {
 
     /** @param installed whether it is for services, which read their password from a file */
     private static String cluster(NamedCluster cluster, boolean installed) {
-        var lines = new ArrayList<>(List.of("id: " + cluster.id(), "seeds: [" + quoted(cluster.url()) + "]"));
+        var lines = new ArrayList<>(List.of("id: " + cluster.id(),
+                cluster.endpointOnly()
+                        ? "endpoint: " + quoted(cluster.url())
+                        : "seeds: [" + quoted(cluster.url()) + "]"));
         cluster.ca().ifPresent(file -> lines.add("caCertificate: " + quoted(file.toAbsolutePath())));
         lines.addAll(switch (cluster.login()) {
             case Login.None _ -> List.of();
+            case Login.SigV4(var region) -> List.of("sigv4: {region: " + quoted(region) + "}");
             case Login.ApiKey(var file) -> List.of("apiKey: {file: " + quoted(file) + "}");
             case Login.Password(var user, var variable) -> List.of("user: " + quoted(user),
                     installed
@@ -115,8 +119,10 @@ public final class ConfigText {
         var lines = new ArrayList<>(List.of("clusterName: " + quoted(cluster.learnedName()),
                 index == null
                         ? "canaryIndex: " + NamedCluster.CANARY + "  # CHANGE: create it, see docs/start/first-steps.md"
-                        : "canaryIndex: " + quoted(index),
-                "autoScalingGroups: []  # CHANGE: without them, no node is replaced"));
+                        : "canaryIndex: " + quoted(index)));
+        if (!cluster.endpointOnly()) {
+            lines.add("autoScalingGroups: []  # CHANGE: without them, no node is replaced");
+        }
         var masters = findings.nodes().stream().filter(node -> node.masterEligible() && node.url() != null).toList();
         if (!masters.isEmpty()) {
             lines.add("nodes:  # The masters, so that Evenkeel knows from the start how many there should be.");
@@ -132,6 +138,7 @@ public final class ConfigText {
                   - name: search
                     primary: primary
                     standby: standby
+                    checkData: false  # CHANGE: replace it with catchUp, see docs/operate/standby.md
                     # CHANGE: docs/operate/route53.md helps you to choose the strategy
                     dns: {strategy: health-check, healthCheckId: ID, hostedZoneId: ID, recordName: NAME}
                 """;

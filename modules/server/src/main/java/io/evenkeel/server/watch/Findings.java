@@ -32,8 +32,8 @@ public record Findings(String id, String clusterName, ClusterState state, String
     public record Loss(String subject, List<String> damage) {}
 
     /** Whether the pipeline has seen results for the cluster and all of its nodes. */
-    public static boolean isJudged(ClusterRow row) {
-        return row.state() != ClusterState.UNKNOWN && !row.nodes().isEmpty()
+    public static boolean isJudged(NamedCluster cluster, ClusterRow row) {
+        return row.state() != ClusterState.UNKNOWN && (cluster.endpointOnly() || !row.nodes().isEmpty())
                 && row.nodes().stream().allMatch(node -> node.since() != null && node.state() != NodeState.JOINING);
     }
 
@@ -105,6 +105,10 @@ public record Findings(String id, String clusterName, ClusterState state, String
         if (cluster.index() == null) {
             lines.add("Whether searches find data. This login finds no index " + NamedCluster.CANARY
                     + ": name another one with --canary-index.");
+        }
+        if (cluster.endpointOnly()) {
+            lines.add("Its nodes. It is watched by its endpoint only.");
+            return lines;
         }
         if (layout.isEmpty() || targets.isEmpty()) {
             lines.add("What the cluster could lose. It did not list its nodes and shards.");

@@ -2,6 +2,7 @@ package io.evenkeel.server.watch;
 
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.events.login.AwsRefusal;
 import io.evenkeel.probe.facts.ClusterLayout;
 import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.ProbeHttp;
@@ -26,9 +27,10 @@ import org.jspecify.annotations.Nullable;
  * @param id {@code primary} or {@code standby}
  * @param index for test searches; null for the default, and after {@link #connect} if there is none
  * @param name its {@code cluster.name}; null before {@link #connect}
+ * @param endpointOnly whether its nodes are left out. {@link #connect} sets it if they publish no address
  */
 public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @Nullable String index,
-        @Nullable String name) {
+        @Nullable String name, boolean endpointOnly) {
 
     static final String CANARY = "evenkeel-canary";
 
@@ -36,6 +38,8 @@ public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @
 
     public sealed interface Login {
         record None() implements Login {}
+
+        record SigV4(String region) implements Login {}
 
         record ApiKey(Path file) implements Login {}
 
@@ -54,10 +58,18 @@ public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @
             if (found.isEmpty()) {
                 throw refused(url + " answers, but it is not Elasticsearch or OpenSearch.");
             }
-            return new NamedCluster(id, url, login, ca, searchable(http), found);
+            return new NamedCluster(id, url, login, ca, searchable(http), found, endpointOnly || hidesNodes(http));
         } catch (IllegalArgumentException | IllegalStateException unusable) {
             throw refused("Can't connect to " + url + ": " + unusable.getMessage());
         }
+    }
+
+    private boolean hidesNodes(ProbeHttp http) {
+        var nodes = get(http,
+                "/_nodes/http?filter_path=nodes.*.name,nodes.*.http.publish_address") instanceof ProbeResponse.Response answer
+                        ? answer.body()
+                        : "";
+        return nodes.contains("\"nodes\"") && !nodes.contains("publish_address");
     }
 
     private @Nullable String searchable(ProbeHttp http) {
@@ -99,7 +111,9 @@ public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @
         var answer = get(http, path);
         return switch (answer) {
             case ProbeResponse.Response(int status, String body) when status == 200 && body.startsWith("{") -> body;
-            case ProbeResponse.Response(int status, _) -> throw refused(advice(status, answer));
+            case ProbeResponse.Response(int status, String body) -> throw refused(AwsRefusal.in(status, Json.tree(body))
+                    .map(refusal -> url + " answers with " + refusal + ". To sign, use " + option("sigv4") + " REGION.")
+                    .orElseGet(() -> advice(status, answer)));
             case ProbeResponse.Failed(var reason, var detail) -> throw refused(advice(reason, detail));
         };
     }

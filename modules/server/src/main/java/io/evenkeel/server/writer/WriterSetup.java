@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.probe.http.Credentials;
-import io.evenkeel.probe.http.Login;
 import io.evenkeel.probe.http.TlsTrust;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.Writes;
@@ -55,7 +55,7 @@ public final class WriterSetup {
     }
 
     private static ClusterAccess access(List<URI> urls, Credentials credentials) {
-        return new ClusterAccess(urls, credentials.login()::header, TlsTrust.context(credentials));
+        return new ClusterAccess(urls, credentials.login(), TlsTrust.context(credentials));
     }
 
     /** Leaves out clusters that are not used, because their certificates may not be on this machine. */

@@ -42,8 +42,8 @@ class AlertsConfigTest {
                     vantages: [{name: va, zone: z1}]
                     clusters: [{id: primary, seeds: ["http://es-1:9200"]}, {id: standby, seeds: ["http://es-2:9200"]}]
                     services:
-                      - {name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}
-                      - {name: logs, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}
+                      - {name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}
+                      - {name: logs, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}
                     """;
 
     private static final String EVERYTHING = BASE + """

@@ -84,6 +84,7 @@ class ConfigFileTest {
               - name: search
                 primary: primary
                 standby: standby
+                checkData: false
                 failOverAfter: 33s
                 failOverAtPercent: 50
                 dns: {strategy: cloudwatch-alarm, recordName: es.example.com, region: us-west-2, period: 20s,
@@ -166,7 +167,7 @@ class ConfigFileTest {
         assertThat(config.policies().of(cluster.id()))
                 .isEqualTo(new HealthPolicy(config.policies().revision(), node, new ClusterPolicy(4, 5,
                         Duration.ofSeconds(6), new SearchPolicy(Duration.ofMillis(250), 20, Duration.ofSeconds(33)))));
-        assertThat(cluster.login().header()).hasValue("ApiKey key");
+        assertThat(((ClusterLogin) cluster.login()).authorization()).isEqualTo("ApiKey key");
         assertThat(cluster.caCertificate()).contains(Path.of("/etc/ca.pem"));
         assertThat(config.services().getFirst().dns())
                 .isEqualTo(new Dns.CloudWatchAlarm(new MetricPolicy("us-west-2", Duration.ofSeconds(20), true),
@@ -248,7 +249,7 @@ class ConfigFileTest {
                             probe: {interval: soon}
                             canary: x
                         services:
-                          - {name: search, primary: primary, standby: nowhere, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}
+                          - {name: search, primary: primary, standby: nowhere, checkData: false, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}
                         decision: {maxAttempts: 0}
                         actions: {lease: 20s}
                         """))
@@ -318,7 +319,7 @@ class ConfigFileTest {
     @Test
     void aClusterTakesUserAndPassword() {
         var login = parse(SMALLEST + "    user: elastic\n    password: ${API_KEY}\n").clusters().getFirst().login();
-        assertThat(login.header()).hasValue("Basic ZWxhc3RpYzprZXk=");
+        assertThat(((ClusterLogin) login).authorization()).isEqualTo("Basic ZWxhc3RpYzprZXk=");
         assertThatThrownBy(() -> parse(SMALLEST + "    user: elastic\n"))
                 .hasMessageContaining("both user and password");
     }

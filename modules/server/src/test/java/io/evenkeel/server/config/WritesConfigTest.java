@@ -8,7 +8,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
-import io.evenkeel.probe.http.Login;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.writer.IndexCopy;
 import java.net.URI;
 import java.time.Duration;
@@ -71,8 +71,8 @@ final class WritesConfigTest {
         assertThat(index.version(5)).isEqualTo(5);
         var target = requireNonNull(writes.targets().get(PRIMARY));
         assertThat(target.urls()).containsExactly(URI.create("http://data"));
-        assertThat(target.login().header()).hasValue("ApiKey WRITE");
-        assertThat(target.restoreLogin().header()).hasValue("ApiKey RESTORE");
+        assertThat(((ClusterLogin) target.login()).authorization()).isEqualTo("ApiKey WRITE");
+        assertThat(((ClusterLogin) target.restoreLogin()).authorization()).isEqualTo("ApiKey RESTORE");
         assertThat(writes.metrics().port()).isEqualTo(1);
     }
 

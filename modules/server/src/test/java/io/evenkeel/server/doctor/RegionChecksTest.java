@@ -36,7 +36,7 @@ class RegionChecksTest {
                   - {id: primary, seeds: ["http://east:9200"], aws: {region: us-east-1}}
                   - {id: standby, seeds: ["http://west:9200"], aws: {region: %s}}
                 services:
-                  - {name: search, primary: primary, standby: standby, dns: {%s}}
+                  - {name: search, primary: primary, standby: standby, checkData: false, dns: {%s}}
                 """.formatted(kafka, vantages, standby, (dns.contains("health-check") ? HEALTH_CHECK : RECORD) + dns)));
     }
 

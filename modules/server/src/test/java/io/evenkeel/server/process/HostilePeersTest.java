@@ -10,6 +10,7 @@ import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.facts.QueueProbe;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.events.registry.RegistryClient;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.ProbeHttp;
@@ -86,14 +87,14 @@ class HostilePeersTest {
                     var cluster = new ClusterId("a");
                     var task = new Command.ClusterTask(Command.ClusterTask.Kind.UNBLOCK_WRITES,
                             new Command.FailOver(new ServiceId("search"), cluster, cluster, 1));
-                    var access = new AdminAccess(cluster, List.of(url), Optional::empty, tls);
+                    var access = new AdminAccess(cluster, List.of(url), Login.NONE, tls);
                     var _ = new ElasticsearchTasks(List.of(access), QueueProbe.NONE, _ -> Optional.empty(), PATIENT)
                             .effect(task, "revision")
                             .orElseThrow()
                             .read();
                 }
                 case WRITER -> {
-                    try (var client = new ClusterClient(new ClusterAccess(List.of(url), Optional::empty, tls))) {
+                    try (var client = new ClusterClient(new ClusterAccess(List.of(url), Login.NONE, tls))) {
                         var _ = client.get("/");
                     }
                 }

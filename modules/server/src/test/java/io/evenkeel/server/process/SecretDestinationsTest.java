@@ -12,6 +12,7 @@ import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.facts.QueueProbe;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.events.registry.RegistryClient;
 import io.evenkeel.probe.endpoint.HealthEndpointSettings;
 import io.evenkeel.probe.http.Credentials;
@@ -70,7 +71,7 @@ final class SecretDestinationsTest {
     @Test
     void writeBlocksFollowNoRedirect() {
         var cluster = new ClusterId("a");
-        var access = new AdminAccess(cluster, List.of(url), () -> Optional.of(KEY), TlsTrust.context(Credentials.NONE));
+        var access = new AdminAccess(cluster, List.of(url), Login.of(KEY), TlsTrust.context(Credentials.NONE));
         var task = new Command.ClusterTask(Command.ClusterTask.Kind.UNBLOCK_WRITES,
                 new Command.FailOver(new ServiceId("search"), cluster, cluster, 1));
         var tasks = new ElasticsearchTasks(List.of(access), QueueProbe.NONE, _ -> Optional.empty(), PATIENT);
@@ -80,8 +81,8 @@ final class SecretDestinationsTest {
 
     @Test
     void theWriterFollowsNoRedirect() {
-        try (var client = new ClusterClient(
-                new ClusterAccess(List.of(url), () -> Optional.of(KEY), TlsTrust.context(Credentials.NONE)))) {
+        try (var client =
+                new ClusterClient(new ClusterAccess(List.of(url), Login.of(KEY), TlsTrust.context(Credentials.NONE)))) {
             assertKeeps(KEY, () -> client.get("/"));
         }
     }
@@ -96,7 +97,7 @@ final class SecretDestinationsTest {
     @Test
     void watchFollowsNoRedirect() {
         var cluster = new NamedCluster("primary", url, new NamedCluster.Login.Password("ann", "secret"),
-                Optional.empty(), null, null);
+                Optional.empty(), null, null, false);
 
         assertKeeps("Basic YW5uOnNlY3JldA==", () -> cluster.connect(Optional::of));
     }

@@ -44,7 +44,7 @@ final class LocalEvenkeelFaultIT {
                 });
         cluster.start();
         var watched = new NamedCluster("primary", URI.create("http://127.0.0.1:" + cluster.getAddress().getPort()),
-                new NamedCluster.Login.Password("elastic", "PASSWORD"), Optional.empty(), null, "shop");
+                new NamedCluster.Login.Password("elastic", "PASSWORD"), Optional.empty(), null, "shop", false);
         var others = SocketOwners.listeningPorts(ProcessHandle.current().pid());
         try (var signal = new ShutdownSignal(); var local = new LocalEvenkeel(signal)) {
             local.start(List.of(watched), _ -> Optional.of(PASSWORD));

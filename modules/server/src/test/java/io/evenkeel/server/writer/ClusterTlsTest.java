@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.probe.http.Credentials;
-import io.evenkeel.probe.http.Login;
 import io.evenkeel.probe.http.TlsTrust;
 import io.evenkeel.testkit.process.ServerCertificate;
 import io.evenkeel.writer.ClusterAccess;
@@ -18,7 +18,6 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,7 +38,7 @@ class ClusterTlsTest {
         server.start();
         var url = URI.create("https://" + host + ":" + server.getAddress().getPort());
         var trust = TlsTrust.context(new Credentials(Login.NONE, certificate.pem()));
-        try (var client = new ClusterClient(new ClusterAccess(List.of(url), Optional::empty, trust))) {
+        try (var client = new ClusterClient(new ClusterAccess(List.of(url), Login.NONE, trust))) {
             return client.get("/").status();
         } finally {
             server.stop(0);

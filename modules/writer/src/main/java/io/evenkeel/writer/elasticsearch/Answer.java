@@ -1,6 +1,7 @@
 package io.evenkeel.writer.elasticsearch;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.events.login.AwsRefusal;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
 import java.util.StringJoiner;
@@ -26,7 +27,7 @@ public record Answer(int status, JsonNode body) {
     /** Status, type, reason and causes. The answer to a write may quote the document. */
     public String error() {
         if (errorType().isEmpty()) {
-            return "HTTP " + status;
+            return AwsRefusal.in(status, body).orElse("HTTP " + status);
         }
         var text = new StringJoiner(", caused by ", status + " ", "");
         for (var error = body.path("error"); error.isObject(); error = error.path("caused_by")) {

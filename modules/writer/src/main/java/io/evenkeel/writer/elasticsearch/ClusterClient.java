@@ -95,7 +95,7 @@ public final class ClusterClient implements AutoCloseable {
         }
         var options = RequestOptions.DEFAULT.toBuilder()
                 .setHttpAsyncResponseConsumerFactory(new BasicAsyncResponseConsumerFactory(maxResponseBytes));
-        access.authorization().get().ifPresent(login -> options.addHeader("Authorization", login));
+        logIn(method, path, json).forEach(options::addHeader);
         request.setOptions(options);
         try {
             var response = perform(request);
@@ -104,6 +104,15 @@ public final class ClusterClient implements AutoCloseable {
         } catch (IOException failed) {
             throw new ObstacleException(
                     Obstacle.Kind.UNAVAILABLE.because("the cluster does not answer: " + failed.getMessage()), failed);
+        }
+    }
+
+    private Map<String, String> logIn(String method, String path, byte[] json) throws ObstacleException {
+        try {
+            return access.login().headers(method, URI.create(access.urls().getFirst() + path), json);
+        } catch (IllegalStateException unreadable) {
+            throw new ObstacleException(
+                    Obstacle.Kind.REFUSED.because("the login can't be read: " + unreadable.getMessage()), unreadable);
         }
     }
 

@@ -18,6 +18,7 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicBootstrap;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.testkit.elasticsearch.NodeLogin;
 import io.evenkeel.testkit.kafka.SharedKafka;
 import io.evenkeel.writer.ClusterAccess;
@@ -40,7 +41,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.Future;
@@ -158,7 +158,7 @@ public final class TestIndex implements AutoCloseable {
     }
 
     private static ClusterAccess access(URI url) {
-        return new ClusterAccess(List.of(url), () -> Optional.of(NodeLogin.HEADER), NodeLogin::tls);
+        return new ClusterAccess(List.of(url), Login.of(NodeLogin.HEADER), NodeLogin::tls);
     }
 
     public IndexCopy copy(ClusterId cluster) {

@@ -88,6 +88,13 @@ public record DecisionPolicy(String revision, boolean armed, Duration actAfter, 
             return catchUp != null || !queues.isEmpty();
         }
 
+        /** What every answer about a move to this cluster must say. Empty if the data is checked. */
+        public Optional<String> describeUnchecked(ClusterId to) {
+            return checksData()
+                    ? Optional.empty()
+                    : Optional.of("the data of " + to + " is not checked, so it may be old or empty");
+        }
+
         public boolean uses(ClusterId cluster) {
             return primary.equals(cluster) || standby.equals(cluster);
         }

@@ -107,7 +107,7 @@ public record ClusterSituation(ClusterId cluster, ClusterState state, ClusterCau
                 && (searches == null || searches.failedPercent() < 50));
     }
 
-    /** The vantages that probe its nodes, by name. */
+    /** The vantages that probe its nodes, by name. Without nodes, those of its last transition. */
     public List<Vantage> expectedVantages() {
         var byName = new TreeMap<String, Vantage>();
         nodes.values()
@@ -115,6 +115,9 @@ public record ClusterSituation(ClusterId cluster, ClusterState state, ClusterCau
                 .filter(NodeSituation::expected)
                 .flatMap(node -> node.target().vantages().stream())
                 .forEach(vantage -> byName.putIfAbsent(vantage.name(), vantage));
+        if (byName.isEmpty()) {
+            votes.forEach(vote -> byName.put(vote.vantage(), new Vantage(vote.vantage(), vote.zone())));
+        }
         return List.copyOf(byName.values());
     }
 

@@ -183,7 +183,7 @@ public final class Comparisons {
                     .orElseGet(() -> new DataVerdict.Unknown(target + "/" + queue.index() + " was never checked")));
         }
         return verdicts.isEmpty()
-                ? new DataVerdict.NotChecked("data not checked, because " + service.id() + " has no catchUp")
+                ? new DataVerdict.NotChecked("data not checked, because " + service.id() + " has checkData: false")
                 : DataVerdict.worst(verdicts);
     }
 

@@ -26,6 +26,6 @@ public record Voters(int expected, int up, int needed) {
 
     @Override
     public String toString() {
-        return up + " of " + expected + " masters up, " + needed + " needed";
+        return expected == 0 ? "no master is watched" : up + " of " + expected + " masters up, " + needed + " needed";
     }
 }

@@ -13,12 +13,12 @@ const COLOURS = { good: '#3aa76d', warn: '#e0a023', bad: '#e5484d', busy: '#4c8d
 export const nodeStates = (zone) => [...Object.values(zone.notUp), ...Array(zone.up).fill('UP')];
 
 const sum = (zones, number) => zones.reduce((total, zone) => total + number(zone), 0);
-const nodesUp = (zones) => `${sum(zones, (zone) => zone.up).toLocaleString('en')} of ${
+const nodesUp = (zones) => !zones.length ? 'no node is watched' : `${sum(zones, (zone) => zone.up).toLocaleString('en')} of ${
   count(sum(zones, (zone) => zone.up + Object.keys(zone.notUp).length), 'node')} up`;
 
 /** One point for each node, sorted by zone: a lost zone is a band at the same height in every square. */
 function paint(cluster) {
-  const nodes = cluster.zones.flatMap(nodeStates);
+  const nodes = cluster.zones.length ? cluster.zones.flatMap(nodeStates) : [cluster.state];
   const side = Math.ceil(Math.sqrt(nodes.length));
   const canvas = Object.assign(document.createElement('canvas'), { width: 120, height: 120 });
   const context = canvas.getContext('2d');

@@ -10,6 +10,7 @@ export function service(name) {
     ${known && card('Service', picture(known))}
     ${loaded((check) => card('Would a failover work now?', html`
       ${check.problems.map(warning)}
+      ${check.notProtected.map((text) => warning(`Not protected: ${text}`))}
       ${gates(check.gates)}
       ${check.notChecked.map((text) => empty(`Not checked: ${text}`))}`, badge(check.possible ? 'YES' : 'NO')))}`;
 }

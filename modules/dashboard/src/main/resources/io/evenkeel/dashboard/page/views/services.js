@@ -69,7 +69,7 @@ export function services() {
   const isCalm = ({ status }) => status.onPrimary && status.state === 'HEALTHY' && status.failover.readiness !== 'BLOCKED';
   const calm = every.length > FEW ? every.filter(isCalm) : [];
   const shown = every.filter((each) => !calm.includes(each));
-  const ready = every.filter(({ status }) => status.failover.readiness === 'READY').length;
+  const ready = every.filter(({ status }) => ['READY', 'UNCHECKED'].includes(status.failover.readiness)).length;
   const line = ({ status }) => html`<li class="row">${link('service', status.name)}
     <span>${badge(status.fallback.availability, `fallback ${status.fallback.availability}`)} ${badge(status.failover.readiness)}</span></li>`;
   return every.length ? card('Services', html`
