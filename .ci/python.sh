@@ -4,8 +4,8 @@ set -euo pipefail
 cd "$(dirname "$0")/../modules/client-python"
 client=${HOME:?}/.cache/evenkeel/client
 
-"$client-9/bin/ruff" format --check --config pyproject.toml . ../../deploy/examples/search-service
-"$client-9/bin/ruff" check --config pyproject.toml . ../../deploy/examples/search-service
+"$client-9/bin/ruff" format --check --config pyproject.toml . ../../deploy/{examples/search-service,terraform,terraform/stack}
+"$client-9/bin/ruff" check --config pyproject.toml . ../../deploy/{examples/search-service,terraform,terraform/stack}
 "$client-9/bin/mypy"
 # The tests mostly wait, so both versions run at the same time.
 printf '%s\n' 8 9 | xargs -P 2 -I VERSION env "$client-VERSION/bin/pytest" -q -p no:cacheprovider

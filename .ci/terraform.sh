@@ -1,10 +1,17 @@
 #!/usr/bin/env bash
-# Installs Terraform, its AWS provider (1.3 GiB) and moto. Then tests the modules on moto and in the lab.
+# Installs Terraform, its providers (1.3 GiB) and moto. Then runs the named scripts of deploy/terraform: check, failover, boot.
 . "$(dirname "$0")/install.sh"
 
 missing=()
 need jq jq
 need dig bind9-dnsutils
+if [[ $* == *boot* ]]; then
+  for program in debootstrap gcc unzip; do need $program $program; done
+  need systemd-nspawn systemd-container
+  need ip iproute2
+  need dpkg-scanpackages dpkg-dev
+  maven -q -Prelease -Dquick -DskipTests package
+fi
 [ "${#missing[@]}" -eq 0 ] || apt_install "${missing[@]}"
 
 python=$HOME/.cache/evenkeel/moto
@@ -15,10 +22,13 @@ export PATH=$python/bin:$PATH
 # Without micromamba, the scripts use the installed Terraform, which downloads the provider.
 if command -v micromamba >/dev/null; then
   terraform=$HOME/.cache/evenkeel/terraform
-  [ -x "$terraform/bin/terraform" ] ||
-    micromamba create -qy -p "$terraform" -c conda-forge terraform=1.15.5 terraform-provider-aws=6.46.0
+  compgen -G "$terraform/conda-meta/terraform-provider-tls-*" >/dev/null ||
+    micromamba create -qy -p "$terraform" -c conda-forge terraform=1.15.5 terraform-provider-{aws=6.46.0,http=3.6.0,random=3.9.0,tls=4.3.0}
   export PATH=$terraform/bin:$PATH PROVIDER_MIRROR=$terraform/plugins TF_CLI_CONFIG_FILE=/dev/null
 fi
 
-deploy/terraform/check.sh
-deploy/terraform/failover.sh
+for script; do
+  root=()
+  [ "$script" != boot ] || [ "$EUID" -eq 0 ] || root=(sudo --preserve-env env "PATH=$PATH:/usr/sbin")
+  "${root[@]}" "deploy/terraform/$script.sh"
+done

@@ -65,7 +65,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - if: matrix.part == 'terraform'
+      - if: startsWith(matrix.part, 'terraform')
         uses: hashicorp/setup-terraform@v3
         with:
           terraform_version: 1.15.5

@@ -10,19 +10,12 @@ require terraform jq python3 moto_server
 
 test_modules() {
   local log=$work/modules.log
-  for module in "$work"/modules/*; do
+  for module in "$work"/modules/{dns-failover,elasticsearch-nodes,evenkeel}; do
     cd "$module"
     init
     quietly terraform test
     passed "${module##*/}: $(tail -1 "$log")"
   done
-}
-
-start_moto() {
-  mkfifo "$work/url"
-  python3 "$here/tests/run_moto.py" >"$work/url" &
-  read -r AWS_ENDPOINT_URL <"$work/url"
-  export AWS_ENDPOINT_URL
 }
 
 # Evenkeel itself reads Route 53. It exits with 1 here, because neither Kafka nor a cluster runs.
@@ -35,14 +28,22 @@ expect_traffic_on() {
 }
 
 test_first_apply() {
-  cd "$work/examples/two-regions"
+  cd "$work/examples/complete"
+  cp "$here"/tests/check/*.tf .
   cp terraform.tfvars.example terraform.tfvars
-  echo 'not a certificate' >ca.pem
-  python3 "$here/tests/account.py" prepare >account.auto.tfvars.json
+  cat >test.auto.tfvars <<VARIABLES
+size          = "production"
+package       = "../../tests/evenkeel_0_amd64.deb"
+elasticsearch = { url = "https://example.com/elasticsearch.tar.gz", sha512 = "$(printf '%0128d' 0)" }
+configuration = { alerts = {
+  channels      = { foreign = { type = "eventbridge", bus = "other", role = "arn:aws:iam::210987654321:role/other" } }
+  eventChannels = ["eventbridge", "foreign"]
+} }
+VARIABLES
   init
-  quietly terraform apply -auto-approve -parallelism=30
+  quietly terraform apply -auto-approve -parallelism=50
   passed "$(grep 'Apply complete' "$log")"
-  quietly terraform plan -detailed-exitcode -var bootstrap=false
+  quietly terraform plan -detailed-exitcode
   passed "a second plan changes nothing"
 
   terraform output -raw evenkeel_yaml >evenkeel.yaml
@@ -59,7 +60,7 @@ test_apply_during_failover() {
   # These changes make Terraform write the health checks and their records.
   printf 'resource "aws_route53_health_check" "%s" { tags = { Team = "search" } }\n' switch metric record \
     >"$work/modules/dns-failover/tags_override.tf"
-  jq '{services: (.services | map_values(.ttl = 30))}' account.auto.tfvars.json >ttl.auto.tfvars.json
+  echo 'module "shop" { ttl = 30 }' >ttl_override.tf
   quietly terraform plan -out=saved.plan
 
   python3 "$here/tests/account.py" fail-over
@@ -70,8 +71,8 @@ test_apply_during_failover() {
   passed "a plan that was saved before a failover does not move traffic"
 
   quietly terraform apply -auto-approve
-  expect_output 'A health check of search.example.test is disabled'
-  expect_output 'shop.example.test is on its standby'
+  expect_output 'A health check of search.example.com is disabled'
+  expect_output 'shop.search.example.com is on its standby'
   quietly diff checks.before <(python3 "$here/tests/account.py" checks)
   expect_traffic_on standby
   passed "an apply during a failover warns, and does not move traffic"
@@ -80,10 +81,10 @@ test_apply_during_failover() {
 test_destroy() {
   ! terraform plan -destroy >"$log" 2>&1 || fail "destroy must be refused"
   expect_output 'prevent_destroy'
-  sed -i.bak '/prevent_destroy = true/d' "$work"/modules/*/*.tf
-  python3 "$here/tests/account.py" unprotect
-  quietly terraform destroy -auto-approve -parallelism=30
-  passed "destroy is refused. Without the protections: $(grep 'Destroy complete' "$log")"
+  quietly "$here/stack" end-trial --yes
+  [ -z "$(terraform state list)" ] || fail "the state must be empty"
+  grep -q 'prevent_destroy = true' "$work/modules/elasticsearch-nodes/main.tf" || fail "the modules must keep their protection"
+  passed "destroy is refused. With end-trial: $(grep 'complete!' "$log")"
 }
 
 quietly terraform fmt -check -diff -recursive "$work"
@@ -91,6 +92,7 @@ quietly terraform fmt -check -diff -recursive "$work"
 test_modules &
 module_tests=$!
 start_moto
+export AWS_ENDPOINT_URL=$moto
 test_first_apply
 wait "$module_tests"
 test_apply_during_failover

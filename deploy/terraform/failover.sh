@@ -16,14 +16,6 @@ resolve() { dig +short @"${EVENKEEL_DNS%:*}" -p "${EVENKEEL_DNS#*:}" "$1.evenkee
 leads_to() { [ "$(resolve "$1")" = "$2" ]; }
 check_says() { aws route53 get-health-check-status --health-check-id "$2" --output text | grep -q "$1"; }
 
-eventually() {
-  local deadline=$((SECONDS + 300))
-  until "$@" >"$log" 2>&1; do
-    [ "$SECONDS" -lt "$deadline" ] || fail "not within 5 minutes: $*"
-    sleep 1
-  done
-}
-
 start_lab() {
   quietly "$evenkeel" lab --background --dns-strategy cloudwatch-alarm
   lab_started=true

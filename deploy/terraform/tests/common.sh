@@ -1,4 +1,4 @@
-# Sourced by check.sh and failover.sh. Copies the modules to $work, and hides any real AWS account.
+# Sourced by the tests beside this folder. Copies the modules to $work, and hides any real AWS account.
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -14,12 +14,27 @@ passed() { printf '%4d s  %s\n' "$SECONDS" "$*"; }
 fail() { cat "$log" >&2; echo "FAILED: $*" >&2; exit 1; }
 quietly() { "$@" >"$log" 2>&1 || fail "$*"; }
 expect_output() { grep -q "$1" "$log" || fail "expected '$1'"; }
+eventually() {
+  local deadline=$((SECONDS + 600))
+  until "$@" >"$log" 2>&1; do
+    [ "$SECONDS" -lt "$deadline" ] || fail "not within 10 minutes: $*"
+    sleep "${pause:-1}"
+  done
+}
 init() { quietly terraform init ${PROVIDER_MIRROR:+"-plugin-dir=$PROVIDER_MIRROR"}; }
 require() { hash "$@" || { echo "Install what is missing. .ci/terraform.sh does that." >&2; exit 3; }; }
+
+# Sets $moto to its URL.
+start_moto() {
+  mkfifo "$work/url"
+  python3 "$here/tests/run_moto.py" >"$work/url" &
+  read -r moto <"$work/url"
+  # This API puts the account before the name of its host, so it reaches moto only as a proxy.
+  export AWS_ENDPOINT_URL_S3_CONTROL=http://s3-control.test HTTP_PROXY=$moto NO_PROXY=127.0.0.1,${CLOUD:-}
+}
 
 unset "${!AWS_@}" "${!TF_VAR_@}" "${!TF_CLI_ARGS@}" TF_DATA_DIR TF_WORKSPACE
 export AWS_CONFIG_FILE=/dev/null AWS_SHARED_CREDENTIALS_FILE=/dev/null AWS_EC2_METADATA_DISABLED=true
 export AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test AWS_REGION=us-west-2 AWS_DEFAULT_REGION=us-west-2
 export TF_IN_AUTOMATION=1 TF_INPUT=0 TF_CLI_ARGS=-no-color CHECKPOINT_DISABLE=1
-tar -C "$here" -c --exclude='.terraform*' modules tests/lab/main.tf \
-  examples/two-regions/{main.tf,outputs.tf,variables.tf,versions.tf,terraform.tfvars.example} | tar -C "$work" -x
+tar -C "$here" -c --exclude={'.terraform*','*.tfstate*','*.tfvars'} modules examples tests | tar -C "$work" -x

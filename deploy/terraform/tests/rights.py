@@ -10,10 +10,11 @@ from account import client
 # The classes that the process of each role uses. A new class counts for run, so no call is left unchecked.
 # Only drills use InstanceTermination, with the credentials of a person.
 CLASSES = {
-    "evenkeel-run": "(?!NodeHealthMetric|InstanceTermination).*",
+    "evenkeel-run-us-west-2a": "(?!NodeHealthMetric|InstanceTermination).*",
     "evenkeel-agent-us-west-2a": "AwsAutoScalingGroups|Ec2Machines|SecretsManager",
-    "evenkeel-serve": "SecretsManager",
-    "search-primary-node": "NodeHealthMetric|SecretsManager",
+    "evenkeel-serve-us-west-2a": "SecretsManager",
+    "evenkeel-writer-us-west-2c": "SecretsManager",
+    "search-primary-data": "NodeHealthMetric|SecretsManager",
 }
 IAM_PREFIXES = {"eventbridge": "events"}
 SESSION = botocore.session.get_session()
@@ -37,7 +38,9 @@ def compare(modules):
         sources = [file.read_text("utf-8") for file in files if re.fullmatch(classes, file.stem)]
         called = {call for source in sources for call in find_calls(source)}
         policy = client("iam").get_role_policy(RoleName=role, PolicyName="evenkeel")
-        allowed = {action for statement in policy["PolicyDocument"]["Statement"] for action in statement["Action"]}
+        # boot.sh tests the others: the statements of the machine itself, which have a Sid, and those for Kafka and S3.
+        statements = [each for each in policy["PolicyDocument"]["Statement"] if "Sid" not in each]
+        allowed = {call for each in statements for call in each["Action"] if not call.startswith(("kafka-", "s3:"))}
         print(f"{role}: {len(called)} calls")
         for call in sorted(called - allowed):
             yield f"{role} calls {call}. Allow it in the policy of that role."

@@ -1,10 +1,16 @@
 """Starts moto on a free port of loopback and prints its URL. It corrects where moto 5.2.7 differs from AWS."""
 
+import json
 import logging
 import signal
+import uuid
+from urllib.parse import unquote
 
+from moto.ec2.models.amis import Ami, AmiBackend
 from moto.ec2.models.instances import Instance
 from moto.ec2.responses.instances import InstanceResponse
+from moto.kafka.models import FakeKafkaCluster, KafkaBackend
+from moto.kafka.responses import KafkaResponse
 from moto.route53.exceptions import InvalidInput
 from moto.route53.models import HealthCheck
 from moto.route53.responses import Route53
@@ -59,6 +65,61 @@ def terminate(original, instance):
         interface.instance = interface.attachment_id = None
         interface.status = "available"
     return state
+
+
+@wrap(AmiBackend)
+def _load_amis(_, backend):
+    """Only Debian's image, which moto lacks."""
+    image = Ami(backend, "ami-deb13", name="debian-13-amd64-20261201-1", owner_id="136693071363", public=True)
+    backend.amis[image.id] = image
+
+
+@wrap(FakeKafkaCluster)
+def __init__(original, cluster, *args, **kwargs):
+    """moto's ARN has another form, and its clusters never become active."""
+    original(cluster, *args, **kwargs)
+    cluster.arn = (
+        f"arn:aws:kafka:{cluster.region_name}:{cluster.account_id}:cluster/{cluster.cluster_name}/{uuid.uuid4()}"
+    )
+    cluster.state = "ACTIVE"
+
+
+MSK_CONFIGURATIONS = {}
+
+
+@wrap(KafkaResponse)
+def call_action(original, request):
+    """moto has neither the configurations nor the brokers of Amazon MSK, and fails for a cluster that is gone."""
+    path, arn = unquote(request.path), "arn:aws:kafka:us-west-2:123456789012:configuration/evenkeel/1"
+    if path.endswith("/bootstrap-brokers"):
+        return 200, {}, json.dumps({"bootstrapBrokerStringSaslIam": "b-1.evenkeel.kafka.us-west-2.amazonaws.com:9098"})
+    if path.startswith("/v1/configurations"):
+        if request.method == "POST":
+            MSK_CONFIGURATIONS[arn] = json.loads(request.body) | {"arn": arn, "latestRevision": {"revision": 1}}
+        if arn not in MSK_CONFIGURATIONS:
+            return 400, {"x-amzn-errortype": "BadRequestException"}, '{"message": "Configuration ARN does not exist"}'
+        return (
+            200,
+            {},
+            json.dumps(MSK_CONFIGURATIONS.pop(arn) if request.method == "DELETE" else MSK_CONFIGURATIONS[arn]),
+        )
+    if "/clusters/" in path and path.split("/clusters/")[1] not in request.kafka_backend.clusters:
+        return 404, {"x-amzn-errortype": "NotFoundException"}, "{}"
+    return original(request)
+
+
+def kafka_paths(backend, original=KafkaBackend.flask_paths.fget):
+    return original(backend) | {'/v1/<regex("configurations.*"):rest>': KafkaResponse.dispatch}
+
+
+KafkaBackend.flask_paths = property(kafka_paths)
+
+
+@wrap(Route53)
+def create_hosted_zone(original, request):
+    """For AWS, a zone with a VPC is private."""
+    request.params.setdefault("HostedZoneConfig", {})["PrivateZone"] = "VPC" in request.params
+    return original(request)
 
 
 if __name__ == "__main__":

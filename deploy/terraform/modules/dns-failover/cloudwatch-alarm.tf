@@ -1,7 +1,7 @@
 # The active side is a value in CloudWatch, which Terraform never writes. docs/operate/regions.md has the truth table.
 locals {
   by_alarm = var.strategy == "cloudwatch-alarm"
-  fallback = local.by_alarm && var.fallback
+  fallback = local.by_alarm && var.fallback && (var.standby_verified || !var.check_data)
 
   metric_checks = {
     last  = { without_data = "LastKnownStatus", inverted = false }

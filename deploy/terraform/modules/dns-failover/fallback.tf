@@ -1,7 +1,24 @@
 # Route 53's own view of each cluster. It decides while Evenkeel publishes no value.
 locals {
-  public_sides  = { for side, target in var.targets : side => target.public_health if local.fallback && target.public_health != null }
-  private_sides = { for side, target in var.targets : side => target.private_health if local.fallback && target.private_health != null }
+  public_sides = { for side, target in var.targets : side => target.public_health if local.fallback && target.public_health != null }
+
+  # The checkers of Route 53 cannot reach private addresses. So Route 53 reads a metric of the load balancer or the domain.
+  private_sides = merge(
+    { for side, target in var.targets : side => {
+      region     = target.private_health.region
+      namespace  = startswith(target.private_health.load_balancer, "app/") ? "AWS/ApplicationELB" : "AWS/NetworkELB"
+      metric     = "HealthyHostCount"
+      dimensions = { LoadBalancer = target.private_health.load_balancer, TargetGroup = target.private_health.target_group }
+      fails_if   = "LessThanThreshold"
+    } if local.fallback && target.private_health != null },
+    { for side, target in var.targets : side => {
+      region     = split(":", target.domain_health.arn)[3]
+      namespace  = "AWS/ES"
+      metric     = "ClusterStatus.red"
+      dimensions = { ClientId = split(":", target.domain_health.arn)[4], DomainName = split(":domain/", target.domain_health.arn)[1] }
+      fails_if   = "GreaterThanOrEqualToThreshold"
+    } if local.fallback && target.domain_health != null },
+  )
 
   endpoint_checks = { for side, check in merge(aws_route53_health_check.public, aws_route53_health_check.private) : side => check.id }
 }
@@ -24,31 +41,30 @@ resource "aws_route53_health_check" "public" {
   }
 }
 
-# The checkers of Route 53 cannot reach private addresses. So the load balancer checks /health, and Route 53 reads its metric.
-resource "aws_cloudwatch_metric_alarm" "no_healthy_host" {
+resource "aws_cloudwatch_metric_alarm" "unhealthy" {
   for_each = local.private_sides
 
   region              = each.value.region
-  alarm_name          = "evenkeel-${var.name}-${each.key}-has-no-healthy-host"
+  alarm_name          = "evenkeel-${var.name}-${each.key}-is-unhealthy"
   alarm_description   = "Route 53 uses this alarm for ${var.name} while Evenkeel is silent. Do not change or delete it."
-  namespace           = startswith(each.value.load_balancer, "app/") ? "AWS/ApplicationELB" : "AWS/NetworkELB"
-  metric_name         = "HealthyHostCount"
-  dimensions          = { LoadBalancer = each.value.load_balancer, TargetGroup = each.value.target_group }
+  namespace           = each.value.namespace
+  metric_name         = each.value.metric
+  dimensions          = each.value.dimensions
   statistic           = "Maximum"
   period              = 60
   evaluation_periods  = 2
   threshold           = 1
-  comparison_operator = "LessThanThreshold"
+  comparison_operator = each.value.fails_if
 }
 
 resource "aws_route53_health_check" "private" {
   for_each = local.private_sides
 
   type                            = "CLOUDWATCH_METRIC"
-  cloudwatch_alarm_name           = aws_cloudwatch_metric_alarm.no_healthy_host[each.key].alarm_name
+  cloudwatch_alarm_name           = aws_cloudwatch_metric_alarm.unhealthy[each.key].alarm_name
   cloudwatch_alarm_region         = each.value.region
   insufficient_data_health_status = "Unhealthy"
-  triggers                        = aws_cloudwatch_metric_alarm.no_healthy_host[each.key].dimensions
+  triggers                        = aws_cloudwatch_metric_alarm.unhealthy[each.key].dimensions
   tags                            = { Name = "evenkeel ${var.name} ${each.key} endpoint" }
 
   lifecycle {

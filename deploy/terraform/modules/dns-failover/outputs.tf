@@ -9,7 +9,7 @@ output "dns" {
     {
       cloudwatch-alarm = {
         region         = one(aws_cloudwatch_metric_alarm.use_primary[*].region)
-        fallback       = var.fallback
+        fallback       = local.fallback
         primaryValues  = local.values.primary
         standbyValues  = local.values.standby
         healthCheckIds = local.endpoint_checks

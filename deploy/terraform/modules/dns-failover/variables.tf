@@ -34,7 +34,22 @@ variable "metric" {
 }
 
 variable "fallback" {
-  description = "For cloudwatch-alarm: whether Route 53's own health checks decide while Evenkeel is silent."
+  description = <<-TEXT
+    For cloudwatch-alarm: whether Route 53's own health checks may decide while Evenkeel is silent or in dry run.
+    They know nothing of your data. So they stay off until standby_verified is true, or check_data is false.
+  TEXT
+  type        = bool
+  default     = true
+}
+
+variable "standby_verified" {
+  description = "Set it when 'evenkeel can-failover' shows that the gate catch-up passes. Set it at once if both clusters start empty, and all indices are queued."
+  type        = bool
+  default     = false
+}
+
+variable "check_data" {
+  description = "The same as checkData of the service in evenkeel.yaml. With false, traffic may move even to an empty standby."
   type        = bool
   default     = true
 }
@@ -67,12 +82,14 @@ variable "targets" {
     For the fallback, each also needs one of these:
     public_health: the host name or address where Route 53 gets /health from the internet.
     private_health: a load balancer and a target group that checks /health, each by its arn_suffix.
+    domain_health: the ARN of a domain of Amazon OpenSearch Service. It is unhealthy while it is red, or reports nothing.
   TEXT
   type = map(object({
     values         = optional(list(string))
     alias          = optional(object({ name = string, zone_id = string }))
     public_health  = optional(object({ host = string, port = optional(number, 8080), https = optional(bool, false) }))
     private_health = optional(object({ region = string, load_balancer = string, target_group = string }))
+    domain_health  = optional(object({ arn = string }))
   }))
 
   validation {
@@ -92,9 +109,9 @@ variable "targets" {
 
   validation {
     condition = !(var.strategy == "cloudwatch-alarm" && var.fallback) || alltrue([
-      for target in var.targets : (target.public_health == null) != (target.private_health == null)
+      for target in var.targets : length([for health in [target.public_health, target.private_health, target.domain_health] : true if health != null]) == 1
     ])
-    error_message = "Each target must have either public_health or private_health. Or set fallback = false."
+    error_message = "Each target must have one of public_health, private_health and domain_health. Or set fallback = false."
   }
 }
 

@@ -4,14 +4,7 @@ locals {
   # By zone.
   master_names = { for zone in keys(var.subnets) : zone => "master-${zone}" }
 
-  user_data = {
-    cluster         = var.name
-    seed_hosts      = [for interface in aws_network_interface.master : interface.private_ip]
-    node_name       = null
-    initial_masters = []
-    region          = data.aws_region.this.region
-    node_health     = var.node_health
-  }
+  image = module.machines.images[data.aws_region.this.region]
 }
 
 # A new master keeps the address of the old one, so the seed hosts of all nodes stay valid.
@@ -25,17 +18,12 @@ resource "aws_network_interface" "master" {
 resource "aws_instance" "master" {
   for_each = local.master_names
 
-  ami                     = var.ami
+  ami                     = local.image.id
   instance_type           = var.master_instance_type
-  iam_instance_profile    = aws_iam_instance_profile.this.name
+  iam_instance_profile    = module.machines.roles[each.value]
+  user_data               = module.machines.user_data[each.value]
   disable_api_termination = true
   tags                    = { Name = "${var.name}-${each.value}" }
-
-  user_data = templatefile("${path.module}/user-data.sh.tftpl", merge(local.user_data, {
-    roles           = ["master"]
-    node_name       = each.value
-    initial_masters = var.bootstrap ? values(local.master_names) : []
-  }))
 
   primary_network_interface {
     network_interface_id = aws_network_interface.master[each.key].id
@@ -59,33 +47,21 @@ resource "aws_instance" "master" {
   }
 }
 
-data "aws_ami" "this" {
-  include_deprecated = true
-
-  filter {
-    name   = "image-id"
-    values = [var.ami]
-  }
-}
-
 resource "aws_launch_template" "this" {
   for_each = var.groups
 
   name                   = "${var.name}-${each.key}"
-  image_id               = var.ami
+  image_id               = local.image.id
   instance_type          = each.value.instance_type
   vpc_security_group_ids = [aws_security_group.nodes.id]
-
-  user_data = base64encode(templatefile("${path.module}/user-data.sh.tftpl", merge(local.user_data, {
-    roles = each.value.roles
-  })))
+  user_data              = base64encode(module.machines.user_data[each.key])
 
   iam_instance_profile {
-    name = aws_iam_instance_profile.this.name
+    name = module.machines.roles[each.key]
   }
 
   block_device_mappings {
-    device_name = data.aws_ami.this.root_device_name
+    device_name = local.image.root_device
 
     ebs {
       volume_type = "gp3"

@@ -6,64 +6,46 @@ locals {
     # Its HealthyHostCount is 0 while the cluster is red or dead. Route 53 reads that.
     health = { port = local.health_port, check = "/health" }
   }
+
+  security_groups = { load-balancer = aws_security_group.load_balancer.id, nodes = aws_security_group.nodes.id }
+  ports           = values(local.listeners)[*].port
+
+  ingress = concat(
+    [{ to = "nodes", port = 9300, from = "nodes" }],
+    [for port in local.ports : { to = "nodes", port = port, from = "load-balancer" }],
+    [for rule in setproduct(keys(local.security_groups), local.ports, var.client_cidrs) : { to = rule[0], port = rule[1], from = rule[2] }],
+    [for rule in setproduct([9300, 9443], var.ccr == null ? [] : var.ccr.cidrs) : { to = "nodes", port = rule[0], from = rule[1] }],
+  )
 }
 
 resource "aws_security_group" "load_balancer" {
   name   = "${var.name}-load-balancer"
   vpc_id = var.vpc_id
-
-  dynamic "ingress" {
-    for_each = local.listeners
-
-    content {
-      protocol    = "tcp"
-      from_port   = ingress.value.port
-      to_port     = ingress.value.port
-      cidr_blocks = var.client_cidrs
-    }
-  }
-
-  dynamic "egress" {
-    for_each = local.listeners
-
-    content {
-      protocol    = "tcp"
-      from_port   = egress.value.port
-      to_port     = egress.value.port
-      cidr_blocks = ["0.0.0.0/0"]
-    }
-  }
 }
 
 resource "aws_security_group" "nodes" {
   name   = "${var.name}-nodes"
   vpc_id = var.vpc_id
+}
 
-  dynamic "ingress" {
-    for_each = local.listeners
+# Each rule is a resource of its own, so that an apply keeps the rules that others add.
+resource "aws_vpc_security_group_ingress_rule" "this" {
+  for_each = { for rule in local.ingress : "${rule.from} to ${rule.to}:${rule.port}" => rule }
 
-    content {
-      protocol        = "tcp"
-      from_port       = ingress.value.port
-      to_port         = ingress.value.port
-      cidr_blocks     = var.client_cidrs
-      security_groups = [aws_security_group.load_balancer.id]
-    }
-  }
+  security_group_id            = local.security_groups[each.value.to]
+  ip_protocol                  = "tcp"
+  from_port                    = each.value.port
+  to_port                      = each.value.port
+  referenced_security_group_id = lookup(local.security_groups, each.value.from, null)
+  cidr_ipv4                    = contains(keys(local.security_groups), each.value.from) ? null : each.value.from
+}
 
-  ingress {
-    protocol  = "tcp"
-    from_port = 9300
-    to_port   = 9300
-    self      = true
-  }
+resource "aws_vpc_security_group_egress_rule" "this" {
+  for_each = local.security_groups
 
-  egress {
-    protocol    = "-1"
-    from_port   = 0
-    to_port     = 0
-    cidr_blocks = ["0.0.0.0/0"]
-  }
+  security_group_id = each.value
+  ip_protocol       = "-1"
+  cidr_ipv4         = "0.0.0.0/0"
 }
 
 resource "aws_lb" "this" {

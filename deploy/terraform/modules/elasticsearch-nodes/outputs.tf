@@ -26,3 +26,30 @@ output "private_health" {
     target_group  = aws_lb_target_group.this["health"].arn_suffix
   }
 }
+
+output "ca_certificate" {
+  description = "The CA of the nodes, as PEM. Clients must trust it."
+  value       = tls_self_signed_cert.ca.cert_pem
+}
+
+output "elastic_password_secret" {
+  description = "The name of the secret with the password of the user elastic."
+  value       = module.secrets.names.elastic
+}
+
+output "security_groups" {
+  description = "The ids of the groups nodes and load-balancer, for more rules."
+  value       = local.security_groups
+}
+
+output "machines" {
+  description = "For 'stack wait'. Join these lists of all modules in an output named machines."
+  value = concat(
+    [for zone, master in aws_instance.master :
+      { name = master.tags.Name, region = master.region, instance = master.id, status = module.machines.status[local.master_names[zone]] }
+    ],
+    [for role, group in aws_autoscaling_group.this :
+      { name = group.name, region = group.region, group = group.name, status = module.machines.status[role] }
+    ],
+  )
+}

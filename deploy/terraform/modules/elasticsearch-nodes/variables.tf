@@ -8,9 +8,24 @@ variable "name" {
   }
 }
 
-variable "ami" {
-  description = "An image of Debian or Ubuntu with Elasticsearch. docs/start/terraform.md lists what it must contain."
+variable "package" {
+  description = "The path of Evenkeel's Debian package, for node-health on new nodes."
   type        = string
+}
+
+variable "elasticsearch" {
+  description = "Where new nodes download Elasticsearch 9 as a tar.gz for Linux, and the checksum of that file."
+  type        = object({ url = string, sha512 = string })
+
+  validation {
+    condition     = can(regex("^https?://[^@?\\s]+$", var.elasticsearch.url))
+    error_message = "elasticsearch.url must be an HTTP or HTTPS URL without a login or a query, because it is not kept secret."
+  }
+
+  validation {
+    condition     = can(regex("^[0-9a-f]{128}$", var.elasticsearch.sha512))
+    error_message = "elasticsearch.sha512 must have 128 hexadecimal digits. Elastic publishes it at the same URL with .sha512 appended."
+  }
 }
 
 variable "vpc_id" {
@@ -33,9 +48,18 @@ variable "client_cidrs" {
   type        = list(string)
 }
 
-variable "bootstrap" {
-  description = "Whether new masters may form a new, empty cluster. Use true for the first apply, and false after it."
-  type        = bool
+variable "dns_names" {
+  description = "The names that the certificates of the nodes are valid for: that of the service, and that of the load balancer."
+  type        = list(string)
+}
+
+variable "ccr" {
+  description = <<-TEXT
+    Prepares cross-cluster replication with another cluster: the networks of its nodes, and its CA as PEM.
+    It opens ports 9300 and 9443 to them, trusts that CA between nodes, and gives each node the role remote_cluster_client.
+  TEXT
+  type        = object({ cidrs = list(string), ca_certificate = string })
+  default     = null
 }
 
 variable "master_instance_type" {
@@ -70,44 +94,41 @@ variable "groups" {
   }
 }
 
-variable "policy_arns" {
-  description = "More IAM policies for all nodes, for example to get certificates or to write snapshots."
-  type        = list(string)
-  default     = []
+variable "settings" {
+  description = "More settings for elasticsearch.yml, with dots in their names. A running node uses them after its next restart."
+  type        = any
+  default     = {}
 }
 
-variable "node_health" {
-  description = <<-TEXT
-    For evenkeel node-health on each node:
-    package: where nodes download Evenkeel's Debian package, and its checksum from SHA256SUMS.
-    ca_certificate: the CA of the nodes, as PEM.
-    api_key_secret: the name of a secret in the Region of the cluster, with an API key that has the privilege monitor.
-  TEXT
-  type = object({
-    package        = object({ url = string, sha256 = string })
-    ca_certificate = string
-    api_key_secret = string
-  })
+variable "users" {
+  description = "Users by name. Each has password_secret, a secret in this Region, and role, as in Elasticsearch's API for roles."
+  type        = any
+  default     = {}
 
   validation {
-    condition     = can(regex("^https?://[^@?'\\s]+$", var.node_health.package.url))
-    error_message = "package.url must be an HTTP or HTTPS URL without a login or a query, because user data is not secret."
+    condition = alltrue([for name, user in var.users :
+      can(regex("^[a-z][a-z0-9_-]*$", name)) && !contains(["elastic", "node-health", "node-setup"], name) && can(user.password_secret) && can(keys(user.role))
+    ])
+    error_message = "Each user needs password_secret, role, and a lower-case name other than elastic, node-health and node-setup."
   }
+}
 
-  validation {
-    condition     = can(regex("^[0-9a-f]{64}$", var.node_health.package.sha256))
-    error_message = "package.sha256 must have 64 hexadecimal digits."
-  }
+variable "indices" {
+  description = "Indices besides the canary: the body of PUT /NAME for each name. Each is created once, and never changed or deleted."
+  type        = any
+  default     = {}
+}
 
-  validation {
-    condition     = !strcontains(var.node_health.ca_certificate, "PRIVATE KEY")
-    error_message = "ca_certificate must not contain a private key, because user data is not secret."
-  }
+variable "snapshot_repositories" {
+  description = "The body of PUT /_snapshot/NAME for each name. Each one that is not readonly gets a snapshot every hour, and keeps 168."
+  type        = any
+  default     = {}
+}
 
-  validation {
-    condition     = can(regex("^[\\w/+=.@-]+$", var.node_health.api_key_secret))
-    error_message = "api_key_secret must be the name of a secret, not its ARN."
-  }
+variable "statements" {
+  description = "More IAM rights for all nodes, such as for snapshots. Each has the lists Action and Resource."
+  type        = any
+  default     = []
 }
 
 variable "alarm_topic" {

@@ -2,9 +2,7 @@ terraform {
   required_version = ">= 1.11"
 
   required_providers {
-    aws = {
-      source  = "hashicorp/aws"
-      version = "~> 6.46"
-    }
+    aws = { source = "hashicorp/aws", version = "~> 6.46" }
+    tls = { source = "hashicorp/tls", version = "~> 4.3" }
   }
 }

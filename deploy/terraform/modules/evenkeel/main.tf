@@ -3,46 +3,101 @@ data "aws_region" "this" {}
 locals {
   region = data.aws_region.this.region
 
+  given = merge({ actions = {}, agent = {}, api = {}, drills = {}, metrics = {}, writer = {} }, var.configuration)
+
   # Where machines can be, by zone.
   places = merge(var.remote_vantages, { for zone, subnet in var.subnets : zone => {
     region             = local.region
     subnet_id          = subnet
-    ami                = var.ami
     security_group_ids = var.security_group_ids
-    key_name           = var.key_name
   } })
 
   # The zones of each process. There are always three vantages.
   zones = {
-    run   = slice(keys(var.subnets), 0, 2)
-    agent = concat(keys(var.remote_vantages), slice(keys(var.subnets), 0, 3 - length(var.remote_vantages)))
-    serve = slice(keys(var.subnets), 0, contains(keys(var.configuration), "api") ? 1 : 0)
+    run    = slice(keys(var.subnets), 0, 2)
+    agent  = concat(keys(var.remote_vantages), slice(keys(var.subnets), 0, 3 - length(var.remote_vantages)))
+    writer = slice(reverse(keys(var.subnets)), 0, length(local.written_indices) > 0 ? 2 : 0)
+    serve  = slice(keys(var.subnets), 0, contains(keys(var.configuration), "api") ? 1 : 0)
   }
 
   machines = merge([for process, zones in local.zones : {
-    for zone in zones : "${process}-${zone}" => merge(local.places[zone], {
-      process = process
-      zone    = zone
-      # Each agent has its own role, so that it cannot read the key of another vantage.
-      role = process == "agent" ? "agent-${zone}" : process
-    })
+    for zone in zones : "${process}-${zone}" => merge(local.places[zone], { process = process, zone = zone })
   }]...)
+
+  # A change reaches the machines in this order.
+  rollout = flatten([for process in ["run", "agent", "writer", "serve"] : formatlist("${process}-%s", local.zones[process])])
+
+  # Other consumers may apply an index to both clusters.
+  written_indices = [for index in lookup(local.given.writer, "indices", []) : index if length(lookup(index, "groups", {})) < 2]
 
   services        = lookup(var.configuration, "services", [])
   metric_services = [for service in local.services : service if try(service.dns.strategy, null) == "cloudwatch-alarm"]
 
-  signing_keys = { for owner in concat(["run"], local.zones.agent) : owner => {
-    for key in var.signing_keys == null ? [] : ["signingKey"] : key => { secretsManager = "${var.signing_keys}/${owner}" }
-  } }
+  signing_keys = { for owner, name in module.signing_keys.names : owner => { signingKey = { secretsManager = name } } }
+
+  kafka_properties = merge(var.msk == null ? {} : {
+    "security.protocol"                  = "SASL_SSL"
+    "sasl.mechanism"                     = "AWS_MSK_IAM"
+    "sasl.jaas.config"                   = "software.amazon.msk.auth.iam.IAMLoginModule required;"
+    "sasl.client.callback.handler.class" = "software.amazon.msk.auth.iam.IAMClientCallbackHandler"
+  }, lookup(var.configuration.kafka, "properties", {}))
 
   configuration = merge(var.configuration, {
-    kafka    = merge({ region = local.region }, local.signing_keys.run, var.configuration.kafka)
+    kafka    = merge({ region = local.region }, local.signing_keys.run, var.configuration.kafka, { properties = local.kafka_properties })
     vantages = [for zone in local.zones.agent : merge({ name = zone, zone = zone }, local.signing_keys[zone])]
-    actions  = merge({ home = "/var/lib/evenkeel" }, lookup(var.configuration, "actions", {}))
+    actions  = merge({ home = "/var/lib/evenkeel" }, local.given.actions)
     # No Elasticsearch node runs on these machines.
-    agent  = merge({ health = { enabled = false } }, lookup(var.configuration, "agent", {}))
+    agent  = merge({ health = { enabled = false } }, local.given.agent)
     alerts = local.alerts
   })
+
+  files    = merge(var.files, { "evenkeel.yaml" = yamlencode(local.configuration) })
+  revision = sha256(jsonencode([local.files, var.secret_files, filesha256(var.package)]))
+
+  secret_files = { for process in keys(local.zones) : process => {
+    for name, file in var.secret_files : name => file.secret if contains(file.processes, process)
+  } }
+
+  ready_urls = {
+    run    = "http://127.0.0.1:${try(local.given.metrics.port, 9464)}/ready"
+    agent  = "http://127.0.0.1:${try(local.given.agent.metrics.port, 9465)}/ready"
+    writer = "http://127.0.0.1:${try(local.given.writer.metrics.port, 9466)}/ready"
+    serve  = "${can(local.given.api.tls) ? "https" : "http"}://127.0.0.1:${try(local.given.api.port, 9467)}/ready"
+  }
+}
+
+# With these, each agent has only one vote.
+module "signing_keys" {
+  source = "../secrets"
+
+  prefix = "${var.name}/signing-key"
+  keys   = concat(["run"], local.zones.agent)
+}
+
+module "machines" {
+  source = "../machines"
+
+  name          = var.name
+  package       = var.package
+  program       = "${path.module}/process.py"
+  other_regions = values(var.remote_vantages)[*].region
+  alarm_topic   = aws_sns_topic.this[local.region].arn
+
+  roles = { for name, machine in local.machines : name => {
+    secrets    = local.secrets[name]
+    statements = local.statements[name]
+    manifest = {
+      revision     = local.revision
+      files        = local.files
+      secret_files = local.secret_files[machine.process]
+      unit         = "evenkeel-${machine.process}"
+      vantage      = machine.zone
+      ready_url    = local.ready_urls[machine.process]
+      after        = slice(local.rollout, 0, index(local.rollout, name))
+      # Only a person publishes a file that ends the dry run.
+      publishes_policy = machine.process == "run" && !try(var.configuration.decision.armed, false)
+    }
+  } }
 }
 
 # One process on each machine, because a machine has only one role.
@@ -50,20 +105,13 @@ resource "aws_instance" "this" {
   for_each = local.machines
 
   region                 = each.value.region
-  ami                    = each.value.ami
+  ami                    = module.machines.images[each.value.region].id
   instance_type          = var.instance_types[each.value.process]
   subnet_id              = each.value.subnet_id
   vpc_security_group_ids = each.value.security_group_ids
-  key_name               = each.value.key_name
-  iam_instance_profile   = aws_iam_instance_profile.this[each.value.role].name
+  iam_instance_profile   = module.machines.roles[each.key]
+  user_data              = module.machines.user_data[each.key]
   tags                   = { Name = "${var.name}-${each.key}" }
-
-  user_data = templatefile("${path.module}/user-data.sh.tftpl", merge(each.value, {
-    # Also for remote agents, because the secrets are there.
-    region  = local.region
-    package = var.package
-    files   = merge(var.files, { "evenkeel.yaml" = yamlencode(local.configuration) })
-  }))
 
   root_block_device {
     volume_type = "gp3"
@@ -75,10 +123,8 @@ resource "aws_instance" "this" {
     http_tokens = "required"
   }
 
-  depends_on = [aws_iam_role_policy.this]
-
   lifecycle {
     # Each of these changes would stop all machines at once. Roll them out with -replace, one machine at a time.
-    ignore_changes = [ami, instance_type, key_name, user_data]
+    ignore_changes = [ami, instance_type, user_data]
   }
 }

@@ -1,16 +1,26 @@
 output "evenkeel_yaml" {
-  description = "The file that new machines get. Use it for commands too."
+  description = "The file that the machines get."
   value       = yamlencode(local.configuration)
 }
 
 output "machines" {
-  description = "The instance id and the address of each machine."
-  value       = { for name, machine in aws_instance.this : name => { id = machine.id, address = machine.private_ip } }
+  description = "For 'stack wait'. Join these lists of all modules in an output named machines."
+  value = [for name in local.rollout : {
+    name     = aws_instance.this[name].tags.Name
+    region   = aws_instance.this[name].region
+    instance = aws_instance.this[name].id
+    status   = module.machines.status[name]
+  }]
 }
 
 output "roles" {
-  description = "The name of each role: run, serve, and agent-ZONE for each agent. Attach your policies for Amazon MSK, KMS or Session Manager."
-  value       = { for key, role in aws_iam_role.this : key => role.name }
+  description = "The name of the IAM role of each machine. Attach your own policies, such as for KMS."
+  value       = module.machines.roles
+}
+
+output "producer_policy" {
+  description = "With msk: the IAM policy of an application that queues writes, as JSON."
+  value       = one([for rights in values(local.kafka_rights)[0] : jsonencode({ Version = "2012-10-17", Statement = rights.producer })])
 }
 
 output "event_bus" {

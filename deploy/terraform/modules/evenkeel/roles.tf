@@ -12,24 +12,29 @@ locals {
   names    = [for service in local.services : service.dns if !can(service.dns.role)]
   channels = [for channel in local.alerts.channels : channel if !can(channel.role)]
 
-  roles = toset([for machine in local.machines : machine.role])
+  # The parts of the configuration whose secrets and roles each machine uses. People type their commands on those of run.
+  parts = { for name, machine in local.machines : name => jsonencode({
+    run    = [var.configuration.clusters, local.services, local.alerts, local.signing_keys, local.given.writer, local.given.drills]
+    agent  = [[for cluster in var.configuration.clusters : merge(cluster, { admin = null })], lookup(local.signing_keys, machine.zone, null)]
+    writer = [for login in lookup(local.given.writer, "clusters", {}) : merge(login, { restore = null })]
+    serve  = local.given.api
+  }[machine.process]) }
 
-  # The parts of the configuration whose secrets and roles each process uses.
-  monitoring = [for cluster in var.configuration.clusters : merge(cluster, { admin = null })]
-  parts = merge({ for zone in local.zones.agent : "agent-${zone}" => jsonencode([local.monitoring, local.signing_keys[zone]]) }, {
-    run   = jsonencode([var.configuration.clusters, local.services, local.alerts, local.signing_keys])
-    serve = jsonencode(lookup(var.configuration, "api", {}))
-  })
+  secrets = { for name, machine in local.machines : name =>
+    concat(flatten(regexall("\"secretsManager\":\"([^\"]+)\"", local.parts[name])), values(local.secret_files[machine.process]))
+  }
 
-  credentials = { for role, json in local.parts : role => [
-    {
-      Action = ["secretsmanager:GetSecretValue"]
-      Resource = [for id in flatten(regexall("\"secretsManager\":\"([^\"]+)\"", json)) :
-        startswith(id, "arn:") ? id : "${local.arn}:secretsmanager:${local.region}:${local.account}:secret:${id}-??????"
-      ]
-    },
-    { Action = ["sts:AssumeRole"], Resource = flatten(regexall("\"role\":\"(arn:[^\"]+)\"", json)) },
+  # What 'evenkeel kafka rights --msk' prints, by vantage and role. A test of Evenkeel keeps the file up to date.
+  kafka_rights = { for zone in keys(local.places) : zone => [for msk in var.msk[*] :
+    jsondecode(templatefile("${path.module}/kafka-rights.json", {
+      account = split(":cluster/", msk.arn)[0]
+      cluster = split(":cluster/", msk.arn)[1]
+      prefix  = lookup(var.configuration.kafka, "topicPrefix", "evenkeel.")
+      vantage = zone
+    }))
   ] }
+
+  domains = formatlist("%s/*", var.opensearch_domains)
 
   # AWS cannot limit these calls to a resource.
   read_groups = [
@@ -99,40 +104,16 @@ locals {
     },
   ]
 
-  statements = merge({ for zone in local.zones.agent :
-    "agent-${zone}" => concat(local.credentials["agent-${zone}"], [{ Action = local.read_groups, Resource = ["*"] }])
-    }, {
-    run   = concat(local.credentials.run, local.replace_nodes, local.move_traffic, local.notify)
-    serve = local.credentials.serve
-  })
-}
+  by_process = {
+    run    = concat(local.replace_nodes, local.move_traffic, local.notify, [{ Action = ["es:ESHttp*"], Resource = local.domains }])
+    agent  = [{ Action = local.read_groups, Resource = ["*"] }, { Action = ["es:ESHttpGet"], Resource = local.domains }]
+    writer = [{ Action = ["es:ESHttpGet", "es:ESHttpPost"], Resource = local.domains }]
+    serve  = []
+  }
 
-resource "aws_iam_role" "this" {
-  for_each = local.roles
-
-  name = "${var.name}-${each.key}"
-  assume_role_policy = jsonencode({
-    Version   = "2012-10-17"
-    Statement = [{ Effect = "Allow", Action = "sts:AssumeRole", Principal = { Service = "ec2.amazonaws.com" } }]
-  })
-}
-
-resource "aws_iam_role_policy" "this" {
-  for_each = local.roles
-
-  name = "evenkeel"
-  role = aws_iam_role.this[each.key].name
-  policy = jsonencode({
-    Version = "2012-10-17"
-    Statement = [for statement in local.statements[each.key] :
-      merge(statement, { Effect = "Allow", Resource = distinct(statement.Resource) }) if length(statement.Resource) > 0
-    ]
-  })
-}
-
-resource "aws_iam_instance_profile" "this" {
-  for_each = local.roles
-
-  name = aws_iam_role.this[each.key].name
-  role = aws_iam_role.this[each.key].name
+  statements = { for name, machine in local.machines : name => concat(
+    local.by_process[machine.process],
+    flatten([for rights in local.kafka_rights[machine.zone] : rights[machine.process]]),
+    [{ Action = ["sts:AssumeRole"], Resource = flatten(regexall("\"role\":\"(arn:[^\"]+)\"", local.parts[name])) }],
+  ) }
 }

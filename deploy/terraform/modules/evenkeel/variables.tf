@@ -5,7 +5,7 @@ variable "name" {
 }
 
 variable "configuration" {
-  description = "The content of evenkeel.yaml, without vantages and without secret values. With api, there is a machine for serve."
+  description = "The content of evenkeel.yaml, without vantages and without secret values. With api, there is a machine for serve. With writer.indices, there are two for the writer."
   type        = any
 
   validation {
@@ -24,25 +24,41 @@ variable "configuration" {
   }
 
   validation {
-    condition     = !contains(keys(var.configuration), "api") || can(var.configuration.api.tokens[0].token.secretsManager)
-    error_message = "api.tokens must begin with a token from Secrets Manager: { name = NAME, token = { secretsManager = SECRET } }."
+    condition = alltrue([for service in lookup(var.configuration, "services", []) :
+      lookup(service, "checkData", true) == (contains(keys(service), "catchUp") || contains(try(var.configuration.writer.indices[*].service, []), service.name))
+    ])
+    error_message = "Each service needs catchUp or an index in writer.indices, so that no traffic moves to an empty standby. Only a service with neither may, and must, have checkData = false."
+  }
+
+  validation {
+    condition = alltrue([
+      for port in [try(var.configuration.metrics, {}), try(var.configuration.agent.metrics, {}), try(var.configuration.writer.metrics, {}), try(var.configuration.api, {})] :
+      lookup(port, "enabled", true) && contains(["127.0.0.1", "0.0.0.0"], lookup(port, "host", "127.0.0.1"))
+    ])
+    error_message = "Leave metrics enabled, and let metrics and api listen on 127.0.0.1 or 0.0.0.0. Each machine asks /ready there."
   }
 }
 
-variable "signing_keys" {
-  description = "With PREFIX, each agent has only one vote. First create the secrets PREFIX/run, and PREFIX/ZONE for the zone of each agent."
-  type        = string
+variable "msk" {
+  description = "If Kafka is Amazon MSK with IAM: its ARN. Each process then logs in with its role, and gets its least rights."
+  type        = object({ arn = string })
   default     = null
 }
 
+variable "opensearch_domains" {
+  description = "The ARNs of the domains of Amazon OpenSearch Service that the configuration reaches with sigv4."
+  type        = list(string)
+  default     = []
+}
+
 variable "files" {
-  description = "More files for /etc/evenkeel, such as CA certificates: the content for each name. They are in user data, so no secrets."
+  description = "More files for /etc/evenkeel, such as CA certificates: the content for each name. They are in the state, so no secrets."
   type        = map(string)
   default     = {}
 
   validation {
     condition     = alltrue([for content in var.files : !strcontains(content, "PRIVATE KEY")])
-    error_message = "files must not contain a private key, because user data is not secret."
+    error_message = "files must not contain a private key. Use secret_files."
   }
 
   validation {
@@ -51,23 +67,21 @@ variable "files" {
   }
 }
 
-variable "package" {
-  description = "Where the machines download Evenkeel's Debian package, and its checksum from SHA256SUMS."
-  type        = object({ url = string, sha256 = string })
+variable "secret_files" {
+  description = "Files for /etc/evenkeel from Secrets Manager, by name: the secret, and the processes that get it. Machines read it every 5 minutes."
+  type        = map(object({ secret = string, processes = optional(set(string), ["run", "agent", "writer", "serve"]) }))
+  default     = {}
 
   validation {
-    condition     = can(regex("^https?://[^@?'\\s]+$", var.package.url))
-    error_message = "package.url must be an HTTP or HTTPS URL without a login or a query, because user data is not secret."
-  }
-
-  validation {
-    condition     = can(regex("^[0-9a-f]{64}$", var.package.sha256))
-    error_message = "package.sha256 must have 64 hexadecimal digits."
+    condition = alltrue([for name, file in var.secret_files :
+      can(regex("^[\\w.-]+$", name)) && length(setsubtract(file.processes, ["run", "agent", "writer", "serve"])) == 0
+    ])
+    error_message = "The names of secret_files may have letters, digits, dots, hyphens and underscores. The processes are run, agent, writer and serve."
   }
 }
 
-variable "ami" {
-  description = "An image of Debian or Ubuntu with cloud-init and curl, for the architecture of the package."
+variable "package" {
+  description = "The path of Evenkeel's Debian package."
   type        = string
 }
 
@@ -86,9 +100,7 @@ variable "remote_vantages" {
   type = map(object({
     region             = string
     subnet_id          = string
-    ami                = string
     security_group_ids = list(string)
-    key_name           = optional(string)
   }))
   default = {}
 
@@ -99,22 +111,17 @@ variable "remote_vantages" {
 }
 
 variable "security_group_ids" {
-  description = "Groups that let the machines reach Kafka, the registry, all clusters, AWS and the package."
+  description = "Groups that let the machines reach Kafka, the registry, all clusters, AWS and Debian's packages."
   type        = list(string)
-}
-
-variable "key_name" {
-  description = "An EC2 key pair for SSH."
-  type        = string
-  default     = null
 }
 
 variable "instance_types" {
   description = "The instance type of new machines, for each process."
   type = object({
-    run   = optional(string, "m7i.large")
-    agent = optional(string, "t3.small")
-    serve = optional(string, "t3.small")
+    run    = optional(string, "m7i.large")
+    agent  = optional(string, "t3.small")
+    writer = optional(string, "t3.small")
+    serve  = optional(string, "t3.small")
   })
   default = {}
 }

@@ -17,13 +17,13 @@ module "name" {
   source   = "../../modules/dns-failover"
   for_each = toset(["search", "silent", "manual"])
 
-  zone_id     = var.zone_id
-  name        = "${each.key}.evenkeel.test"
-  type        = "A"
-  ttl         = var.ttl
-  metric      = { service = each.key, region = "us-west-2" }
-  fallback    = each.key != "manual"
-  alarm_topic = "arn:aws:sns:us-east-1:123456789012:evenkeel-events"
+  zone_id          = var.zone_id
+  name             = "${each.key}.evenkeel.test"
+  type             = "A"
+  ttl              = var.ttl
+  metric           = { service = each.key, region = "us-west-2" }
+  standby_verified = each.key != "manual"
+  alarm_topic      = "arn:aws:sns:us-east-1:123456789012:evenkeel-events"
   targets = { for side, address in var.addresses : side => {
     values        = [address]
     public_health = { host = address, port = 18080 }

@@ -43,6 +43,8 @@ override_resource {
 }
 
 variables {
+  standby_verified = true
+
   zone_id     = "Z0"
   name        = "search.example.com"
   type        = "A"
@@ -129,4 +131,38 @@ run "a_fallback_that_cannot_work_is_refused" {
   }
 
   expect_failures = [var.alarm_topic, var.targets]
+}
+
+run "route_53_cannot_choose_a_standby_that_is_not_verified" {
+  command = plan
+
+  variables {
+    standby_verified = false
+  }
+
+  assert {
+    condition     = !output.dns.fallback && aws_route53_record.failover["primary"].health_check_id == "last"
+    error_message = "Only Evenkeel, which checks the data, may move traffic."
+  }
+}
+
+run "a_domain_is_a_target_and_the_user_may_opt_out" {
+  command = plan
+
+  variables {
+    standby_verified = false
+    check_data       = false
+    type             = "CNAME"
+    targets = {
+      primary = { values = ["a.es.amazonaws.com"], domain_health = { arn = "arn:aws:es:eu-west-1:123456789012:domain/a" } }
+      standby = { values = ["b.example.com"], public_health = { host = "b.example.com" } }
+    }
+  }
+
+  assert {
+    condition = [for alarm in aws_cloudwatch_metric_alarm.unhealthy : join(" ", [alarm.region, alarm.metric_name], values(alarm.dimensions))] == [
+      "eu-west-1 ClusterStatus.red 123456789012 a"
+    ]
+    error_message = "Route 53 must read the colour of the domain, in its Region."
+  }
 }

@@ -21,6 +21,14 @@ mock_provider "aws" {
     defaults = { id = "lt-1" }
   }
 
+  mock_resource "aws_s3_bucket" {
+    defaults = { arn = "arn:aws:s3:::bucket", bucket = "bucket" }
+  }
+
+  mock_resource "aws_secretsmanager_secret" {
+    defaults = { name = "generated" }
+  }
+
   mock_resource "aws_lb" {
     defaults = { arn = "arn:aws:elasticloadbalancing:us-east-1:123456789012:loadbalancer/net/search/1" }
   }
@@ -31,18 +39,14 @@ mock_provider "aws" {
 }
 
 variables {
-  name         = "search"
-  ami          = "ami-1"
-  vpc_id       = "vpc-1"
-  subnets      = { a = "subnet-a", b = "subnet-b", c = "subnet-c" }
-  client_cidrs = ["10.0.0.0/8"]
-  bootstrap    = false
-  alarm_topic  = "arn:aws:sns:us-east-1:123456789012:evenkeel"
-  node_health = {
-    package        = { url = "https://example.com/evenkeel.deb", sha256 = "0000000000000000000000000000000000000000000000000000000000000000" }
-    ca_certificate = "BEGIN CERTIFICATE"
-    api_key_secret = "monitor"
-  }
+  name          = "search"
+  vpc_id        = "vpc-1"
+  subnets       = { a = "subnet-a", b = "subnet-b", c = "subnet-c" }
+  client_cidrs  = ["10.0.0.0/8"]
+  dns_names     = ["search.example.com"]
+  alarm_topic   = "arn:aws:sns:us-east-1:123456789012:evenkeel"
+  package       = "../../tests/evenkeel_0_amd64.deb"
+  elasticsearch = { url = "https://example.com/elasticsearch.tar.gz", sha512 = "00000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000" }
 }
 
 run "replacements_are_safe" {
@@ -52,27 +56,14 @@ run "replacements_are_safe" {
     condition     = [for group in aws_autoscaling_group.this : group.health_check_type] == ["EC2", "EC2"]
     error_message = "The load balancer must not cause the termination of a node."
   }
-
-  assert {
-    condition     = strcontains(base64decode(aws_launch_template.this["data"].user_data), "node.attr.instance_id: $instance_id")
-    error_message = "Evenkeel cannot replace a node that does not name its instance."
-  }
-
-  assert {
-    condition     = !strcontains(aws_instance.master["a"].user_data, "initial_master_nodes")
-    error_message = "A later master must not form a new cluster."
-  }
 }
 
 run "nodes_report_their_health_and_nothing_acts_on_it" {
   command = plan
 
   assert {
-    condition = alltrue([
-      for script in concat(values(aws_instance.master)[*].user_data, [for template in aws_launch_template.this : base64decode(template.user_data)]) :
-      strcontains(script, "--cloudwatch \"${aws_cloudwatch_metric_alarm.node_unhealthy.dimensions.Cluster}/$instance_id\"")
-    ])
-    error_message = "Every node must publish the metric of the alarm."
+    condition     = aws_cloudwatch_metric_alarm.node_unused.metric_name == "UnHealthyHostCount"
+    error_message = "A node without node-health must raise an alarm."
   }
 
   assert {
@@ -81,7 +72,7 @@ run "nodes_report_their_health_and_nothing_acts_on_it" {
   }
 
   assert {
-    condition     = jsondecode(aws_iam_role_policy.this.policy).Statement[1].Condition.StringEquals["cloudwatch:namespace"] == "Evenkeel/Nodes"
+    condition     = flatten(regexall("namespace\":\"([^\"]+)", module.machines.policies.data)) == ["Evenkeel/Nodes", "Evenkeel/Machines"]
     error_message = "A node must not be able to publish UsePrimary."
   }
 
@@ -93,29 +84,21 @@ run "nodes_report_their_health_and_nothing_acts_on_it" {
   }
 }
 
-run "secrets_in_user_data_are_refused" {
+run "ccr_opens_the_ports_and_sets_the_roles" {
   command = plan
 
   variables {
-    node_health = merge(var.node_health, { ca_certificate = "BEGIN PRIVATE KEY" })
-  }
-
-  expect_failures = [var.node_health]
-}
-
-run "the_first_masters_form_the_cluster" {
-  command = plan
-
-  variables {
-    bootstrap = true
+    ccr = { cidrs = ["10.1.0.0/16"], ca_certificate = "BEGIN CERTIFICATE" }
   }
 
   assert {
-    condition = alltrue([for node in output.cluster.nodes :
-      strcontains(aws_instance.master[node.zone].user_data, "node.name: ${node.name}\n") &&
-      strcontains(aws_instance.master[node.zone].user_data, "initial_master_nodes: ${jsonencode(output.cluster.nodes[*].name)}")
-    ])
-    error_message = "The masters, their first quorum and evenkeel.yaml must use the same names."
+    condition     = [for rule in aws_vpc_security_group_ingress_rule.this : rule.from_port if rule.cidr_ipv4 == "10.1.0.0/16"] == [9300, 9443]
+    error_message = "The other cluster must reach both ports."
+  }
+
+  assert {
+    condition     = alltrue([for settings in local.settings_by_role : contains(settings["node.roles"], "remote_cluster_client")])
+    error_message = "Each node needs this role, also the masters."
   }
 }
 

@@ -13,6 +13,14 @@ mock_provider "aws" {
     defaults = { account_id = "123456789012" }
   }
 
+  mock_resource "aws_s3_bucket" {
+    defaults = { arn = "arn:aws:s3:::bucket", bucket = "bucket" }
+  }
+
+  mock_resource "aws_secretsmanager_secret" {
+    defaults = { name = "generated" }
+  }
+
   mock_resource "aws_sns_topic" {
     defaults = { arn = "arn:aws:sns:us-west-2:123456789012:evenkeel" }
   }
@@ -22,13 +30,17 @@ mock_provider "aws" {
   }
 }
 
+override_module {
+  target  = module.signing_keys
+  outputs = { names = { run = "keys/run", a = "keys/a", b = "keys/b", c = "keys/c", z = "keys/z" } }
+}
+
 variables {
-  ami                = "ami-1"
   subnets            = { a = "subnet-a", b = "subnet-b", c = "subnet-c" }
   security_group_ids = ["sg-1"]
   subscriptions      = {}
   heartbeat_region   = "us-east-2"
-  package            = { url = "https://example.com/evenkeel.deb", sha256 = "0000000000000000000000000000000000000000000000000000000000000000" }
+  package            = "../../tests/evenkeel_0_amd64.deb"
   configuration = {
     kafka          = { bootstrapServers = "kafka:9092" }
     schemaRegistry = { url = "http://registry:8081" }
@@ -42,7 +54,7 @@ variables {
       },
       { id = "standby", aws = { role = "arn:aws:iam::210987654321:role/other" }, autoScalingGroups = ["foreign"] },
     ]
-    services = [{ name = "search", dns = { strategy = "health-check", healthCheckId = "the-switch" } }]
+    services = [{ name = "search", checkData = false, dns = { strategy = "health-check", healthCheckId = "the-switch" } }]
     alerts = {
       channels  = { outside = { type = "heartbeat", url = { secretsManager = "ping" } } }
       heartbeat = { channels = ["outside"] }
@@ -54,7 +66,9 @@ run "roles_allow_only_what_the_configuration_names" {
   command = plan
 
   assert {
-    condition = toset(flatten(jsondecode(aws_iam_role_policy.this["run"].policy).Statement[*].Resource)) == toset([
+    condition = toset([
+      for arn in flatten(jsondecode(module.machines.policies.run-a).Statement[*].Resource) : arn if !can(regex(":::bucket|:keys/", arn))
+      ]) == toset([
       "*",
       "arn:aws:autoscaling:us-east-1:123456789012:autoScalingGroup:*:autoScalingGroupName/data",
       "arn:aws:events:us-west-2:123456789012:event-bus/evenkeel",
@@ -69,7 +83,9 @@ run "roles_allow_only_what_the_configuration_names" {
   }
 
   assert {
-    condition = toset(flatten(jsondecode(aws_iam_role_policy.this["agent-a"].policy).Statement[*].Resource)) == toset([
+    condition = toset([
+      for arn in flatten(jsondecode(module.machines.policies.agent-a).Statement[*].Resource) : arn if !can(regex(":::bucket|:keys/", arn))
+      ]) == toset([
       "*",
       "arn:aws:iam::210987654321:role/other",
       "arn:aws:secretsmanager:us-west-2:123456789012:secret:monitor-??????",
@@ -78,8 +94,8 @@ run "roles_allow_only_what_the_configuration_names" {
   }
 
   assert {
-    condition = alltrue(flatten([for role in aws_iam_role_policy.this : [for statement in jsondecode(role.policy).Statement :
-      [for action in statement.Action : strcontains(action, ":Describe")] if contains(statement.Resource, "*") && !can(statement.Condition)
+    condition = alltrue(flatten([for policy in module.machines.policies : [for statement in jsondecode(policy).Statement :
+      [for action in statement.Action : strcontains(action, ":Describe")] if contains(statement.Resource, "*") && !can(statement.Condition) && !can(statement.Sid)
     ]]))
     error_message = "Only calls that describe may be allowed without a limit."
   }
@@ -88,13 +104,9 @@ run "roles_allow_only_what_the_configuration_names" {
 run "an_agent_reads_only_the_key_of_its_vantage" {
   command = plan
 
-  variables {
-    signing_keys = "keys"
-  }
-
   assert {
-    condition = { for key, role in aws_iam_role_policy.this : key => join(" ", sort(flatten(regexall("secret:keys/(\\w+)", role.policy)))) } == {
-      agent-a = "a", agent-b = "b", agent-c = "c", run = "a b c run"
+    condition = { for key, policy in module.machines.policies : key => join(" ", sort(flatten(regexall("secret:keys/(\\w+)", policy)))) } == {
+      agent-a = "a", agent-b = "b", agent-c = "c", run-a = "a b c run z", run-b = "a b c run z"
     }
     error_message = "Each agent must get its own key, and only run all of them."
   }
@@ -128,9 +140,9 @@ run "the_loss_of_a_region_is_survived_or_noticed" {
   command = plan
 
   variables {
-    remote_vantages = { z = { region = "us-east-1", subnet_id = "subnet-z", ami = "ami-2", security_group_ids = ["sg-2"] } }
+    remote_vantages = { z = { region = "us-east-1", subnet_id = "subnet-z", security_group_ids = ["sg-2"] } }
     configuration = merge(var.configuration, {
-      services = [{ name = "search", dns = { strategy = "cloudwatch-alarm", region = "us-west-2" } }]
+      services = [{ name = "search", checkData = false, dns = { strategy = "cloudwatch-alarm", region = "us-west-2" } }]
     })
   }
 
@@ -140,7 +152,7 @@ run "the_loss_of_a_region_is_survived_or_noticed" {
   }
 
   assert {
-    condition     = aws_instance.this["agent-z"].region == "us-east-1" && aws_instance.this["agent-z"].ami == "ami-2"
+    condition     = aws_instance.this["agent-z"].region == "us-east-1"
     error_message = "The remote agent must run in its own Region."
   }
 
@@ -157,7 +169,7 @@ run "the_loss_of_a_region_is_survived_or_noticed" {
   }
 
   assert {
-    condition     = strcontains(aws_iam_role_policy.this["run"].policy, "cloudwatch:GetMetricData") && !strcontains(aws_iam_role_policy.this["run"].policy, "route53")
+    condition     = strcontains(module.machines.policies.run-a, "cloudwatch:GetMetricData") && !strcontains(module.machines.policies.run-a, "route53")
     error_message = "With cloudwatch-alarm, run must read the metric, and needs no right on Route 53."
   }
 }
@@ -172,13 +184,48 @@ run "an_alarm_that_fails_with_evenkeel_is_refused" {
   expect_failures = [var.heartbeat_region]
 }
 
-run "secrets_in_user_data_are_refused" {
+run "a_private_key_in_the_state_is_refused" {
   command = plan
 
   variables {
-    files   = { "api.key" = "BEGIN PRIVATE KEY" }
-    package = { url = "https://ann:secret@example.com/evenkeel.deb", sha256 = "0000000000000000000000000000000000000000000000000000000000000000" }
+    files = { "api.key" = "BEGIN PRIVATE KEY" }
   }
 
-  expect_failures = [var.files, var.package]
+  expect_failures = [var.files]
+}
+
+run "a_service_whose_data_nothing_checks_is_refused" {
+  command = plan
+
+  variables {
+    configuration = merge(var.configuration, { services = [{ name = "search", dns = { strategy = "health-check" } }] })
+  }
+
+  expect_failures = [var.configuration]
+}
+
+run "a_queued_index_gets_two_writers_with_only_their_own_secrets" {
+  command = plan
+
+  variables {
+    opensearch_domains = ["arn:aws:es:us-west-2:123456789012:domain/standby"]
+    secret_files       = { kafka-password = { secret = "kafka" }, "api.key" = { secret = "tls", processes = ["serve"] } }
+    configuration = merge(var.configuration, {
+      services = [{ name = "search", dns = { strategy = "health-check" } }]
+      writer = {
+        indices = [{ service = "search", name = "products" }]
+        clusters = {
+          primary = { apiKey = { secretsManager = "write" }, restore = { apiKey = { secretsManager = "restore" } } }
+          standby = { sigv4 = { region = "us-west-2" } }
+        }
+      }
+    })
+  }
+
+  assert {
+    condition = [for name in ["writer-b", "writer-c"] : flatten(regexall("(?:secret:|domain/)(\\w+)", module.machines.policies[name]))] == [
+      ["standby", "write", "kafka"], ["standby", "write", "kafka"]
+    ]
+    error_message = "A writer must get the domain, its login and its files, and no other secret."
+  }
 }

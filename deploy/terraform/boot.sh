@@ -1,0 +1,167 @@
+#!/usr/bin/env bash
+# Applies examples/complete to moto, and boots its unchanged user data in systemd containers. It enforces the IAM
+# policies, also in Kafka, and the security groups of the machines. It needs root, and the Debian package.
+#
+#   boot.sh          runs the tests
+#   boot.sh --shell  stops before the apply, in a shell with the functions of this script and of tests/boot/containers.sh
+#
+# It takes PROVIDER_MIRROR as check.sh does, and has the same exit codes.
+. "$(dirname "${BASH_SOURCE[0]}")/tests/common.sh"
+require terraform jq kcat moto_server debootstrap systemd-nspawn ip nft gcc dpkg-scanpackages unzip
+set -a
+. "$here/tests/boot/images.sh"
+. "$here/tests/boot/containers.sh"
+checkout=$(cd "$here/../.." && pwd)
+java=$("$checkout/evenkeel" --java-home)
+WORK=$work pause=5
+
+# As few as prove it: two masters can elect, and two agents have a majority.
+primary=(search-primary-{master-us-east-1{a,b},data})
+standby=(search-standby-{master-us-west-2{a,b},data})
+processes=(evenkeel-{run-us-west-2a,agent-us-east-1a,agent-us-west-2a,writer-us-west-2c,serve-us-west-2a})
+
+stack() { "$here/stack" "$@"; }
+problems() { { stack wait --minutes 0 --output json || true; } | jq 'with_entries(.key |= split(" ")[0])'; }
+are_ready() { problems | jq -c '$ARGS.positional[] as $name | select(.[$name] != []) | [$name, .[$name]]' --args "$@" | diff - /dev/null; }
+says() { problems | jq -r --arg name "$1" '.[$name][]' | tee /dev/stderr | grep -- "$2" >/dev/null; }
+started() { on "$1" systemctl show --value -p ExecMainStartTimestampMonotonic "$(cut -d- -f1,2 <<<"$1")"; }
+secret() { python3 -c 'import boto3, sys; print(boto3.client("secretsmanager", sys.argv[2]).get_secret_value(SecretId=sys.argv[1])["SecretString"])' "$1" "${2:-us-west-2}"; }
+
+ask() { # machine, user, password, path. It verifies the certificate for the name of the service
+  curl -fsS -m 30 --cacert "$work/ca.pem" --config - --connect-to "::$(cat "$work/machines/$1/address"):" \
+    "https://search.example.test:9200/$4" <<<"user = $2:$3"
+}
+
+prepare() {
+  export AWS_ENDPOINT_URL=http://$CLOUD:4566
+  make_network
+  for step in make_certificate make_image make_downloads make_stand_ins; do quietly $step; done
+  start_moto
+  python3 "$here/tests/boot/cloud.py" "$CLOUD" "$moto" >"$work/cloud.log" 2>&1 &
+  start_kafka
+  eventually curl -f "http://$CLOUD/Packages"
+  cd "$work/examples/complete"
+  cp "$here/tests/boot/override.tf" .
+  cat >test.auto.tfvars <<VARIABLES
+dns_name      = "search.example.test"
+email         = "on-call@example.test"
+package       = "$(echo "$checkout"/deploy/release/target/*.deb)"
+elasticsearch = { url = "http://$CLOUD/elasticsearch.tar.gz" }
+VARIABLES
+  configure ''
+  init
+}
+
+configure() { echo "configuration = { kafka = { replicationFactor = 1 ${2:+, $2} }, $1 }" >configuration.auto.tfvars; }
+
+apply() {
+  quietly terraform apply -auto-approve -parallelism=50 "$@"
+  terraform output -raw ca_certificates >"$work/ca.pem"
+  python3 "$here/tests/boot/machines.py"
+}
+
+# Takes the arguments of configure.
+change() {
+  configure "$@"
+  apply -refresh=false
+  expect_output ' 0 added, .* 0 destroyed'
+  ! grep -q aws_instance "$log" || fail "a change must touch no instance"
+}
+
+test_clusters_form() {
+  boot "${primary[0]}"
+  eventually says "${primary[0]}" 'has not formed yet'
+  cut_power "${primary[0]}"
+  passed "a master alone waits for the others, and loses its power"
+
+  echo /packages/ >"$work/machines/search-primary-data/unreachable"
+  echo / >"$work/machines/search-standby-data/unreachable"
+  boot "${primary[@]}" "${standby[@]}" evenkeel-registry
+  eventually says search-standby-data 'has not reported yet. Its console says'
+  rm "$work/machines/search-standby-data/unreachable"
+  eventually says search-primary-data "failed to download Evenkeel's package"
+  rm "$work/machines/search-primary-data/unreachable"
+  passed "stack wait names a node without a network, and one that cannot reach the package"
+  eventually are_ready "${primary[@]}" "${standby[@]}" evenkeel-registry
+  quietly ask search-primary-data elastic "$(secret "$(terraform output -json elastic_password_secrets | jq -r .primary)" us-east-1)" _cat/nodes
+  passed "both have recovered, both clusters have formed, and elastic can log in"
+}
+
+test_service() {
+  boot "${processes[@]}"
+  eventually are_ready "${processes[@]}"
+  local password
+  password=$(secret "$(terraform output -json application | jq -r .password_secret)")
+  kcat -P -b 127.0.0.1 -t evenkeel.writes.search.products -X partitioner=murmur2_random -k 42 <<<'{"name": "anchor"}'
+  for side in primary standby; do eventually ask "search-$side-data" application "$password" products/_doc/42; done
+  passed "a queued write has reached both clusters"
+
+  ! grep -rqF "$password" terraform.tfstate "$work"/machines/*/{seed,console} || fail "a password is in the state, the user data or a console"
+  quietly on evenkeel-serve-us-west-2a sh -c 'echo "oauth2-bearer = $(cat /etc/evenkeel/dashboard-token)" | curl -fsS -K - http://127.0.0.1:9467/api/v1/status'
+  quietly stack evenkeel arm '*' --reason test
+  eventually stack evenkeel can-failover
+  quietly stack evenkeel switch search --to standby --reason test
+  passed "the dashboard answers, and the service has switched to its standby"
+}
+
+test_changes() {
+  local run=${processes[0]} before
+  before=$(for name in "${processes[@]}"; do started "$name"; done)
+  change 'decision = { actAfter = "soon" }'
+  eventually says "$run" 'old files stay in force.*decision.actAfter: must be a duration'
+  [ "$(started "$run")" = "$(head -1 <<<"$before")" ] || fail "a file with an error must restart nothing"
+  passed "a file with an error is refused"
+
+  change '' 'bootstrapServers = "127.0.0.1:1"'
+  eventually says "$run" 'old files stay in force.*evenkeel-run'
+  eventually on "$run" curl -fsS http://127.0.0.1:9464/ready
+  quietly diff <(tail -n +2 <<<"$before") <(for name in "${processes[@]:1}"; do started "$name"; done)
+  passed "a valid file that does not work is undone on the first machine, and reaches no other"
+
+  change 'decision = { actAfter = "7m" }'
+  eventually are_ready "${processes[@]}"
+  for name in "${processes[@]}"; do quietly on "$name" grep 7m /etc/evenkeel/evenkeel.yaml; done
+  quietly sort -cn <(for name in "${processes[@]}"; do started "$name"; done)
+  passed "a good file has restarted one process after the other"
+}
+
+test_no_second_cluster() {
+  cut_power "${processes[@]}" "${standby[@]}" "${primary[@]}"
+  local masters=("${primary[@]:0:2}")
+  for name in "${masters[@]}"; do rm -r "$work/machines/$name/disk"; done
+  boot "${masters[@]}"
+  # Elasticsearch logs this only when it has found the other one, and has no setting that lets it form a cluster.
+  for name in "${masters[@]}"; do
+    eventually on "$name" journalctl -u elasticsearch --grep 'initial_master_nodes. is empty.*discovered .*master-us.*master-us.*discovery will'
+    eventually says "$name" 'finds no elected master'
+  done
+  passed "two masters with new disks form no second cluster"
+}
+
+# In namespaces of its own, it can reach nothing outside, and leaves no process behind.
+if [ $$ != 1 ]; then
+  compgen -G "$checkout/deploy/release/target/*.deb" >/dev/null || { echo 'First run: mvn -Prelease -DskipTests package' >&2 && exit 3; }
+  (download_debian) >"$log" 2>&1 </dev/null &
+  wait $! || fail 'failed to download Debian'
+  [ -n "${PROVIDER_MIRROR:-}" ] || { (cd "$work/examples/complete" && init) && PROVIDER_MIRROR=$work/examples/complete/.terraform/providers; }
+  clean_up() { find /sys/fs/cgroup/{,unified/}evenkeel-boot -depth -type d -delete 2>/dev/null; }
+  TMPDIR=$work unshare --net --mount --pid --fork --mount-proc --kill-child bash "$here/boot.sh" "$@"
+  exit
+fi
+trap - EXIT
+trap 'exit 130' INT
+export work log here
+export -f quietly eventually expect_output passed fail
+prepare
+[ "${1:-}" != --shell ] || exec bash
+
+apply
+passed "$(grep 'Apply complete' "$log")"
+test_clusters_form
+test_service
+test_changes
+test_no_second_cluster
+# 'evenkeel config check' tries to read every signing key.
+quietly grep 'agent.*signing-key/run' "$work/denied"
+! grep -v signing-key/ "$work/denied" >"$log" || fail "a role does not allow these calls"
+passed "AWS has denied only the signing keys of other machines"

@@ -1,0 +1,113 @@
+locals {
+  clusters        = { primary = module.primary, standby = module.standby }
+  ca_certificates = "${module.primary.ca_certificate}${module.standby.ca_certificate}"
+
+  elasticsearch = {
+    url    = var.elasticsearch.url
+    sha512 = coalesce(var.elasticsearch.sha512, [for file in data.http.checksum : substr(file.response_body, 0, 128)]...)
+  }
+
+  queued  = merge(var.indices, { evenkeel-drill-queued = {} })
+  indices = { for name, definition in local.queued : "${name}-1" => merge(definition, { aliases = { (name) = {} } }) }
+
+  # The least privileges, from docs/operate/writes.md and switch.md.
+  data  = flatten([for name in keys(local.queued) : [name, "${name}-*"]])
+  marks = ["evenkeel-canary", "evenkeel-readable-*"]
+  roles = {
+    application = { indices = [{ names = concat(local.data, local.marks), privileges = ["read"] }] }
+    evenkeel-agent = { cluster = ["monitor", "monitor_snapshot"], indices = [
+      { names = ["evenkeel-canary"], privileges = ["read"] },
+      { names = local.data, privileges = ["monitor", "view_index_metadata"] },
+    ] }
+    evenkeel-admin = { cluster = ["manage"], indices = [
+      { names = ["*"], privileges = ["monitor"] },
+      { names = local.marks, privileges = ["manage"] },
+      { names = local.data, privileges = ["maintenance"] },
+    ] }
+    evenkeel-writer  = { indices = [{ names = local.data, privileges = ["read", "write", "monitor", "view_index_metadata", "maintenance"] }] }
+    evenkeel-restore = { cluster = ["manage"], indices = [{ names = local.data, privileges = ["read", "write", "manage"] }] }
+    evenkeel-drill   = { indices = [{ names = concat(["evenkeel-drill*"], local.marks), privileges = ["read", "view_index_metadata"] }] }
+  }
+  users = { for name, role in local.roles : name => { role = role, password_secret = module.passwords.names[name] } }
+
+  # Each cluster writes snapshots to the repository with its own name, and can restore from both.
+  settings = { for name, side in local.sides : "s3.client.${name}.region" => side.region }
+  repositories = { for side in keys(local.sides) : side => { for owner, bucket in aws_s3_bucket.snapshots : owner => {
+    type     = "s3"
+    settings = { bucket = bucket.bucket, client = owner, readonly = owner != side }
+  } } }
+  snapshot_rights = { for side, own in aws_s3_bucket.snapshots : side => [
+    {
+      Action   = ["s3:GetBucketLocation", "s3:GetObject", "s3:ListBucket", "s3:ListBucketMultipartUploads", "s3:ListBucketVersions"]
+      Resource = flatten([for bucket in aws_s3_bucket.snapshots : [bucket.arn, "${bucket.arn}/*"]])
+    },
+    { Action = ["s3:AbortMultipartUpload", "s3:DeleteObject", "s3:ListMultipartUploadParts", "s3:PutObject"], Resource = ["${own.arn}/*"] },
+  ] }
+}
+
+data "http" "checksum" {
+  count = var.elasticsearch.sha512 == null ? 1 : 0
+
+  url = "${var.elasticsearch.url}.sha512"
+}
+
+# Both clusters accept the same logins, because a client does not know which one it reaches.
+module "passwords" {
+  source = "../../modules/secrets"
+
+  prefix          = "search"
+  keys            = keys(local.roles)
+  replica_regions = [var.regions.primary]
+}
+
+module "primary" {
+  source    = "../../modules/elasticsearch-nodes"
+  providers = { aws = aws.primary }
+
+  name                  = "search-primary"
+  package               = var.package
+  elasticsearch         = local.elasticsearch
+  vpc_id                = module.network["primary"].vpc_id
+  subnets               = module.network["primary"].subnets
+  client_cidrs          = [var.cidr]
+  dns_names             = [var.dns_name, "primary.${var.dns_name}"]
+  master_instance_type  = local.size.master
+  groups                = local.size.groups
+  users                 = local.users
+  indices               = local.indices
+  settings              = local.settings
+  snapshot_repositories = local.repositories.primary
+  statements            = local.snapshot_rights.primary
+  alarm_topic           = module.evenkeel.topics[var.regions.primary]
+}
+
+module "standby" {
+  source = "../../modules/elasticsearch-nodes"
+
+  name                  = "search-standby"
+  package               = var.package
+  elasticsearch         = local.elasticsearch
+  vpc_id                = module.network["standby"].vpc_id
+  subnets               = module.network["standby"].subnets
+  client_cidrs          = [var.cidr]
+  dns_names             = [var.dns_name, "standby.${var.dns_name}"]
+  master_instance_type  = local.size.master
+  groups                = local.size.groups
+  users                 = local.users
+  indices               = local.indices
+  settings              = local.settings
+  snapshot_repositories = local.repositories.standby
+  statements            = local.snapshot_rights.standby
+  alarm_topic           = module.evenkeel.topics[var.regions.standby]
+}
+
+resource "aws_s3_bucket" "snapshots" {
+  for_each = local.sides
+
+  region        = each.value.region
+  bucket_prefix = "search-${each.key}-snapshots-"
+
+  lifecycle {
+    prevent_destroy = true
+  }
+}

@@ -1,0 +1,137 @@
+"""Runs one process of Evenkeel, and rolls out each change of its files or its package.
+
+A change passes through the machines in a fixed order. Each one checks it, restarts its process, and waits until that is
+ready. If it is not, the machine goes back to the last manifest that has worked, and the later machines keep waiting.
+"""
+
+import json
+import os
+import tempfile
+import time
+from pathlib import Path
+
+from machine import EVENKEEL, Machine, NotReady, read, require_answer, run, succeeds, write
+
+FOLDER = Path("/etc/evenkeel")
+STATE = Path("rollout.json")
+# In seconds. A change may have failed only because Kafka was down, so it gets another try.
+READY_WITHIN = 120
+RETRY_AFTER = 900
+
+
+def revision(manifest):
+    return manifest and manifest["revision"]
+
+
+class Process:
+    def __init__(self, machine):
+        self.machine = machine
+        # active: the manifest that was started. working: the last one with which the process was ready.
+        self.state = json.loads(read(STATE) or '{"active": null, "working": null, "started": 0, "refusal": null}')
+        self.remember()
+
+    def remember(self, **changes):
+        self.state |= changes
+        write(STATE, json.dumps(self.state))
+        self.machine.status |= {"working": revision(self.state["working"]), "restarting": self.is_on_trial()}
+
+    def is_on_trial(self):
+        return self.state["working"] is not None and revision(self.state["active"]) != revision(self.state["working"])
+
+    def roll_out(self):
+        wanted, refusal = self.machine.manifest, self.state["refusal"]
+        if refusal and refusal["revision"] == revision(wanted) and time.time() < refusal["until"]:
+            if self.is_on_trial():
+                self.start(self.state["working"])
+            raise NotReady(f"refused the change, so the old files stay in force: {refusal['reason']}")
+        if revision(self.state["active"]) == revision(wanted):
+            return
+        if self.state["working"] is None:
+            self.machine.install_package(wanted["package"])
+        elif not self.is_on_trial():
+            self.await_turn(wanted)
+        self.check(wanted)
+        self.start(wanted)
+
+    def await_turn(self, wanted):
+        for role, status in self.machine.others():
+            is_behind = role in wanted["after"] and status.get("working") not in (None, revision(wanted))
+            if is_behind or status.get("restarting"):
+                raise NotReady("waits for its turn to take the change")
+
+    def check(self, manifest):
+        """Checks a copy, because the running process reads certificates and passwords again as soon as they change."""
+        with tempfile.TemporaryDirectory(dir=Path.cwd()) as copy:
+            evenkeel = EVENKEEL
+            if self.machine.installed_package() != manifest["package"]:
+                run("dpkg-deb", "--extract", self.machine.package(manifest["package"]), copy)
+                evenkeel = f"{copy}{EVENKEEL}"
+            for name, text in (manifest["files"] | self.secret_files(manifest)).items():
+                write(f"{copy}/{name}", text.replace(str(FOLDER), copy))
+            try:
+                run(evenkeel, "config", "check", "--config", f"{copy}/evenkeel.yaml")
+            except NotReady as error:
+                lines = str(error).removeprefix("evenkeel failed: ").replace(f"{copy}/", "").splitlines()
+                raise self.refuse(manifest, " ".join(line for line in lines if "not checked" not in line)) from None
+
+    def refuse(self, manifest, reason):
+        if self.state["working"]:
+            self.remember(
+                refusal={"revision": revision(manifest), "reason": reason, "until": time.time() + RETRY_AFTER}
+            )
+        return NotReady(reason)
+
+    def secret_files(self, manifest):
+        return {name: self.machine.secret(secret) for name, secret in manifest["secret_files"].items()}
+
+    def start(self, manifest):
+        self.remember(active=None)
+        self.machine.report([f"starting {manifest['unit']}"])
+        self.machine.install_package(manifest["package"])
+        for name, text in manifest["files"].items():
+            write(FOLDER / name, text, "evenkeel")
+        try:
+            self.write_secret_files(manifest)
+        except NotReady as error:
+            # On the way back, the role may have lost its right to an old secret. Its file is still there.
+            print(error)
+        environment = f"AWS_REGION={os.environ['AWS_REGION']}\nEVENKEEL_VANTAGE={manifest['vantage']}\n"
+        write("/etc/default/evenkeel", environment, "evenkeel")
+        run("systemctl", "enable", manifest["unit"])
+        run("systemctl", "restart", manifest["unit"])
+        self.remember(active=manifest, started=time.time())
+
+    def write_secret_files(self, manifest):
+        for name, text in self.secret_files(manifest).items():
+            write(FOLDER / name, text, "evenkeel")
+
+    def watch(self):
+        if not (active := self.state["active"]):
+            return
+        try:
+            require_answer(active["unit"], active["ready_url"])
+        except NotReady as reason:
+            if self.is_on_trial() and time.time() > self.state["started"] + READY_WITHIN:
+                raise self.refuse(active, str(reason)) from None
+            raise
+        if self.state["started"]:
+            self.settle(active)
+
+    def settle(self, active):
+        # A restart does not publish a policy that was in force before. If this fails, the alert PolicyDiffers fires.
+        if active["publishes_policy"] and self.state["working"]:
+            succeeds("evenkeel", "config", "publish", "--by", "terraform")
+        self.remember(working=active, started=0)
+        for package in Path().glob("*.deb"):
+            if package.stem != active["package"]:
+                package.unlink()
+
+    def renew_secrets(self):
+        """The processes read these files again by themselves."""
+        if self.state["active"]:
+            self.write_secret_files(self.state["active"])
+
+
+if __name__ == "__main__":
+    process = Process(Machine())
+    process.machine.keep(process.roll_out, process.watch, process.renew_secrets)

@@ -1,0 +1,146 @@
+# What all machines have in common: stock Debian, a role, and a bucket from which they set themselves up. The other
+# modules use this one. User data only names the bucket, so a change needs no new machine.
+data "aws_region" "this" {}
+
+data "aws_caller_identity" "this" {}
+
+data "aws_partition" "this" {}
+
+locals {
+  region  = data.aws_region.this.region
+  bucket  = aws_s3_bucket.this.arn
+  secrets = "arn:${data.aws_partition.this.partition}:secretsmanager:${local.region}:${data.aws_caller_identity.this.account_id}:secret"
+
+  # Not Evenkeel: with that namespace, every machine could publish UsePrimary and move traffic.
+  namespace = "Evenkeel/Machines"
+  package   = filesha256(var.package)
+  program   = { "machine.py" = "${path.module}/machine.py", "main.py" = var.program }
+
+  manifests = { for key, role in var.roles : key => jsonencode(merge(role.manifest, {
+    name    = var.name
+    package = local.package
+    program = { for name, source in local.program : name => filesha256(source) }
+  })) }
+
+  statements = { for key, role in var.roles : key => concat(role.statements, [
+    {
+      Action   = ["secretsmanager:GetSecretValue"]
+      Resource = [for id in role.secrets : startswith(id, "arn:") ? id : "${local.secrets}:${id}-??????"]
+    },
+    { Sid = "MachineSetup", Action = ["s3:GetObject", "s3:ListBucket"], Resource = [local.bucket, "${local.bucket}/*"] },
+    { Sid = "MachineStatus", Action = ["s3:PutObject"], Resource = ["${local.bucket}/status/${key}/*"] },
+    {
+      Sid       = "MachineReady"
+      Action    = ["cloudwatch:PutMetricData"]
+      Resource  = ["*"]
+      Condition = { StringEquals = { "cloudwatch:namespace" = local.namespace } }
+    },
+    {
+      # The managed policy of AWS would also allow reading every parameter of the account.
+      Sid      = "MachineSessions"
+      Action   = ["ssm:UpdateInstanceInformation", "ssm:ListInstanceAssociations", "ssmmessages:*", "ec2messages:*"]
+      Resource = ["*"]
+    },
+  ]) }
+}
+
+data "aws_ami" "debian" {
+  for_each = setunion([local.region], var.other_regions)
+
+  region      = each.key
+  most_recent = true
+  # The account of the Debian project (wiki.debian.org/Cloud/AmazonEC2Image).
+  owners = ["136693071363"]
+
+  filter {
+    name   = "name"
+    values = ["debian-13-${endswith(var.package, "_arm64.deb") ? "arm64" : "amd64"}-2*"]
+  }
+}
+
+resource "aws_s3_bucket" "this" {
+  bucket_prefix = "${var.name}-"
+  force_destroy = true
+
+  lifecycle {
+    # Running machines know only this name, and it records that a cluster has formed.
+    prevent_destroy = true
+  }
+}
+
+resource "aws_s3_object" "package" {
+  bucket = aws_s3_bucket.this.bucket
+  key    = "packages/${local.package}"
+  source = var.package
+
+  lifecycle {
+    create_before_destroy = true
+    ignore_changes        = [source]
+  }
+}
+
+resource "aws_s3_object" "program" {
+  for_each = local.program
+
+  bucket      = aws_s3_bucket.this.bucket
+  key         = "program/${each.key}"
+  source      = each.value
+  source_hash = filesha256(each.value)
+}
+
+resource "aws_s3_object" "manifest" {
+  for_each = local.manifests
+
+  bucket  = aws_s3_bucket.this.bucket
+  key     = "manifests/${each.key}"
+  content = each.value
+
+  depends_on = [aws_s3_object.package, aws_s3_object.program, aws_iam_role_policy.this]
+}
+
+resource "aws_iam_role" "this" {
+  for_each = var.roles
+
+  name = "${var.name}-${each.key}"
+  assume_role_policy = jsonencode({
+    Version   = "2012-10-17"
+    Statement = [{ Effect = "Allow", Action = "sts:AssumeRole", Principal = { Service = "ec2.amazonaws.com" } }]
+  })
+}
+
+resource "aws_iam_role_policy" "this" {
+  for_each = local.statements
+
+  name = "evenkeel"
+  role = aws_iam_role.this[each.key].name
+  policy = jsonencode({
+    Version = "2012-10-17"
+    Statement = [for statement in each.value :
+      merge(statement, { Effect = "Allow", Resource = distinct(statement.Resource) }) if length(statement.Resource) > 0
+    ]
+  })
+}
+
+resource "aws_iam_instance_profile" "this" {
+  for_each = aws_iam_role.this
+
+  name = each.value.name
+  role = each.value.name
+}
+
+# A boot takes a few minutes, and so does a change that passes through all machines.
+resource "aws_cloudwatch_metric_alarm" "not_ready" {
+  alarm_name          = "${var.name}-has-a-machine-that-is-not-ready"
+  alarm_description   = "A machine cannot install or start its software, or has refused a change. In your Terraform folder, 'stack wait' names it and says why."
+  namespace           = local.namespace
+  metric_name         = "MachineReady"
+  dimensions          = { Name = var.name }
+  statistic           = "Minimum"
+  period              = 60
+  evaluation_periods  = 15
+  threshold           = 1
+  comparison_operator = "LessThanThreshold"
+  treat_missing_data  = "breaching"
+  alarm_actions       = [var.alarm_topic]
+  ok_actions          = [var.alarm_topic]
+}

@@ -1,0 +1,38 @@
+output "images" {
+  description = "The newest image of Debian in each Region."
+  value       = { for region, image in data.aws_ami.debian : region => { id = image.id, root_device = image.root_device_name } }
+}
+
+output "roles" {
+  description = "The name of each IAM role, which is also that of its instance profile."
+  value       = { for key, profile in aws_iam_instance_profile.this : key => profile.name }
+}
+
+output "user_data" {
+  description = "For each role."
+  value = { for key in keys(var.roles) : key => templatefile("${path.module}/user-data.sh.tftpl", {
+    region = local.region
+    bucket = aws_s3_bucket.this.bucket
+    role   = key
+  }) }
+}
+
+output "bucket_arn" {
+  description = "For statements that allow more in the bucket."
+  value       = aws_s3_bucket.this.arn
+}
+
+output "status" {
+  description = "For 'stack wait': where the machines of each role report, and the checksum of the manifest that they must have."
+  value = { for key, manifest in local.manifests : key => {
+    region   = local.region
+    bucket   = aws_s3_bucket.this.bucket
+    role     = key
+    manifest = sha256(manifest)
+  } }
+}
+
+output "policies" {
+  description = "The IAM policy of each role, as JSON."
+  value       = { for key, policy in aws_iam_role_policy.this : key => policy.policy }
+}

@@ -1,0 +1,224 @@
+"""What only an AWS account can confirm. docs/start/terraform.md lists the same checks."""
+
+import contextlib
+import json
+import re
+import time
+from pathlib import Path
+
+from .deployment import POLL, Deployment, Failed, aws, progress, require_consent, terraform
+
+REPORT = Path("aws-report.md")
+REASON = "--reason 'stack confirm'"
+CHECKS = {}
+
+
+def check(function):
+    CHECKS[function.__name__.replace("_", "-")] = function
+    return function
+
+
+class Trial(Deployment):
+    def __init__(self):
+        super().__init__()
+        if "application" not in self.outputs:
+            raise Failed("confirm works only in examples/complete")
+        self.name = self.outputs["application"]["url"].removeprefix("https://").split(":")[0]
+        self.regions = self.outputs["regions"]
+        self.notes = []
+
+    def on(self, machine, command):
+        result = self.shell(machine, command)
+        if result.returncode != 0:
+            raise Failed(f"{command} ended with {result.returncode}:\n{result.stderr}{result.stdout}")
+        return result.stdout
+
+    def evenkeel(self, arguments):
+        self.notes.append(self.on(self.machine_for_commands(), f"evenkeel {arguments}"))
+
+    def arm(self):
+        self.evenkeel(f"arm '*' {REASON}")
+
+    def require_ready(self):
+        if waiting := {name: reasons for name, reasons in self.wait(20 * 60).items() if reasons}:
+            raise Failed(json.dumps(waiting, indent=2))
+
+    def leads_to(self, side):
+        """Asks the resolver of the VPC."""
+        command = f"getent hosts {self.name} {side}.{self.name} | cut -d ' ' -f 1 | sort | uniq -d"
+        return bool(self.on(self.machine_for_commands(), command).strip())
+
+    def alarm_fires(self, name, region):
+        return bool(aws("cloudwatch", region).describe_alarms(AlarmNames=[name], StateValue="ALARM")["MetricAlarms"])
+
+    def publish(self, value):
+        datum = {"MetricName": "UsePrimary", "Dimensions": [{"Name": "Service", "Value": "search"}], "Value": value}
+        aws("cloudwatch", self.regions["standby"]).put_metric_data(Namespace="Evenkeel", MetricData=[datum])
+
+    def until(self, what, condition, publishing=None):
+        """Notes how long it took."""
+        progress(f"  waiting until {what}")
+        began = time.monotonic()
+        while True:
+            if publishing is not None:
+                self.publish(publishing)
+            if condition():
+                return self.notes.append(f"{what}: after {time.monotonic() - began:.0f} s")
+            if time.monotonic() > began + 20 * 60:
+                raise Failed(f"not within 20 minutes: {what}")
+            time.sleep(POLL)
+
+    def require(self, what, holds):
+        if not holds:
+            raise Failed(f"not true: {what}")
+        self.notes.append(what)
+
+    @contextlib.contextmanager
+    def stopped(self, unit, prefix):
+        with contextlib.ExitStack() as undo:
+            for machine in self.named(prefix):
+                undo.callback(self.on, machine, f"systemctl start {unit}")
+                self.on(machine, f"systemctl stop {unit}")
+            yield
+
+    @contextlib.contextmanager
+    def without_run(self):
+        with self.stopped("evenkeel-run", "evenkeel-run"):
+            try:
+                yield
+            finally:
+                self.until("a 1 leads the name to the primary", lambda: self.leads_to("primary"), publishing=1)
+
+
+@check
+def plan(trial):
+    """AWS returns every resource as Terraform has created it"""
+    terraform("plan", "-detailed-exitcode", "-input=false")
+
+
+@check
+def machines(trial):
+    """Debian's image, Elastic's archive, Confluent's image and Systems Manager work on every machine"""
+    trial.require_ready()
+    for machine in trial.named(""):
+        trial.on(machine, "true")
+
+
+@check
+def rights(trial):
+    """The networks and the roles let Evenkeel use Amazon MSK, both clusters and AWS. Snapshots reach S3"""
+    trial.evenkeel("doctor --timeout 1m")
+    trial.require("each queued index has a snapshot", re.search(r"ok +snapshots", trial.notes[-1]))
+
+
+@check
+def alerts(trial):
+    """SNS and EventBridge accept alerts"""
+    for channel in ("sns", "eventbridge"):
+        trial.evenkeel(f"alerts send-test {channel}")
+
+
+@check
+def drill(trial):
+    """Route 53 moves an alias in a private zone both ways, and no queued write is lost"""
+    trial.arm()
+    trial.evenkeel("drill run switch-and-back --yes --wait 15m")
+
+
+@check
+def apply(trial):
+    """An apply leaves traffic on the standby"""
+    plan(trial)
+    trial.arm()
+    trial.evenkeel(f"switch search --to standby {REASON}")
+    try:
+        terraform("apply", "-auto-approve", "-input=false")
+        time.sleep(120)
+        trial.require("the name still leads to the standby", trial.leads_to("standby"))
+    finally:
+        trial.evenkeel(f"switch search --to primary {REASON}")
+
+
+@check
+def data_node(trial):
+    """Evenkeel may replace a data node, and the new one joins"""
+    trial.arm()
+    trial.evenkeel(f"replace standby/{trial.named('search-standby-data')[0].instance} {REASON}")
+    trial.require_ready()
+
+
+@check
+def master(trial):
+    """A new master gets the address of the old one, and joins"""
+    plan(trial)
+    trial.require_ready()
+    old = trial.named("search-standby-master")[0]
+    ec2 = aws("ec2", old.region)
+    ec2.modify_instance_attribute(InstanceId=old.instance, DisableApiTermination={"Value": False})
+    ec2.terminate_instances(InstanceIds=[old.instance])
+    ec2.get_waiter("instance_terminated").wait(InstanceIds=[old.instance])
+    terraform("apply", "-auto-approve", "-input=false")
+    Trial().require_ready()
+
+
+@check
+def metric(trial):
+    """The dead-man's alarm fires. Route 53 follows a 0, as we assume within 2 minutes, and keeps it without data"""
+    with trial.without_run():
+        trial.until(
+            "the dead-man's alarm fires", lambda: trial.alarm_fires("evenkeel-is-silent", trial.regions["heartbeat"])
+        )
+        trial.until("a 0 leads the name to the standby", lambda: trial.leads_to("standby"), publishing=0)
+        progress("  publishing nothing for 10 minutes")
+        time.sleep(600)
+        trial.require("the name is on the standby after 10 minutes without data", trial.leads_to("standby"))
+
+
+@check
+def fallback(trial):
+    """A missing node-health is an alarm. A 1 outvotes /health. Silence ends that, as we assume within 6 minutes"""
+    alarms = {
+        f"evenkeel-{trial.name}-primary-fails-its-health-check": "us-east-1",
+        "search-primary-has-a-node-without-traffic": trial.regions["primary"],
+    }
+    with trial.without_run(), trial.stopped("evenkeel-node-health", "search-primary-data"):
+        trial.until("both alarms fire", lambda: all(trial.alarm_fires(*each) for each in alarms.items()), publishing=1)
+        trial.require("the name is still on the primary", trial.leads_to("primary"))
+        trial.until("silence leads the name to the standby", lambda: trial.leads_to("standby"))
+
+
+def anonymous(text, name):
+    text = re.sub(r"\b\d{12}\b", "ACCOUNT", text.replace(name, "DNS-NAME"))
+    return re.sub(r"[\w.+-]+@[\w-]+(\.[\w-]+)+", "MAIL", text)
+
+
+def run_check(name):
+    """Returns whether it has passed, and its part of the report."""
+    progress(f"{name}: {CHECKS[name].__doc__}")
+    trial, began, result = Trial(), time.monotonic(), "passed"
+    try:
+        CHECKS[name](trial)
+    except Exception as error:
+        trial.notes.append(str(error))
+        result = "FAILED"
+    title = f"{name}: {result} after {time.monotonic() - began:.0f} s"
+    progress(title)
+    notes = anonymous("\n".join(trial.notes), trial.name).strip()
+    return result == "passed", f"## {title}\n\n{CHECKS[name].__doc__}.\n" + (notes and f"\n```\n{notes}\n```\n")
+
+
+def confirm(names, yes):
+    trial = Trial()
+    if not yes:
+        require_consent("This arms Evenkeel, moves traffic and terminates two nodes, for about 90 minutes.", trial.name)
+    parts = [f"# Evenkeel on AWS, {time.strftime('%Y-%m-%d')}\n\n```\n{trial.regions}\n{terraform('version')}```\n"]
+    failures = 0
+    for name in names:
+        has_passed, part = run_check(name)
+        failures += not has_passed
+        parts.append(part)
+        REPORT.write_text("\n".join(parts))
+    print(
+        f"{len(names) - failures} of {len(names)} checks passed. Read {REPORT}, and attach it to an issue of Evenkeel."
+    )
+    return int(failures > 0)

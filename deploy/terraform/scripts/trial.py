@@ -1,0 +1,81 @@
+"""Destroys examples/complete. It lifts the protections only in a copy, so the modules keep them."""
+
+import json
+import re
+import shutil
+import subprocess
+import tempfile
+from pathlib import Path
+
+import boto3
+
+from .deployment import Failed, aws, require_consent, terraform
+
+
+def end_trial(yes):
+    here = Path.cwd()
+    if not (here / "../../modules/machines").is_dir() or not (here / ".terraform").is_dir():
+        raise Failed("run this in examples/complete, where you have applied it")
+    resources = list(resources_of(json.loads(terraform("show", "-json")).get("values", {}).get("root_module", {})))
+    if not resources:
+        raise Failed("Terraform's state is empty, so there is nothing to destroy")
+    if not yes:
+        require_consent(f"This destroys {len(resources)} resources: both clusters, Kafka and ALL SNAPSHOTS.", "destroy")
+    with tempfile.TemporaryDirectory() as temporary:
+        destroy = ["terraform", f"-chdir={unprotected_copy(here, Path(temporary))}"]
+        # The real package may be gone by now.
+        package = Path(temporary, "evenkeel_amd64.deb")
+        package.touch()
+        # Nothing is lifted unless the plan works.
+        if subprocess.call(
+            [*destroy, "plan", "-destroy", "-out=plan", f"-var=package={package}"], stdout=subprocess.DEVNULL
+        ):
+            raise Failed("Terraform cannot plan it, so nothing was changed")
+        for kind, values in resources:
+            unprotect(kind, values)
+        if finish(subprocess.Popen([*destroy, "apply", "-parallelism=30", "plan"])):
+            raise Failed("some resources are left, and still cost money. Run end-trial again")
+    return 0
+
+
+def finish(process):
+    """Terraform gets Ctrl-C too, and needs its folder until it has saved the state."""
+    while True:
+        try:
+            return process.wait()
+        except KeyboardInterrupt:
+            continue
+
+
+def resources_of(module):
+    yield from ((each["type"], each["values"]) for each in module.get("resources", []) if each["mode"] == "managed")
+    for child in module.get("child_modules", []):
+        yield from resources_of(child)
+
+
+def unprotected_copy(here, root):
+    """The copy uses the providers, the backend and the state of the original."""
+    shared = (".terraform", "terraform.tfstate", "terraform.tfstate.d")
+    copy = root / "examples" / here.name
+    shutil.copytree(here / "../../modules", root / "modules", ignore=shutil.ignore_patterns(*shared))
+    shutil.copytree(here, copy, ignore=shutil.ignore_patterns(*shared))
+    for file in root.rglob("*.tf"):
+        file.write_text(re.sub(r"prevent_destroy *= true", "", file.read_text()))
+    for name in shared:
+        if (here / name).exists():
+            (copy / name).symlink_to(here / name)
+    return copy
+
+
+def unprotect(kind, values):
+    if kind == "aws_instance" and values["disable_api_termination"]:
+        ec2 = aws("ec2", values["region"])
+        filters = {"instance-id": [values["id"]], "instance-state-name": ["pending", "running", "stopping", "stopped"]}
+        if ec2.describe_instances(Filters=[{"Name": name, "Values": each} for name, each in filters.items()])[
+            "Reservations"
+        ]:
+            ec2.modify_instance_attribute(InstanceId=values["id"], DisableApiTermination={"Value": False})
+    elif kind == "aws_s3_bucket" and not values["force_destroy"]:
+        bucket = boto3.resource("s3", values["region"]).Bucket(values["bucket"])
+        if bucket.creation_date:
+            bucket.objects.delete()

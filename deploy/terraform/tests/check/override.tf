@@ -1,0 +1,14 @@
+locals {
+  services = [
+    { name = "search", primary = "primary", standby = "standby", dns = module.service.dns },
+    { name = "shop", primary = "primary", standby = "standby", dns = module.shop.dns, checkData = false },
+  ]
+}
+
+module "standby" {
+  ccr = { cidrs = [local.sides.primary.cidr], ca_certificate = module.primary.ca_certificate }
+}
+
+module "primary" {
+  ccr = { cidrs = [local.sides.standby.cidr], ca_certificate = module.standby.ca_certificate }
+}
