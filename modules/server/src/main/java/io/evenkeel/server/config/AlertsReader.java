@@ -3,7 +3,6 @@ package io.evenkeel.server.config;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.notification.LinkTemplate;
 import io.evenkeel.core.notification.NotificationPolicy;
-import io.evenkeel.server.config.EvenkeelConfig.Service;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,11 +21,8 @@ final class AlertsReader {
     private final String topicPrefix;
 
     /** @param topicPrefix of Kafka */
-    AlertsReader(List<Service> services, String topicPrefix) {
-        this.services = services.stream()
-                .filter(service -> !service.primary().equals(service.standby()))
-                .map(Service::policy)
-                .toList();
+    AlertsReader(List<DecisionPolicy.Service> services, String topicPrefix) {
+        this.services = services;
         this.topicPrefix = topicPrefix;
     }
 

@@ -93,7 +93,7 @@ final class ConfigReader {
         requireDataChecks(root.sections("services"), services, writes);
         var decision = decision(decisionSection, actAfter, services, writes, failovers);
         var actions = actions(root.section("actions"));
-        var alertsReader = new AlertsReader(services, kafka.topicPrefix());
+        var alertsReader = new AlertsReader(decision.services(), kafka.topicPrefix());
         var alerts = root.has("alerts") ? alertsReader.read(root.section("alerts")) : alertsReader.none();
         var agent = agent(root.section("agent"));
         var metrics = metrics(root.section("metrics"), METRICS_PORT);

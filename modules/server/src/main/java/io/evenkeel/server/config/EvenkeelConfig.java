@@ -144,7 +144,9 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
     public record Service(ServiceId id, ClusterId primary, ClusterId standby, Dns dns, @Nullable String role,
             @Nullable String resolver, Optional<CatchUp> catchUp, Placement placement) {
 
-        /** The part that the rules know. */
+        /**
+         * Only its clusters, its place and its {@code catchUp}. {@link EvenkeelConfig#policies} has the whole policy.
+         */
         public DecisionPolicy.Service policy() {
             return new DecisionPolicy.Service(id, primary, standby, catchUp.orElse(null), placement,
                     dns instanceof Dns.CloudWatchAlarm alarm ? alarm.metric() : null);

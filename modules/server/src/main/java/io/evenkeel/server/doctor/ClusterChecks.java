@@ -81,6 +81,9 @@ record ClusterChecks(EvenkeelConfig config) {
             case ProbeResponse.Failed(var reason, var detail) when reason == FailureReason.TLS ->
                 Finding.failed(cluster.id() + " at " + seed + ": " + detail,
                         "correct caCertificate, clientCertificate, or the certificate of the node");
+            case ProbeResponse.Failed(var reason, var detail) when reason == FailureReason.READ_TIMEOUT ->
+                Finding.warning(cluster.id() + " is slow from here: " + detail,
+                        "check the load of the cluster, and of this machine");
             case ProbeResponse.Failed(_, var detail) -> Finding.warning(
                     cluster.id() + " can't be reached from here: " + detail, "open " + seed + " to this machine");
         };

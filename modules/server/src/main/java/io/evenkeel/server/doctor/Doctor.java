@@ -7,6 +7,7 @@ import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.SecretCheck;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,7 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
         groups.put(KAFKA, platform::brokers);
         groups.put("schema registry", platform::registry);
         if (!isBeforeStart) {
-            groups.put("pipeline", () -> pipeline.pipeline(Instant.now()));
+            groups.put("pipeline", () -> pipeline.pipeline(InstantSource.system()));
             groups.put("vantages", pipeline::vantages);
             groups.put("failovers", pipeline::failovers);
             groups.put("replacements", pipeline::replacements);

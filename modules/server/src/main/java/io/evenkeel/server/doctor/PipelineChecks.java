@@ -17,6 +17,7 @@ import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AdminSessions;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -38,7 +39,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
     private static final Duration TWO_TICKS = Duration.ofSeconds(2);
     private static final String START = "evenkeel run --config FILE";
 
-    List<Finding> pipeline(Instant now) throws InterruptedException, ExecutionException {
+    List<Finding> pipeline(InstantSource clock) throws InterruptedException, ExecutionException {
         var findings = new ArrayList<Finding>();
         try (var admin = Admin.create(kafka.admin("evenkeel-doctor")); var session = AdminSessions.open(config)) {
             // Each process has one stream thread, and so one member.
@@ -48,12 +49,13 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
             findings.add(Finding.warning(
                     "only one 'evenkeel run' is running, on " + String.join("", hosts) + ": if it dies, nothing acts",
                     "on another host: " + START).when(members.size() == 1));
-            var ahead = ahead(session.fleet(), now);
+            var ahead = ahead(session.fleet(), clock);
             findings.add(Finding
                     .warning("the clocks of this machine and of Kafka differ by " + ahead.abs().toSeconds() + " s",
                             "on the machine whose clock is wrong: sudo chronyc makestep")
                     .when(!ahead.isZero()));
-            findings.add(progress(session.fleet().progress(), now.minus(ahead)));
+            var now = clock.instant().minus(ahead);
+            findings.add(progress(session.fleet().progress(), now));
             session.fleet()
                     .obstacles()
                     .forEach(obstacle -> findings
@@ -66,8 +68,10 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
      * How far the clock of this machine is ahead of Kafka's; zero if they agree. Each {@code run} process writes a
      * record every second, and Kafka adds its time.
      */
-    private Duration ahead(FleetView fleet, Instant now) throws InterruptedException {
+    private Duration ahead(FleetView fleet, InstantSource clock) throws InterruptedException {
         var newest = fleet.newestInputAt();
+        // After the read, because connecting to Kafka can take longer than the tolerance.
+        var now = clock.instant();
         var ahead = Duration.between(newest.orElse(now), now);
         if (ahead.abs().compareTo(CLOCK_TOLERANCE) < 0) {
             return Duration.ZERO;

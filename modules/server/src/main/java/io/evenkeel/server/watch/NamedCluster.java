@@ -112,7 +112,8 @@ public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @
         return switch (answer) {
             case ProbeResponse.Response(int status, String body) when status == 200 && body.startsWith("{") -> body;
             case ProbeResponse.Response(int status, String body) -> throw refused(AwsRefusal.in(status, Json.tree(body))
-                    .map(refusal -> url + " answers with " + refusal + ". To sign, use " + option("sigv4") + " REGION.")
+                    .map(refusal -> url + " answers with " + refusal
+                            + (login instanceof Login.SigV4 ? "" : ". To sign, use " + option("sigv4") + " REGION."))
                     .orElseGet(() -> advice(status, answer)));
             case ProbeResponse.Failed(var reason, var detail) -> throw refused(advice(reason, detail));
         };
@@ -125,7 +126,8 @@ public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @
                     : url + " refuses the login: check the "
                             + (login instanceof Login.ApiKey(var file) ? "API key in " + file : "name and the password")
                             + ".";
-            case 403 -> url + " accepts the login, but it lacks the cluster privilege 'monitor'.";
+            case 403 ->
+                url + " answers 403: the login lacks the cluster privilege 'monitor', or a proxy refuses or throttles it.";
             default -> url + " answers with " + Elasticsearch.problem(answer) + ": check the address and the port.";
         };
     }

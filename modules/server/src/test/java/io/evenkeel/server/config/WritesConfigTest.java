@@ -24,19 +24,29 @@ final class WritesConfigTest {
     private static final ClusterId PRIMARY = new ClusterId("a");
 
     private static Writes parse(String writer) {
-        return ConfigFile
-                .parse("test.yaml",
-                        """
-                                kafka: {bootstrapServers: "k:9092"}
-                                schemaRegistry: {url: "http://r"}
-                                vantages: [{name: a, zone: a}]
-                                clusters: [{id: a, seeds: ["http://a"], apiKey: "${PROBE}"}, {id: b, seeds: ["http://b"]}]
-                                services: [{name: search, primary: a, standby: b, dns: {strategy: health-check, healthCheckId: h, checkRecords: false},
-                                            catchUp: {indices: ["order*"], timeField: at}}]
-                                writer:\s"""
-                                + writer,
-                        Optional::of)
-                .writes();
+        return file(writer).writes();
+    }
+
+    private static EvenkeelConfig file(String writer) {
+        return ConfigFile.parse("test.yaml",
+                """
+                        kafka: {bootstrapServers: "k:9092"}
+                        schemaRegistry: {url: "http://r"}
+                        vantages: [{name: a, zone: a}]
+                        clusters: [{id: a, seeds: ["http://a"], apiKey: "${PROBE}"}, {id: b, seeds: ["http://b"]}]
+                        services: [{name: search, primary: a, standby: b, dns: {strategy: health-check, healthCheckId: h, checkRecords: false},
+                                    catchUp: {indices: ["order*"], timeField: at}}]
+                        writer:\s"""
+                        + writer,
+                Optional::of);
+    }
+
+    /** Otherwise a page would say that the data is not checked, and no alert would follow its lag. */
+    @Test
+    void theAlertRulesKnowTheQueuedIndices() {
+        var services = file("{indices: [{service: search, name: products}]}").alerts().policy().forAlerts().services();
+
+        assertThat(services.getFirst().queues()).hasSize(1);
     }
 
     @Test

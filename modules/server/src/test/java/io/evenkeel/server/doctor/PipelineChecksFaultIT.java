@@ -96,7 +96,7 @@ final class PipelineChecksFaultIT {
     @Test
     void aWrongClockIsNamedWhileAProcessWritesTheTime() throws Exception {
         var later = Duration.ofMinutes(10);
-        assertThat(checks.pipeline(Instant.now().plus(later)))
+        assertThat(checks.pipeline(() -> Instant.now().plus(later)))
                 .noneMatch(finding -> finding.text() != null && finding.text().contains("clock"));
         try (var ticks = new TickWriter(publisher, List.of(TOPICS.decisionInputs().carrying(Tick.class)), "run-1",
                 Optional::empty)) {
@@ -104,10 +104,10 @@ final class PipelineChecksFaultIT {
             publisher.send(TOPICS.decisionInputs(), "run-2", 0, new Tick("run-2", 1))
                     .toCompletableFuture()
                     .get(30, TimeUnit.SECONDS);
-            assertThat(checks.pipeline(Instant.now()))
+            assertThat(checks.pipeline(Instant::now))
                     .noneMatch(finding -> finding.text() != null && finding.text().contains("clock"));
             for (var wrong : List.of(Instant.now().plus(later), Instant.now().minus(later))) {
-                assertThat(checks.pipeline(wrong)).anyMatch(finding -> finding.text() != null
+                assertThat(checks.pipeline(() -> wrong)).anyMatch(finding -> finding.text() != null
                         && finding.text().startsWith("the clocks of this machine and of Kafka differ"));
             }
         }
