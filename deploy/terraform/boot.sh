@@ -104,6 +104,20 @@ test_service() {
   passed "the dashboard answers, and the service has switched to its standby"
 }
 
+# Runs while a change waits for its timeout.
+test_repairs() {
+  local lost=("${standby[0]}:/opt/elasticsearch/config/node.key" "${processes[1]}:/etc/evenkeel/evenkeel.yaml") file
+  for file in "${lost[@]}"; do on "${file%:*}" rm "${file#*:}"; done
+  for file in "${lost[@]}"; do eventually on "${file%:*}" test -s "${file#*:}"; done
+  passed "lost files have come back"
+
+  quietly ls "$work"/snapshots/{primary,standby}/snap-*
+  chmod a-w "$work"/snapshots/standby/indices/*/0
+  for name in "${standby[@]:0:2}"; do on "$name" systemctl restart evenkeel-machine; done
+  eventually grep -a 'newest snapshot is PARTIAL' "$work"/machines/search-standby-*/console
+  passed "both clusters take snapshots, and one that fails is reported"
+}
+
 test_changes() {
   local run=${processes[0]} before
   before=$(for name in "${processes[@]}"; do started "$name"; done)
@@ -113,10 +127,16 @@ test_changes() {
   passed "a file with an error is refused"
 
   change '' 'bootstrapServers = "127.0.0.1:1"'
+  eventually says "$run" 'evenkeel-run answers 503'
+  echo /program/ >"$work/machines/$run/unreachable"
+  cut_power "$run"
+  boot "$run"
+  test_repairs
   eventually says "$run" 'old files stay in force.*evenkeel-run'
+  rm "$work/machines/$run/unreachable"
   eventually on "$run" curl -fsS http://127.0.0.1:9464/ready
   quietly diff <(tail -n +2 <<<"$before") <(for name in "${processes[@]:1}"; do started "$name"; done)
-  passed "a valid file that does not work is undone on the first machine, and reaches no other"
+  passed "a valid file that does not work is undone on the first machine, despite a power cut, and reaches no other"
 
   change 'decision = { actAfter = "7m" }'
   eventually are_ready "${processes[@]}"

@@ -210,8 +210,9 @@ def run_check(name):
 def confirm(names, yes):
     trial = Trial()
     if not yes:
-        require_consent("This arms Evenkeel, moves traffic and terminates two nodes, for about 90 minutes.", trial.name)
-    parts = [f"# Evenkeel on AWS, {time.strftime('%Y-%m-%d')}\n\n```\n{trial.regions}\n{terraform('version')}```\n"]
+        require_consent("The checks may arm Evenkeel, move traffic and terminate two nodes.", trial.name)
+    setup = f"{', '.join(trial.regions.values())}\n{terraform('version')}"
+    parts = [f"# Evenkeel on AWS, {time.strftime('%Y-%m-%d')}\n\n```\n{setup}```\n"]
     failures = 0
     for name in names:
         has_passed, part = run_check(name)

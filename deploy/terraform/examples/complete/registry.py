@@ -49,7 +49,7 @@ def copy_login_library(machine):
 def run_registry(machine):
     if not SETTINGS.exists():
         run("apt-get", "-q", "update")
-        run("apt-get", "-qy", "install", "docker.io")
+        run("apt-get", "-qy", "install", "docker.io", "docker-cli", "apparmor")
         copy_login_library(machine)
     brokers = ",".join(f"SASL_SSL://{broker}" for broker in machine.manifest["brokers"].split(","))
     changed = write(SETTINGS, PROPERTIES.format(address=machine.identity["privateIp"], brokers=brokers))

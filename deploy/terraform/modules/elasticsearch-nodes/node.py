@@ -32,8 +32,10 @@ SETTINGS_AT_START = Path("/run/elasticsearch/elasticsearch.yml")
 FIRST_MASTERS = "cluster.initial_master_nodes"
 # An object in the bucket. It outlives every node.
 FORMED = "cluster/formed"
+CANARY = "evenkeel-canary"
 DAY = 86_400
 SNAPSHOT_EVERY = 3_600
+SNAPSHOT_RETRY = 300
 SNAPSHOTS_KEPT = 7 * 24
 
 # These users exist only on this node, so no lost or changed secret can lock them out.
@@ -53,7 +55,7 @@ User=elasticsearch
 StateDirectory=elasticsearch
 LogsDirectory=elasticsearch
 RuntimeDirectory=elasticsearch
-ExecStartPre=-+sysctl -q vm.max_map_count=1048576
+ExecStartPre=-+sh -c 'sysctl -q vm.max_map_count=1048576 2>/dev/null'
 ExecStartPre=cp {CONFIG}/elasticsearch.yml {SETTINGS_AT_START}
 ExecStart={HOME}/bin/elasticsearch
 Restart=always
@@ -92,6 +94,7 @@ class Node:
         self.address = machine.identity["privateIp"]
         self.is_elected = False
         self.repositories = None
+        self.unfinished = []
         self.next_snapshot = 0
 
     @property
@@ -99,15 +102,12 @@ class Node:
         return self.machine.manifest
 
     def run_elasticsearch(self):
-        self.is_elected = False
         self.install()
         self.issue_certificate()
-        settings = self.settings()
-        configure("elasticsearch.yml", json.dumps(settings, indent=2))
+        configure("elasticsearch.yml", json.dumps(self.settings(), indent=2))
         self.write_users()
         install_unit("elasticsearch", UNIT)
         enable("elasticsearch")
-        self.join(settings)
 
     def install(self):
         if HOME.exists():
@@ -139,7 +139,7 @@ class Node:
         configure("ca.pem", self.manifest["ca"]["certificate"])
         configure("transport-ca.pem", self.manifest["ca"]["certificate"] + self.manifest["remote_ca"])
         lasts = succeeds("openssl", "x509", "-in", CONFIG / "node.pem", "-checkend", str(90 * DAY))
-        if lasts and read("certified-names") == names:
+        if lasts and (CONFIG / "node.key").exists() and read("certified-names") == names:
             return
         if not (CONFIG / "node.key").exists():
             configure("node.key", run("openssl", "genpkey", "-algorithm", "EC", "-pkeyopt", "ec_paramgen_curve:P-256"))
@@ -176,7 +176,11 @@ class Node:
             del settings[FIRST_MASTERS]
         return settings
 
-    def join(self, settings):
+    def join(self):
+        self.is_elected = False
+        if not succeeds("systemctl", "is-enabled", "elasticsearch"):
+            return
+        settings = json.loads(read(CONFIG / "elasticsearch.yml"))
         uuid = self.call("GET", "/")["cluster_uuid"]
         at_start = json.loads(read(SETTINGS_AT_START))
         if uuid == "_na_":
@@ -206,7 +210,8 @@ class Node:
         """Creates each index only once, because a new, empty one would hide its loss."""
         if not self.is_elected:
             return
-        for name, definition in self.manifest["indices"].items():
+        # The canary comes first, so that a mistake in another index cannot stop it.
+        for name, definition in sorted(self.manifest["indices"].items(), key=lambda index: index[0] != CANARY):
             if self.machine.get(f"cluster/created/{name}") is None:
                 # The first snapshot must have the index, so its shards need a node.
                 if self.call("GET", "/_cluster/health")["number_of_data_nodes"] == 0:
@@ -214,9 +219,10 @@ class Node:
                 self.call("PUT", f"/{name}", definition, tolerated="resource_already_exists")
                 self.machine.put(f"cluster/created/{name}", "")
                 self.next_snapshot = 0
-        self.take_snapshots()
 
     def take_snapshots(self):
+        if not self.is_elected or self.machine.get(f"cluster/created/{CANARY}") is None:
+            return
         repositories = self.manifest["repositories"]
         if repositories != self.repositories:
             for name, repository in repositories.items():
@@ -224,21 +230,30 @@ class Node:
                 self.call("PUT", f"/_snapshot/{name}?verify=false", repository)
             self.repositories, self.next_snapshot = repositories, 0
         if time.time() >= self.next_snapshot:
-            for name, repository in repositories.items():
-                if not repository["settings"].get("readonly"):
-                    self.take_snapshot(f"/_snapshot/{name}")
+            writable = [name for name, each in repositories.items() if not each["settings"].get("readonly")]
+            self.unfinished = [self.start_snapshot(f"/_snapshot/{name}") for name in writable]
             self.next_snapshot = time.time() + SNAPSHOT_EVERY
+        self.unfinished = [path for path in self.unfinished if not self.is_complete(path)]
 
-    def take_snapshot(self, repository):
-        """Only complete snapshots count, so that failed ones never displace the last good one."""
+    def is_complete(self, snapshot):
+        state = self.call("GET", snapshot)["snapshots"][0]["state"]
+        if state not in ("SUCCESS", "IN_PROGRESS"):
+            self.next_snapshot = min(self.next_snapshot, time.time() + SNAPSHOT_RETRY)
+            raise NotReady(f"the newest snapshot is {state}. GET {snapshot} says why")
+        return state == "SUCCESS"
+
+    def start_snapshot(self, repository):
+        """Returns its path. Only complete ones count as kept, so that failed ones never displace a good one."""
         snapshots = self.call("GET", f"{repository}/hourly-*?index_names=false")["snapshots"]
         kept = sorted(each["snapshot"] for each in snapshots if each["state"] == "SUCCESS")[-SNAPSHOTS_KEPT:]
         expired = [each["snapshot"] for each in snapshots if kept and each["snapshot"] < kept[0]]
         if expired:
             self.call("DELETE", f"{repository}/{','.join(expired[:100])}?wait_for_completion=false")
         # A restored canary would bring back an old mark.
-        content = {"indices": "*,-evenkeel-canary", "include_global_state": False}
-        self.call("PUT", f"{repository}/hourly-{time.strftime('%Y%m%d-%H%M%S', time.gmtime())}", content)
+        content = {"indices": f"*,-{CANARY}", "include_global_state": False}
+        path = f"{repository}/hourly-{time.strftime('%Y%m%d-%H%M%S', time.gmtime())}"
+        self.call("PUT", path, content)
+        return path
 
     def call(self, method, path, body=None, tolerated=None):
         """Returns the answer of Elasticsearch, or an empty one for the type of error that is tolerated."""
@@ -276,4 +291,4 @@ class Node:
 
 if __name__ == "__main__":
     node = Node(Machine())
-    node.machine.keep(node.run_elasticsearch, node.run_node_health, node.create_indices)
+    node.machine.keep(node.run_elasticsearch, node.join, node.run_node_health, node.create_indices, node.take_snapshots)

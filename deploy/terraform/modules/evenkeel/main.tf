@@ -93,7 +93,7 @@ module "machines" {
       unit         = "evenkeel-${machine.process}"
       vantage      = machine.zone
       ready_url    = local.ready_urls[machine.process]
-      after        = slice(local.rollout, 0, index(local.rollout, name))
+      rollout      = local.rollout
       # Only a person publishes a file that ends the dry run.
       publishes_policy = machine.process == "run" && !try(var.configuration.decision.armed, false)
     }

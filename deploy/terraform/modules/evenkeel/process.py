@@ -14,9 +14,7 @@ from machine import EVENKEEL, Machine, NotReady, read, require_answer, run, succ
 
 FOLDER = Path("/etc/evenkeel")
 STATE = Path("rollout.json")
-# In seconds. A change may have failed only because Kafka was down, so it gets another try.
-READY_WITHIN = 120
-RETRY_AFTER = 900
+READY_WITHIN_SECONDS = 120
 
 
 def revision(manifest):
@@ -27,7 +25,9 @@ class Process:
     def __init__(self, machine):
         self.machine = machine
         # active: the manifest that was started. working: the last one with which the process was ready.
-        self.state = json.loads(read(STATE) or '{"active": null, "working": null, "started": 0, "refusal": null}')
+        self.state = json.loads(read(STATE) or '{"active": null, "working": null, "started": 0}')
+        # The reason by revision. It is not tried again by itself, because each try can stop the process for minutes.
+        self.refusals = {}
         self.remember()
 
     def remember(self, **changes):
@@ -39,25 +39,37 @@ class Process:
         return self.state["working"] is not None and revision(self.state["active"]) != revision(self.state["working"])
 
     def roll_out(self):
-        wanted, refusal = self.machine.manifest, self.state["refusal"]
-        if refusal and refusal["revision"] == revision(wanted) and time.time() < refusal["until"]:
+        wanted = self.machine.manifest
+        if reason := self.refusals.get(revision(wanted)):
             if self.is_on_trial():
                 self.start(self.state["working"])
-            raise NotReady(f"refused the change, so the old files stay in force: {refusal['reason']}")
+            raise NotReady(
+                f"refused the change, so the old files stay in force: {reason}."
+                " Apply a correction, or try again with: systemctl restart evenkeel-machine"
+            )
+        self.refusals.clear()
         if revision(self.state["active"]) == revision(wanted):
+            self.machine.status["tried"] = revision(wanted)
             return
         if self.state["working"] is None:
             self.machine.install_package(wanted["package"])
         elif not self.is_on_trial():
             self.await_turn(wanted)
+        self.machine.status["tried"] = revision(wanted)
         self.check(wanted)
         self.start(wanted)
 
     def await_turn(self, wanted):
-        for role, status in self.machine.others():
-            is_behind = role in wanted["after"] and status.get("working") not in (None, revision(wanted))
-            if is_behind or status.get("restarting"):
-                raise NotReady("waits for its turn to take the change")
+        position = wanted["rollout"].index(self.machine.role)
+        for number, role in enumerate(wanted["rollout"]):
+            status = {} if number == position else self.machine.newest_status(role)
+            is_behind = number < position and status.get("working") not in (None, revision(wanted))
+            if status.get("is_silent"):
+                # A dead machine must not stop all changes, unless this change may be the cause.
+                if is_behind and status.get("tried") == revision(wanted):
+                    raise NotReady(f"waits for {role}, which has tried the change and is silent. Repair or replace it")
+            elif is_behind or status.get("restarting"):
+                raise NotReady(f"takes the change after {role}")
 
     def check(self, manifest):
         """Checks a copy, because the running process reads certificates and passwords again as soon as they change."""
@@ -72,13 +84,13 @@ class Process:
                 run(evenkeel, "config", "check", "--config", f"{copy}/evenkeel.yaml")
             except NotReady as error:
                 lines = str(error).removeprefix("evenkeel failed: ").replace(f"{copy}/", "").splitlines()
-                raise self.refuse(manifest, " ".join(line for line in lines if "not checked" not in line)) from None
+                raise self.refuse(
+                    manifest, " ".join(line for line in lines if "not checked" not in line) or str(error)
+                ) from None
 
     def refuse(self, manifest, reason):
         if self.state["working"]:
-            self.remember(
-                refusal={"revision": revision(manifest), "reason": reason, "until": time.time() + RETRY_AFTER}
-            )
+            self.refusals[revision(manifest)] = reason
         return NotReady(reason)
 
     def secret_files(self, manifest):
@@ -88,10 +100,8 @@ class Process:
         self.remember(active=None)
         self.machine.report([f"starting {manifest['unit']}"])
         self.machine.install_package(manifest["package"])
-        for name, text in manifest["files"].items():
-            write(FOLDER / name, text, "evenkeel")
         try:
-            self.write_secret_files(manifest)
+            self.write_files(manifest)
         except NotReady as error:
             # On the way back, the role may have lost its right to an old secret. Its file is still there.
             print(error)
@@ -101,7 +111,9 @@ class Process:
         run("systemctl", "restart", manifest["unit"])
         self.remember(active=manifest, started=time.time())
 
-    def write_secret_files(self, manifest):
+    def write_files(self, manifest):
+        for name, text in manifest["files"].items():
+            write(FOLDER / name, text, "evenkeel")
         for name, text in self.secret_files(manifest).items():
             write(FOLDER / name, text, "evenkeel")
 
@@ -111,7 +123,7 @@ class Process:
         try:
             require_answer(active["unit"], active["ready_url"])
         except NotReady as reason:
-            if self.is_on_trial() and time.time() > self.state["started"] + READY_WITHIN:
+            if self.is_on_trial() and time.time() > self.state["started"] + READY_WITHIN_SECONDS:
                 raise self.refuse(active, str(reason)) from None
             raise
         if self.state["started"]:
@@ -126,12 +138,12 @@ class Process:
             if package.stem != active["package"]:
                 package.unlink()
 
-    def renew_secrets(self):
-        """The processes read these files again by themselves."""
+    def keep_files(self):
+        """Restores lost files and renews secrets, which the processes read again by themselves."""
         if self.state["active"]:
-            self.write_secret_files(self.state["active"])
+            self.write_files(self.state["active"])
 
 
 if __name__ == "__main__":
     process = Process(Machine())
-    process.machine.keep(process.roll_out, process.watch, process.renew_secrets)
+    process.machine.keep(process.roll_out, process.watch, process.keep_files)

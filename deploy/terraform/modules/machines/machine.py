@@ -5,6 +5,7 @@ missing, and raises `NotReady` until its part works. One step that fails does no
 """
 
 import functools
+import grp
 import hashlib
 import json
 import os
@@ -29,6 +30,7 @@ SECRET_LIFETIME = 300
 SILENT_AFTER = 300
 
 EVENKEEL = Path("/usr/lib/evenkeel/evenkeel")
+LAST_MANIFEST = Path("manifest.json")
 INSTALLED_PACKAGE = Path("installed-package")
 
 
@@ -57,9 +59,10 @@ def write(path, text, group="root"):
     if read(path) == text:
         return False
     new = Path(f"{path}.new")
-    new.touch(0o640)
-    shutil.chown(new, group=group)
-    with new.open("w") as file:
+    new.unlink(missing_ok=True)
+    # The folder may belong to a service, which must not redirect this with a link.
+    with open(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o640), "w") as file:
+        os.fchown(file.fileno(), -1, grp.getgrnam(group).gr_gid)
         file.write(text)
         file.flush()
         os.fsync(file)
@@ -131,7 +134,7 @@ class Machine:
     def __init__(self):
         self.role = os.environ["ROLE"]
         self.identity = instance_identity()
-        self.manifest = None
+        self.manifest = json.loads(read(LAST_MANIFEST) or "null")
         # Steps may add keys, which the other machines can read.
         self.status = {}
         self._bucket = os.environ["BUCKET"]
@@ -156,8 +159,8 @@ class Machine:
         if name not in self._secrets or self._secrets[name][0] < time.monotonic():
             try:
                 value = self._secrets_manager.get_secret_value(SecretId=name)["SecretString"]
-            except ClientError as error:
-                raise NotReady(f"failed to read the secret {name}: {error.response['Error']['Code']}") from None
+            except (BotoCoreError, ClientError) as error:
+                raise NotReady(f"failed to read the secret {name}: {error}") from None
             self._secrets[name] = (time.monotonic() + SECRET_LIFETIME, value)
         return self._secrets[name][1]
 
@@ -184,14 +187,14 @@ class Machine:
             run("dpkg", "--force-confold", "--install", path)
             write(INSTALLED_PACKAGE, sha256)
 
-    def others(self):
-        """Yields the role and the status of each machine of another role, unless it is silent."""
-        listing = self._s3.list_objects_v2(Bucket=self._bucket, Prefix="status/")
-        now = parsedate_to_datetime(listing["ResponseMetadata"]["HTTPHeaders"]["date"])
-        for entry in listing.get("Contents", []):
-            role = entry["Key"].split("/")[1]
-            if role != self.role and (now - entry["LastModified"]).total_seconds() < SILENT_AFTER:
-                yield role, json.loads(self.get(entry["Key"]))
+    def newest_status(self, role):
+        """What a machine of this role has reported last, with the key is_silent. Empty if none has."""
+        listing = self._s3.list_objects_v2(Bucket=self._bucket, Prefix=f"status/{role}/i-")
+        newest = max(listing.get("Contents", []), key=lambda entry: entry["LastModified"], default=None)
+        if newest is None:
+            return {}
+        age = parsedate_to_datetime(listing["ResponseMetadata"]["HTTPHeaders"]["date"]) - newest["LastModified"]
+        return json.loads(self.get(newest["Key"])) | {"is_silent": age.total_seconds() > SILENT_AFTER}
 
     def report(self, problems):
         if problems != self.status.get("problems"):
@@ -228,6 +231,7 @@ class Machine:
         if text is None:
             raise NotReady("Terraform has not written its manifest yet")
         self.manifest = json.loads(text)
+        write(LAST_MANIFEST, text)
         if any(checksum(name) != wanted for name, wanted in self.manifest["program"].items()):
             sys.exit("the program has changed, so it starts again")
         self.status["manifest"] = hashlib.sha256(text.encode()).hexdigest()

@@ -152,6 +152,9 @@ def aws(request):
             with (WORK / "denied").open("a") as log:
                 print(role, *call, file=log)
             return Response(status=403, headers={"x-amzn-ErrorType": "AccessDeniedException"})
+    if role and action == "GetTopicAttributes":
+        # As if the mails were confirmed. moto always reports 0 confirmed subscriptions.
+        return encode(request, action, {})
     if action in OWN_ACTIONS:
         return encode(request, action, OWN_ACTIONS[action](parameters))
     moto = http.client.HTTPConnection(MOTO.removeprefix("http://"))

@@ -66,7 +66,8 @@ make_downloads() {
   cp -r "$cache/debs" "$work/downloads"
   make_package amazon-ssm-agent usr/lib/systemd/system/amazon-ssm-agent.service \
     <<<$'[Service]\nExecStart=sleep infinity\n[Install]\nWantedBy=multi-user.target'
-  make_package docker.io usr/bin/docker <"$here/tests/boot/docker"
+  for name in docker.io apparmor; do make_package $name usr/share/$name </dev/null; done
+  make_package docker-cli usr/bin/docker <"$here/tests/boot/docker"
   (cd "$work/downloads" && dpkg-scanpackages . >Packages)
 
   # The lab's Elasticsearch, in the form of Elastic's archive.
