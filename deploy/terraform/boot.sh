@@ -152,7 +152,7 @@ test_no_second_cluster() {
   boot "${masters[@]}"
   # Elasticsearch logs this only when it has found the other one, and has no setting that lets it form a cluster.
   for name in "${masters[@]}"; do
-    eventually on "$name" journalctl -u elasticsearch --grep 'initial_master_nodes. is empty.*discovered .*master-us.*master-us.*discovery will'
+    eventually on "$name" journalctl -u elasticsearch --grep 'is empty on this node.*discovered (?=[^;]*east-1a)(?=[^;]*east-1b)'
     eventually says "$name" 'finds no elected master'
   done
   passed "two masters with new disks form no second cluster"

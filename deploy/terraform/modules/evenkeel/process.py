@@ -84,9 +84,8 @@ class Process:
                 run(evenkeel, "config", "check", "--config", f"{copy}/evenkeel.yaml")
             except NotReady as error:
                 lines = str(error).removeprefix("evenkeel failed: ").replace(f"{copy}/", "").splitlines()
-                raise self.refuse(
-                    manifest, " ".join(line for line in lines if "not checked" not in line) or str(error)
-                ) from None
+                errors = " ".join(line for line in lines if "not checked" not in line)
+                raise self.refuse(manifest, errors or str(error)) from None
 
     def refuse(self, manifest, reason):
         if self.state["working"]:

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  *
  * <p>
  * A note is an empty component template. That is a part of the cluster state, so it needs no shard, and it affects no
- * index. Unlike a cluster setting of our own, Amazon OpenSearch Service allows it.
+ * index. Amazon OpenSearch Service would refuse a cluster setting of our own.
  */
 record ClusterNote(ClusterSession session, String name) {
 
