@@ -6,6 +6,8 @@ import signal
 import uuid
 from urllib.parse import unquote
 
+from moto.autoscaling.responses import AutoScalingResponse
+from moto.core.responses import ActionResult
 from moto.ec2.models.amis import Ami, AmiBackend
 from moto.ec2.models.instances import Instance
 from moto.ec2.responses.instances import InstanceResponse
@@ -83,6 +85,9 @@ def __init__(original, cluster, *args, **kwargs):
     )
     cluster.state = "ACTIVE"
 
+
+# moto lacks this call.
+AutoScalingResponse.describe_instance_refreshes = lambda _: ActionResult({"InstanceRefreshes": []})
 
 MSK_CONFIGURATIONS = {}
 

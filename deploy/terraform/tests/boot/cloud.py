@@ -221,7 +221,6 @@ def get_console_output(parameters):
 
 
 OWN_ACTIONS = {
-    "DescribeInstanceRefreshes": lambda _: {},
     "GetCommandInvocation": get_command_invocation,
     "GetConsoleOutput": get_console_output,
     "GetMetricData": get_metric_data,
