@@ -41,7 +41,7 @@ boot() {
       mkdir -p "/sys/fs/cgroup/evenkeel-boot/$0" && echo $$ >"/sys/fs/cgroup/evenkeel-boot/$0/cgroup.procs"
       mount -t overlay overlay -o "lowerdir=$2,upperdir=$1/disk,workdir=$1/overlay" "$1/root"
       exec env -i PATH="$PATH" SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 systemd-nspawn --directory="$1/root" --machine="$0" "${@:3}"' \
-      "$name" "$folder" "$work/image:$cache/root" --boot --keep-unit --register=no --console=read-only --resolv-conf=off \
+      "$name" "$folder" "$work/image:$cache/base" --boot --keep-unit --register=no --console=read-only --resolv-conf=off \
       --link-journal=no --network-namespace-path="/run/netns/$name" --bind-ro="$folder/seed:/var/lib/cloud/seed/nocloud" \
       --bind-ro="$java:/opt/java" --bind-ro="$work/stand-ins:/opt/stand-ins" --bind="$work/snapshots:/snapshots" \
       >"$folder/console" 2>&1 </dev/null &

@@ -4,18 +4,18 @@ cache=$HOME/.cache/evenkeel/debian-13
 # The only step that needs the internet.
 download_debian() {
   [ ! -d "$cache/debs" ] || return 0
-  [ -x "$cache/root/usr/bin/curl" ] ||
-    debootstrap --variant=minbase --include=systemd,systemd-sysv,dbus,curl,ca-certificates,procps,openssl trixie "$cache/root"
-  cp /etc/resolv.conf /etc/hosts "$cache/root/etc/"
+  [ -x "$cache/base/usr/bin/curl" ] ||
+    debootstrap --variant=minbase --include=systemd,systemd-sysv,dbus,curl,ca-certificates,procps,openssl trixie "$cache/base"
+  cp /etc/resolv.conf /etc/hosts "$cache/base/etc/"
   # debootstrap cannot resolve the dependencies of cloud-init.
-  DEBIAN_FRONTEND=noninteractive unshare --mount --pid --fork --root="$cache/root" --mount-proc sh -ec '
+  DEBIAN_FRONTEND=noninteractive unshare --mount --pid --fork --root="$cache/base" --mount-proc sh -ec '
     apt-get -q update
     apt-get -qy --no-install-recommends install cloud-init
     apt-get clean
     apt-get -qy --no-install-recommends --download-only install python3-boto3
     rm -r /var/lib/apt/lists/*'
   mkdir "$cache/debs"
-  mv "$cache"/root/var/cache/apt/archives/*.deb "$cache/debs"
+  mv "$cache"/base/var/cache/apt/archives/*.deb "$cache/debs"
 }
 
 put() { install -D -m "${2:-644}" /dev/stdin "$1"; }
