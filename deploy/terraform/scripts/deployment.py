@@ -175,10 +175,15 @@ def problems_of(machine):
     return status["problems"]
 
 
+def instance_state(ec2, instance):
+    """Its state in EC2, or "gone" if EC2 does not list it."""
+    found = ec2.describe_instances(Filters=[{"Name": "instance-id", "Values": [instance]}])["Reservations"]
+    return found[0]["Instances"][0]["State"]["Name"] if found else "gone"
+
+
 def why_silent(machine):
     ec2 = aws("ec2", machine.region)
-    found = ec2.describe_instances(Filters=[{"Name": "instance-id", "Values": [machine.instance]}])["Reservations"]
-    state = found[0]["Instances"][0]["State"]["Name"] if found else "gone"
+    state = instance_state(ec2, machine.instance)
     if state != "running":
         return f"The instance is {state}"
     console = ec2.get_console_output(InstanceId=machine.instance, Latest=True).get("Output", "")

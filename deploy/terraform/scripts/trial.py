@@ -9,7 +9,7 @@ from pathlib import Path
 
 import boto3
 
-from .deployment import Failed, aws, require_consent, terraform
+from .deployment import Failed, aws, instance_state, require_consent, terraform
 
 
 def end_trial(yes):
@@ -70,10 +70,7 @@ def unprotected_copy(here, root):
 def unprotect(kind, values):
     if kind == "aws_instance" and values["disable_api_termination"]:
         ec2 = aws("ec2", values["region"])
-        filters = {"instance-id": [values["id"]], "instance-state-name": ["pending", "running", "stopping", "stopped"]}
-        if ec2.describe_instances(Filters=[{"Name": name, "Values": each} for name, each in filters.items()])[
-            "Reservations"
-        ]:
+        if instance_state(ec2, values["id"]) in ("pending", "running", "stopping", "stopped"):
             ec2.modify_instance_attribute(InstanceId=values["id"], DisableApiTermination={"Value": False})
     elif kind == "aws_s3_bucket" and not values["force_destroy"]:
         bucket = boto3.resource("s3", values["region"]).Bucket(values["bucket"])
